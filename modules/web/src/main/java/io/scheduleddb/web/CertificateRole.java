@@ -4,7 +4,7 @@ package io.scheduleddb.web;
 public enum CertificateRole {
   /// The node's own certificate.
   NODE,
-  /// The CA that issued it.
+  /// The CA that issued the node's certificate.
   CA,
   /// The CA of clients' certificates.
   CLIENT_CA

@@ -173,7 +173,8 @@ public final class RestServer implements AutoCloseable {
     return checks.unready();
   }
 
-  /// Returns the telemetry in which other modules record metrics. It is available before [#serve].
+  /// Returns the telemetry that other modules use to record metrics. It is available even before
+  /// [#serve] is called.
   public Telemetry telemetry() {
     return telemetry;
   }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///   request
 /// @param limits the resource limits for clients
 /// @param tls null for plain HTTP
-/// @param signingKeys supplies the JSON Web Keys with which receivers verify calls, each as a map
-///   of its members
+/// @param signingKeys supplies the JSON Web Keys that receivers use to verify calls. Each key is a
+///   map of its JSON members
 /// @param browsers the hosts and origins from which browsers may use the API
 public record WebOptions(
     String host,
@@ -86,8 +86,8 @@ public record WebOptions(
 
   /// The hosts and origins from which browsers may use the API.
   ///
-  /// @param hosts the names that are served besides `localhost` and IP addresses, in lowercase and
-  ///   each with an optional leading `*.`; null to serve any name
+  /// @param hosts the host names to serve in addition to `localhost` and IP addresses; null to
+  ///   serve any name. Each name is in lowercase and may start with `*.`
   /// @param origins the other origins whose pages may make changes
   public record Browsers(@Nullable Set<String> hosts, Set<String> origins) {
     public static final Browsers DEFAULT = new Browsers(null, Set.of());
@@ -102,8 +102,9 @@ public record WebOptions(
   ///
   /// @param context this node's certificate and its trust store
   /// @param clients whether clients present a certificate
-  /// @param peers recognizes the certificates of other nodes; null if they needn't present one
-  /// @param certificates returns the certificate that currently has a role, or null
+  /// @param peers recognizes the certificates of other nodes; null if nodes don't have to present a
+  ///   certificate
+  /// @param certificates returns the current certificate for a role, or null if there is none
   public record Tls(
       SSLContext context,
       AccessMode clients,
@@ -146,8 +147,8 @@ public record WebOptions(
   /// Resource limits that keep a faulty or malicious client from affecting the others.
   ///
   /// @param bodyBytes the maximum size of a request body, which is held in memory. Batches are
-  ///   spooled to disk: one may be 32 times as large, and all concurrent batches together twice
-  ///   that
+  ///   spooled to disk instead. A batch may be 32 times this size, and all concurrent batches
+  ///   together may take twice the limit for one batch
   /// @param headerBytes the maximum size of a request's header section
   /// @param connections the maximum number of open connections; others wait in the accept queue
   /// @param requests the maximum number of client requests in flight; others get 503
@@ -155,8 +156,8 @@ public record WebOptions(
   ///   remainder if that is less
   /// @param idleTimeout the maximum time between two requests on a connection
   /// @param stopTimeout how long a shutdown waits for requests in flight
-  /// @param readyLag the maximum number of committed but unapplied log entries on a ready node; a
-  ///   busy node always lags by a few
+  /// @param readyLag how many committed log entries a node may have left to apply and still be
+  ///   ready; a busy node always lags by a few
   public record Limits(
       int bodyBytes,
       int headerBytes,

@@ -22,15 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// Configures Helidon's server.
 ///
 /// Service discovery is disabled, so a jar on the module path can't add a content encoding, an
-/// access log, tracing or another protocol. An oversized request body is still read, up to the
-/// batch limit plus eight times the body limit, so that the client gets the error response instead
-/// of a connection reset.
+/// access log, tracing or another protocol. An oversized request body is still read, so that the
+/// client gets the error response instead of a connection reset. Reading stops at the batch limit
+/// plus eight times the body limit.
 final class WebServerFactory {
   /// The maximum length of the request line. RFC 9110, 4.1, recommends supporting URIs of 8000
   /// bytes. Helidon's default is half of that, which is too short for a filter with many labels.
   private static final int MAX_REQUEST_LINE_BYTES = 8192;
 
-  /// Room for the largest message between nodes (8 MB) and its framing, whatever the body limit.
+  /// Helidon's payload limit is at least this large, even if the configured body limit is small, so
+  /// that the largest message between nodes (8 MB) fits with its framing.
   private static final long MESSAGE_BYTES = 9 << 20;
 
   private WebServerFactory() {}

@@ -72,7 +72,8 @@ public final class AccessControl {
     return known == null && mode != AccessMode.REQUIRED ? AccessRights.ANYONE : known;
   }
 
-  /// Returns whether the caller has the permission in the namespaces that they can access.
+  /// Returns whether the caller has the permission `needed`, without checking access to any
+  /// particular namespace.
   public boolean allows(AccessRights rights, Permission needed) {
     return rights.isAnyone() ? !needsKey(needed) : rights.rejectionReason(needed) == null;
   }
@@ -128,7 +129,8 @@ public final class AccessControl {
       }
       return known;
     }
-    // A credential in another format may be intended for a reverse proxy, so it is ignored.
+    // A credential that doesn't look like an API key may be intended for a reverse proxy, so it is
+    // ignored unless a key is required.
     if (needsKey || (sent != null && authenticator.isOurs(sent))) {
       refuse(sent, request, action);
       throw new ProblemException(Problem.Kind.UNAUTHORIZED, unauthorizedDetail(needed, sent));
@@ -148,7 +150,8 @@ public final class AccessControl {
             || otherTokens.stream().anyMatch(other -> Authenticator.isSame(presented, other)));
   }
 
-  /// Checks only that a certificate is present. An untrusted one has already failed the handshake.
+  /// Checks only that a certificate is present, because the TLS handshake has already rejected
+  /// untrusted certificates.
   private void requireCertificate(ServerRequest request, Permission needed) {
     if (needed == Permission.NODE
         && nodesHaveCertificates

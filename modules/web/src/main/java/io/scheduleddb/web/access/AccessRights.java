@@ -26,7 +26,7 @@ public record AccessRights(
     Set<Scope> scopes,
     KeyBinding binding,
     @Nullable String noRoleReason) {
-  /// A caller without a key, where none is required.
+  /// A caller who sent no key and doesn't need one.
   static final AccessRights ANYONE =
       new AccessRights(
           "anyone", null, EnumSet.complementOf(EnumSet.of(Scope.ADMIN)), KeyBinding.NONE);
@@ -72,12 +72,13 @@ public record AccessRights(
         : namespace != null && binding.namespaces().contains(namespace.value());
   }
 
-  /// Returns the tenant whose share of a node's memory and request slots a request uses; null for
-  /// no share. A key that is restricted to some namespaces always counts as the same tenant,
-  /// whichever namespace it addresses. An administrator, or a client without a key, counts as the
-  /// tenant of the namespace that it addresses, and has no share in `default`.
+  /// Returns the tenant to which a request is charged, or null if it is charged to none. Each
+  /// tenant may use only a share of a node's memory and request slots. A key that is restricted to
+  /// some namespaces always counts as the same tenant, whichever namespace it addresses. For an
+  /// administrator or a client without a key, the tenant is the request's namespace, except that
+  /// requests for `default` or for all namespaces have no tenant.
   ///
-  /// @param in the namespace of the request; null: all
+  /// @param in the request's namespace; null for all namespaces
   public @Nullable String tenant(@Nullable NamespaceName in) {
     if (binding.isOfSomeNamespaces()) {
       return String.join(",", binding.namespaces());
@@ -132,8 +133,8 @@ public record AccessRights(
             + "/…";
   }
 
-  /// Returns whether the caller may see confidential header values of jobs, which takes both the
-  /// scopes `read` and `write`.
+  /// Returns whether the caller may see confidential header values of jobs, which requires the
+  /// `admin` scope, or both `read` and `write`.
   public boolean seesHeaders() {
     return (mayRead() && scopes.contains(Scope.WRITE)) || scopes.contains(Scope.ADMIN);
   }

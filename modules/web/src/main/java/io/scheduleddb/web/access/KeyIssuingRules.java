@@ -9,8 +9,9 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a caller from obtaining a key that expires later than the caller's own, or that has the
-/// name of a built-in actor in the audit log.
+/// Prevents a caller from obtaining a key that outlives the caller's own key. Also prevents a
+/// caller who is restricted to some namespaces from naming a key after a built-in actor of the
+/// audit log.
 ///
 /// @param expiry when the caller's API key expires; null if it never does, or if the caller uses no
 ///   stored key
@@ -26,7 +27,8 @@ public record KeyIssuingRules(AccessRights rights, @Nullable Instant expiry) {
         rights, id == null ? null : keys.key(id, Consistency.LOCAL).expiresAt());
   }
 
-  /// Returns the key to create. If `draft` has no expiry, it gets that of the caller's key.
+  /// Returns the key to create. If `draft` has no expiry, the new key expires when the caller's key
+  /// does.
   ///
   /// @throws ProblemException if the caller may not create the key
   public ApiKeyService.Draft limited(ApiKeyService.Draft draft) {
@@ -49,7 +51,8 @@ public record KeyIssuingRules(AccessRights rights, @Nullable Instant expiry) {
     return draft;
   }
 
-  /// Throws unless the caller may rotate `key`, which gives the caller a new token for it.
+  /// Throws if `key` outlives the caller's own key, because rotating it would give the caller a
+  /// valid token for it.
   public void requireRotatable(ApiKey key) {
     if (outlivesCaller(key.expiresAt())) {
       throw new ProblemException(

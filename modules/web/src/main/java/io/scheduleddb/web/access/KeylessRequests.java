@@ -6,14 +6,15 @@ import io.scheduleddb.web.observe.MeterFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Counts requests without an API key by client address while keys are optional, so that operators
-/// can see which clients still need one.
+/// While API keys are optional, counts the requests that have no key, by client address. This shows
+/// operators which clients still need a key.
 public final class KeylessRequests {
   private static final String NAME = "scheduled_db_requests_without_key";
   private static final String DESCRIPTION =
       "Requests without an API key while AUTH is optional, by client address";
 
-  /// Each address creates a time series, so further addresses are counted together.
+  /// Each address creates a time series, so addresses beyond this limit are counted together as
+  /// `other`.
   private static final int MAX_ADDRESSES = 100;
 
   private final MeterFactory meterFactory;

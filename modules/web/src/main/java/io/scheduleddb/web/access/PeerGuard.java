@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps clients' certificates out of the routes that nodes use among themselves.
+/// Rejects callers whose certificate isn't a node's on the routes that nodes use among themselves.
 ///
 /// @param verifier null without mutual TLS
 public record PeerGuard(@Nullable PeerVerifier verifier) {

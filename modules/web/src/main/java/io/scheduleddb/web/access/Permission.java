@@ -10,9 +10,10 @@ public enum Permission {
   /// Reading metrics. Enforced only if `METRICS_AUTH` is enabled.
   METRICS(Scope.READ),
   READ(Scope.READ),
-  /// Listing the namespaces that the caller can access, from any namespace.
+  /// Listing the namespaces that the caller can access. The caller needs no access to the request's
+  /// namespace.
   NAMESPACES(Scope.READ),
-  /// Reading data that spans all jobs of a namespace.
+  /// Reading data that spans all jobs of all namespaces.
   OVERVIEW(Scope.READ),
   WRITE(Scope.WRITE),
   TRIGGER(Scope.TRIGGER),

@@ -9,7 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
 /// Slows down attempts to guess API keys. The first few invalid keys from an address may be
-/// mistakes; each further one is delayed by a second. Requests with a valid key are never delayed.
+/// mistakes; after that, each error response is delayed by a second. Requests with a valid key are
+/// never delayed.
 final class RefusalDelay {
   /// The number of failures per [#WINDOW] that aren't delayed.
   static final int FREE = 10;

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// Records requests in the audit log: the caller of each change, and counts of denied requests.
 /// Does nothing if API keys are disabled.
 public final class RequestAudit {
-  /// Keeps denied requests from flooding the log. Each node writes this many distinct records per
-  /// minute, and combines the rest into one.
+  /// Keeps denied requests from flooding the log. Each node writes up to this many distinct records
+  /// per minute, and counts further denials together under the actor `others`.
   private static final int MAX_RECORDS_PER_FLUSH = 50;
 
-  /// Beyond this many records, subjects are omitted, so that a caller who tries many names can't
-  /// crowd out the records of other callers.
+  /// Once this many records are pending, new records omit the requested resource, so that a caller
+  /// who tries many names can't crowd out the records of other callers.
   private static final int MAX_RECORDS_WITH_SUBJECT = 25;
 
   private static final Duration FLUSH_INTERVAL = Duration.ofMinutes(1);

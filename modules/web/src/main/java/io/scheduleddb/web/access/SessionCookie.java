@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// hidden from scripts. Because the server keeps no session state, every node accepts the cookie,
 /// and the session ends when the key is deleted or the token expires.
 ///
-/// A token with many groups is split over several cookies. Each one except the last ends with a
-/// marker, so that leftovers of an earlier session are never appended.
+/// A long token, such as one that lists many groups, is split over several cookies. Each part
+/// except the last ends with `~`, so that cookies left over from an earlier session are never
+/// appended to the token.
 ///
 /// To prevent cross-site request forgery, the cookie authenticates a write only if the request has
 /// an `X-Requested-With` header, which other sites can't add.
@@ -32,8 +33,8 @@ public final class SessionCookie {
   /// Browsers limit a cookie to 4,096 bytes, including its name and attributes.
   private static final int MAX_PART_CHARS = 3_700;
 
-  /// Enough for the 200 groups that Entra ID sends at most. It leaves 3 KB of a request's 16 KB of
-  /// headers for the others.
+  /// Enough for a token with 200 groups, the most that Entra ID sends. This leaves 3 KB of the 16
+  /// KB header limit for a request's other headers.
   private static final int MAX_TOKEN_CHARS = 13_000;
 
   private static final int MAX_PARTS = Math.ceilDiv(MAX_TOKEN_CHARS, MAX_PART_CHARS);
@@ -68,7 +69,7 @@ public final class SessionCookie {
     return withRestExpired(List.of(expired(0, root)), request, root);
   }
 
-  /// Appends an expired cookie for each further part that the browser has.
+  /// Returns `first`, followed by cookies that delete any later parts that the browser still has.
   private static List<String> withRestExpired(List<String> first, ServerRequest request, URI root) {
     List<String> cookies = new ArrayList<>(first);
     for (int index = first.size(); index < MAX_PARTS; index++) {

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// The sender that a raw body claims to have, to a receiver that reads it as an envelope.
+/// The namespaces that a job's raw body would appear to come from if a receiver parsed it as an
+/// envelope.
 ///
-/// Receivers' parsers differ, so this takes the broadest reading: it tries each Unicode encoding,
-/// accepts lenient syntax, ignores the case of names and keeps every duplicate.
+/// Receivers use different parsers, so this class reads the body as leniently as any of them might:
+/// it tries each Unicode encoding, accepts lenient syntax, ignores the case of names and keeps
+/// every duplicate.
 ///
 /// @param namespaces the values of the top-level member `namespace`
 /// @param imitatesEnvelope whether the body also has the envelope's distinctive members
@@ -33,7 +35,8 @@ record BodyClaim(Set<NamespaceName> namespaces, boolean imitatesEnvelope) {
           StandardCharsets.UTF_32BE,
           StandardCharsets.UTF_32LE);
 
-  /// Returns the claim of a job's body. An envelope makes none, because the node writes it.
+  /// Returns the claim of a job's body. A job that sends an envelope makes no claim, because the
+  /// node writes the envelope.
   static BodyClaim of(JobDraft draft) {
     String binary = draft.get(JobSchema.PAYLOAD_BASE64);
     if (binary != null) {
@@ -72,15 +75,15 @@ record BodyClaim(Set<NamespaceName> namespaces, boolean imitatesEnvelope) {
     Set<NamespaceName> namespaces = new HashSet<>();
     values.stream().filter(NamespaceName::isValid).map(NamespaceName::new).forEach(namespaces::add);
     boolean imitates = members.containsAll(ENVELOPE);
-    // The envelope of the default namespace has no such member, and receivers treat an empty or
-    // null one as missing.
+    // An envelope from the default namespace has no `namespace` member, and receivers treat an
+    // empty or null value as missing.
     if (imitates && (values.isEmpty() || values.contains(""))) {
       namespaces.add(NamespaceName.DEFAULT);
     }
     return new BodyClaim(namespaces, imitates);
   }
 
-  /// JSON in UTF-16 or UTF-32 always has one.
+  /// Returns whether the body contains a zero byte, as JSON in UTF-16 or UTF-32 always does.
   private static boolean hasZeroByte(byte[] body) {
     for (byte each : body) {
       if (each == 0) {

@@ -99,7 +99,7 @@ record BoundJobService(BoundJobs jobs) implements JobService {
     return jobs.shown(jobs.all().jobs(within, after, limit, consistency));
   }
 
-  /// Counts aren't maintained per key, so a restricted key can't read them.
+  /// Job counts are kept for all jobs, not per API key, so a restricted key can't read them.
   @Override
   public Map<JobStatus, Long> counts() {
     jobs.requireAll();

@@ -101,8 +101,9 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     }
   }
 
-  /// Throws if the change makes a queue use secrets, which its jobs would inherit. Existing
-  /// references to secrets were set by an authorized caller and may stay.
+  /// Throws if the change would make a queue use secrets, because the queue's jobs would inherit
+  /// them. References to secrets that the queue already has may stay, since an authorized caller
+  /// set them.
   static void requireNoSecrets(Queue wanted, Queue known) {
     JobNotices notices = wanted.notices();
     boolean signs =

@@ -12,14 +12,14 @@ import java.util.SortedSet;
 /// Wraps the services for a restricted key. Requests for other jobs are forbidden, or handled as if
 /// those jobs didn't exist.
 public final class BoundServices {
-  /// A key that is restricted by labels covers no whole queue, since other jobs may share the
-  /// queue.
+  /// A key that is restricted by labels never covers a whole queue, because the queue may also
+  /// contain jobs without those labels.
   private static final SortedSet<String> NO_QUEUE = KeyBinding.NONE.queues();
 
   private BoundServices() {}
 
-  /// Returns the job service, restricted to the caller's jobs but without masking. A patch needs it
-  /// to keep the values that the caller may not see.
+  /// Returns the job service, restricted to the caller's jobs but without masking. A patch needs
+  /// the unmasked job, so that it can preserve the values that the caller may not see.
   public static JobService unmaskedJobs(Services services, AccessRights rights) {
     return rights.binding().isBound()
         ? new BoundJobService(new BoundJobs(services.jobs(), rights.binding(), false))
@@ -36,7 +36,8 @@ public final class BoundServices {
     KeyBinding binding = rights.binding();
     BoundJobs jobs = new BoundJobs(services.jobs(), binding, !rights.seesHeaders());
     SortedSet<String> wholeQueues = binding.labels().isEmpty() ? binding.queues() : NO_QUEUE;
-    // Masking comes last, because the restriction compares a request with the stored settings.
+    // Masking is the outer layer, because BoundQueueService compares a request with the unmasked
+    // stored settings.
     QueueService covered =
         binding.isBound()
             ? new BoundQueueService(services.queues(), wholeQueues)

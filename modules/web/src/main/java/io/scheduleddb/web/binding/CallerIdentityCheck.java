@@ -19,11 +19,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a job from posing as another team or queue to a receiver: in its body, with a token, or
-/// with a signature.
+/// Prevents a job from impersonating another team or queue when it calls a receiver, whether
+/// through its body, a token or a signature.
 ///
-/// Each rule spares a stored job whose relevant fields stay the same, so that a team can still
-/// reschedule a job that an administrator set up.
+/// When a job is replaced, a rule is skipped if the fields that it concerns are unchanged. A team
+/// can therefore still reschedule a job that an administrator set up.
 ///
 /// @param services the unrestricted services
 /// @param rights the caller's rights
@@ -43,13 +43,15 @@ public record CallerIdentityCheck(
     }
   }
 
-  /// Other uses of a member `namespace`, such as a Kubernetes namespace, are allowed.
+  /// Throws if the body would appear to come from another namespace. A `namespace` member that
+  /// means something else, such as a Kubernetes namespace, is allowed.
   private void requireOwnNamespace(JobDraft draft) {
     BodyClaim claim = BodyClaim.of(draft);
     NamespaceName own = draft.namespace();
     for (NamespaceName claimed : claim.namespaces()) {
-      // A pipeline may apply a team's files with a key for all namespaces, so only an operator's
-      // job in the default namespace is exempt.
+      // Access to the claimed namespace isn't enough, because a pipeline may apply a team's files
+      // with a key for all namespaces. The job must also be in the default namespace, which makes
+      // it an operator's job.
       boolean allowed = claimed.equals(own) || (own.isDefault() && rights.mayEnter(claimed));
       if (!allowed
           && (claim.imitatesEnvelope() || (!claimed.isDefault() && exists(claimed)))
@@ -101,7 +103,8 @@ public record CallerIdentityCheck(
     }
   }
 
-  /// Returns whether the token goes to its audience, so that the caller can't collect it.
+  /// Returns whether `audience` matches the host or origin of `url`. If so, the token is sent only
+  /// to the service that it is meant for, and the caller can't capture it.
   private static boolean namesReceiver(String audience, String url) {
     try {
       HttpUrl receiver = HttpUrl.of(url);
@@ -112,7 +115,8 @@ public record CallerIdentityCheck(
     }
   }
 
-  /// A key that lists the queue was given its signature on purpose.
+  /// Throws if the queue signs its calls and the key doesn't list the queue. Listing the queue in a
+  /// key deliberately allows the key's jobs to be signed with the queue's secret.
   private void requireQueueSignature(JobDraft draft, String queue) {
     if (rights.binding().queues().isEmpty()
         && services.queues().settings(queue).signingSecret() != null
@@ -129,7 +133,8 @@ public record CallerIdentityCheck(
     }
   }
 
-  /// A key that lists the queue was given its access token on purpose.
+  /// Throws if the queue sends an OAuth token and the key doesn't list the queue. Listing the queue
+  /// in a key deliberately allows the key's jobs to use the queue's token.
   private void requireQueueToken(JobDraft draft, String queue) {
     if (rights.binding().queues().isEmpty()
         && services.queues().settings(queue).oauth() != null
@@ -178,7 +183,7 @@ public record CallerIdentityCheck(
     return draft.get(JobSchema.WEBHOOK_BODY, isBinary ? Target.Body.RAW : Target.Body.ENVELOPE);
   }
 
-  /// Returns false for a resource that doesn't exist.
+  /// Returns false if `e` reports a missing resource, and otherwise rethrows it.
   private static boolean rethrowUnlessMissing(ProblemException e) {
     if (e.problem().kind() != Problem.Kind.NOT_FOUND) {
       throw e;

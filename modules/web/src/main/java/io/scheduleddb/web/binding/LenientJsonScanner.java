@@ -6,8 +6,8 @@ import java.util.function.BiConsumer;
 /// Finds the top-level members of a JSON object as a lenient parser would read them.
 ///
 /// A strict parser would stop at `NaN`, a comment, single quotes or an unquoted name, and miss the
-/// members after them, which Python, Gson and others still read. This scanner never fails, and
-/// takes linear time. For valid JSON, it agrees with a strict parser.
+/// members that follow. The parsers of Python, Gson and others still read those members. This
+/// scanner never fails, and takes linear time. For valid JSON, it agrees with a strict parser.
 final class LenientJsonScanner {
   private static final String PUNCTUATION = "{}[]:,";
   private static final char END = 0;
@@ -25,7 +25,8 @@ final class LenientJsonScanner {
   }
 
   /// Passes the name and value of each member to `members`, including duplicates. A value that
-  /// isn't a string is passed as an empty one. Passes nothing unless `json` starts with an object.
+  /// isn't a string is passed as an empty string. Passes nothing unless `json` starts with an
+  /// object.
   static void scan(String json, BiConsumer<String, String> members) {
     LenientJsonScanner scanner = new LenientJsonScanner(json);
     char token = scanner.next();

@@ -17,7 +17,8 @@ record MaskedQueueService(QueueService all) implements QueueService {
     all.check(queue);
   }
 
-  /// Needs no masking, because the request has replaced the rules.
+  /// The result needs no masking, because its notification rules are the ones that the caller just
+  /// sent.
   @Override
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
     return all.put(queue, paused);

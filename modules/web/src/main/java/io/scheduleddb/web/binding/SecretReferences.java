@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The secrets that a job or a queue refers to, by their names within its namespace.
 ///
-/// @param inserted the secrets whose values are sent
+/// @param inserted the secrets whose values are inserted into requests, such as in a URL or header
 /// @param signing the secret that signs calls, or null
 record SecretReferences(Set<String> inserted, @Nullable String signing) {
   static SecretReferences of(JobDraft draft) {
@@ -42,7 +42,7 @@ record SecretReferences(Set<String> inserted, @Nullable String signing) {
     return of(queue.notices(), queue.signingSecret()).and(queue.oauth());
   }
 
-  /// Returns the references of notification rules and a signing secret.
+  /// Returns the secrets that the notification rules use, plus the signing secret.
   static SecretReferences of(JobNotices notices, @Nullable String signing) {
     return of("", List.of(), notices, signing);
   }

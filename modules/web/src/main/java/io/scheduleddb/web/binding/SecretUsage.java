@@ -54,7 +54,8 @@ public final class SecretUsage {
     usage.searchJobs();
     usage.searchQueues();
     usage.searchNamespace();
-    // The secrets of the settings are in the default namespace, where names have no prefix.
+    // The cluster's settings refer to secrets in the default namespace, whose qualified names have
+    // no prefix.
     if (SecretReferences.of(settings.notices(), settings.signingSecret()).all().contains(secret)) {
       usage.warn(
           secret.equals(settings.signingSecret())

@@ -13,8 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Collects the warnings of one request about secrets that are missing or can't sign. These aren't
-/// errors, because a deployment may store its secrets after its jobs. Not thread-safe.
+/// Collects one request's warnings about secrets that are missing or can't be used for signing.
+/// These aren't errors, because a deployment may create its jobs before it stores their secrets.
+/// Not thread-safe.
 public final class SecretWarnings {
   /// Bounds the size of the response's headers.
   private static final int MAX_WARNINGS = 10;
@@ -62,7 +63,8 @@ public final class SecretWarnings {
     }
   }
 
-  /// Catches up before returning true, because a new secret may not have reached this node yet.
+  /// Returns whether the secret doesn't exist. If it is missing locally, checks again after
+  /// catching up with the leader, because a new secret may not have reached this node yet.
   private boolean isMissing(String name) {
     return isMissing(name, Consistency.LOCAL) && isMissing(name, Consistency.LEADER);
   }

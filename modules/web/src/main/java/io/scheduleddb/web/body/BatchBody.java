@@ -100,7 +100,8 @@ public final class BatchBody {
   /// Returns a digest that identifies a repeated batch. Like a single job's fingerprint, it ignores
   /// whitespace and field order. Jobs that can't be parsed are hashed as raw bytes.
   ///
-  /// @param atomic whether the batch is atomic, which makes it a different request
+  /// @param atomic whether the batch is atomic; the same jobs have a different fingerprint in each
+  ///   mode
   public String fingerprint(boolean atomic) {
     MessageDigest digest = Fingerprint.sha256();
     digest.update((byte) (atomic ? 'a' : 'e'));

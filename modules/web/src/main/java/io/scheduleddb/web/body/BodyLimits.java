@@ -16,8 +16,8 @@ public record BodyLimits(int maxBytes, int batch, Semaphore ordinary, Semaphore 
 
   private static final int MAX_BATCH_BYTES = 256 << 20;
 
-  /// Processing a body takes several times its size, so the limit is capped at this fraction of the
-  /// heap regardless of the setting.
+  /// Processing a body takes several times its size in memory, so the body limit is capped at the
+  /// heap size divided by this number, whatever limit is configured.
   private static final int HEAP_DIVISOR = 16;
 
   /// @param maxBytes the configured body limit

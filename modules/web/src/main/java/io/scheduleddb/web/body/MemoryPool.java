@@ -20,8 +20,8 @@ public final class MemoryPool {
   /// The unit of accounting, in bytes.
   private static final int UNIT = 1 << 10;
 
-  /// Smaller reservations aren't counted. The heap has room for the maximum number of small
-  /// requests.
+  /// Smaller reservations aren't counted, because the heap has room for that much memory for every
+  /// request that can be in flight.
   private static final int MIN_COUNTED_BYTES = 8 << 10;
 
   private final int units;
@@ -53,9 +53,9 @@ public final class MemoryPool {
     private int taken;
     private @Nullable String tenant;
 
-    /// Counts this part against a tenant's share. Call it before taking anything.
+    /// Counts this reservation against a tenant's share. Call it before reserving any memory.
     ///
-    /// @param tenant null: no share applies
+    /// @param tenant null if the request isn't limited to a tenant's share
     public void chargeTo(@Nullable String tenant) {
       Invariant.check(taken == 0, "memory taken before its tenant is known", taken);
       this.tenant = tenant;

@@ -34,7 +34,8 @@ public record RequestContent(
   /// The most memory that a batch of any size uses at a time.
   private static final long BATCH_MEMORY_BYTES = 12 << 20;
 
-  /// Accounts for the body, its text, the parsed job, the command and the encoded log entry.
+  /// The heap bytes to reserve for each byte of a body. They cover the body, its text, the parsed
+  /// job, the command and the encoded log entry.
   private static final int MEMORY_PER_BODY_BYTE = 6;
 
   private static final String MERGE_PATCH = "application/merge-patch+json";
@@ -71,8 +72,8 @@ public record RequestContent(
     if (!isPresent()) {
       return required("");
     }
-    // Most clients send plain JSON, which is unambiguous because no other patch format is
-    // supported.
+    // Most clients label a patch as application/json. That is unambiguous, because no other patch
+    // format is supported.
     if (!isOf("application/json")) {
       requireType(MERGE_PATCH);
     }

@@ -48,9 +48,9 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     http1 = selector.connection(new ConnectionContextWrapper(socket, reader, sink));
   }
 
-  /// Returns whether the next byte that Helidon reads starts a request. Helidon is interruptible
-  /// only while it waits for a request line, and an empty buffer means that none of the line has
-  /// arrived.
+  /// Returns whether the next byte that Helidon reads starts a request. Helidon reports that it can
+  /// be interrupted only while it waits for a request line. If the buffer is also empty, no part of
+  /// that line has arrived yet.
   private boolean isAtStart() {
     return canInterrupt() && reader.available() == 0;
   }
@@ -64,8 +64,8 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     }
   }
 
-  /// Returns whether the current thread's connection may stay open after its next response, which
-  /// it may not during shutdown ([ConnectionDrain]).
+  /// Returns whether the current thread's connection may stay open after its next response. Returns
+  /// false during shutdown ([ConnectionDrain]).
   public static boolean keepAlive() {
     ClientConnection connection = CURRENT.get();
     return connection == null || connection.drain.keepAlive(connection);

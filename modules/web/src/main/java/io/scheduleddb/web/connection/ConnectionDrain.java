@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 /// Lets clients close their keep-alive connections before the server stops. If the server closed an
 /// idle connection just as the client sent a request on it, that request would fail with a
-/// connection reset. So would its retry, if the client took another pooled connection to this node.
-/// After [#begin], every response has `Connection: close`, so a busy client gives up its
+/// connection reset. A retry could fail in the same way if it used another pooled connection to
+/// this node. After [#begin], every response has `Connection: close`, so a busy client gives up its
 /// connections one by one without losing a request. The connections of a quiet client are simply
 /// closed. Thread-safe.
 public final class ConnectionDrain {
@@ -32,8 +32,8 @@ public final class ConnectionDrain {
 
   /// Returns whether `connection` may stay open after the response that is about to be sent.
   boolean keepAlive(Object connection) {
-    // Registered before the flag is read, so that the drain can't miss a connection that stays
-    // open.
+    // The connection is added to `keptAlive` before `draining` is read, so that the drain can't
+    // miss a connection that stays open.
     boolean reused = !keptAlive.add(connection);
     if (reused || !draining) {
       lastUseNanos = nanoTime.getAsLong();

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Translates an HTTP/1.0 request head into the equivalent HTTP/1.1 (RFC 9110, 2.5; RFC 9112, 9.3).
-/// The result has a `Host` header and no `Expect` header, and closes the connection unless the
+/// The result has a `Host` header and no `Expect` header. It has `Connection: close` unless the
 /// client requested keep-alive.
 final class Http10Request {
   private static final String LINE = "\r\n";

@@ -5,8 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// Removes chunked encoding, which HTTP/1.0 lacks, from a response. A response of unknown length
-/// ends when the connection closes instead.
+/// Removes chunked encoding from a response, because HTTP/1.0 doesn't support it. The end of such a
+/// response is marked by closing the connection instead.
 final class Http10Response {
   private static final Pattern CHUNKED =
       Pattern.compile("(?im)^transfer-encoding:\\s*chunked\\r\\n");

@@ -32,8 +32,8 @@ final class RequestLine {
     return true;
   }
 
-  /// Returns whether the bytes start with a method or a prefix of one. They don't if the client
-  /// uses another protocol, such as TLS.
+  /// Returns whether the bytes start with a complete or partial HTTP method. Returns false if the
+  /// client uses another protocol, such as TLS.
   static boolean hasMethod(byte[] bytes) {
     for (int i = 0; i < bytes.length && bytes[i] != ' '; i++) {
       int c = bytes[i];

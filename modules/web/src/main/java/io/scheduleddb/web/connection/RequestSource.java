@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// Supplies a client's bytes to Helidon. Drops blank lines before a request and translates HTTP/1.0
 /// requests to HTTP/1.1.
 final class RequestSource implements Supplier<byte @Nullable []> {
-  /// Replaces input that can't be a request, so that Helidon responds with 400 immediately.
-  /// Otherwise it would wait for a line break and report an invalid method as an internal error.
+  /// Passed to Helidon in place of input that can't be an HTTP request, so that Helidon responds
+  /// with 400 immediately. Otherwise, Helidon would wait for a line break and then report the
+  /// invalid method as an internal error.
   private static final byte[] NO_REQUEST = {'?', '\r', '\n'};
 
   private final DataReader socket;
@@ -86,8 +87,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       end = Http10Request.end(bytes);
     }
     if (end < 0) {
-      // The head is too large. Change the version so that Helidon reports the size, not the
-      // version.
+      // The head is too large. Change the version to HTTP/1.1, so that Helidon rejects the request
+      // for its size and not for its version.
       bytes[line - 1] = '1';
       return bytes;
     }

@@ -22,8 +22,8 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 
-/// Serves backups. A backup contains all jobs and their credentials, so it requires the cluster
-/// permission.
+/// Serves backups. A backup contains all jobs and their credentials, so downloading one requires
+/// the cluster permission.
 public final class BackupEndpoints {
   private static final Header SQLITE =
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/vnd.sqlite3");
@@ -34,7 +34,7 @@ public final class BackupEndpoints {
   private BackupEndpoints() {}
 
   /// `GET /backup`. A `HEAD` request only checks that a backup is possible; it doesn't copy the
-  /// store to determine the length.
+  /// store to determine `Content-Length`.
   public static ApiResponse backup(ApiRequest exchange) {
     Consistency consistency = exchange.query().consistency();
     await(exchange.parts().replicator(), consistency);
@@ -80,7 +80,8 @@ public final class BackupEndpoints {
     return "sha-256=:" + Base64.getEncoder().encodeToString(HexFormat.of().parseHex(sha256)) + ":";
   }
 
-  /// Cluster names need no quoting, since they contain only letters, digits, dots and dashes.
+  /// Returns the backup's file name. The cluster name needs no escaping, since it contains only
+  /// letters, digits, dots and dashes.
   private static String name(BackupLabel label, LogPosition position) {
     return "%s-%d-%s.db"
         .formatted(label.clusterName(), position.index(), FILE_NAME_TIME.format(label.createdAt()));

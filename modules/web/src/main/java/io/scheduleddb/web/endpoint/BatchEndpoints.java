@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// In a non-atomic batch, proposals are pipelined so that they share log entries. The number and
 /// total size of the proposals in flight are bounded.
 public final class BatchEndpoints {
-  /// The maximum number of proposals in flight per batch, which fills about one log entry.
+  /// The maximum number of proposals in flight per batch. This many fill about one log entry.
   private static final int WINDOW = 1_024;
 
   private static final int WINDOW_BYTES = 2 << 20;
@@ -135,8 +135,8 @@ public final class BatchEndpoints {
     while (!window.isEmpty()) {
       settleFirst();
     }
-    // Respond with 503, so that clients and load balancers that check only the status try another
-    // node.
+    // If no job was stored and the node was unavailable, respond with 503. Clients and load
+    // balancers that check only the status then try another node.
     Problem unavailable = response.unavailable();
     if (unavailable != null) {
       throw new ProblemException(unavailable);

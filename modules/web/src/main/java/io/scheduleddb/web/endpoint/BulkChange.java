@@ -21,8 +21,8 @@ import java.util.Iterator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Applies a bulk action to one job, or predicts the result for a dry run. Both throw a
-/// [ProblemException] if the job's state doesn't allow the action.
+/// Applies a bulk action to one job, or predicts the result for a dry run. In either case, a
+/// [ProblemException] is thrown if the job's state doesn't allow the action.
 record BulkChange(
     ApiRequest request,
     BulkForm form,
@@ -52,8 +52,9 @@ record BulkChange(
     }
   }
 
-  /// Mirrors the status checks of the scheduler; `BulkActionsIT` verifies that they agree. The
-  /// caller has already waited for this node to catch up.
+  /// Predicts whether the action would succeed, by repeating the scheduler's status checks.
+  /// `BulkActionsIT` verifies that both give the same result. The caller has already waited for
+  /// this node to catch up.
   void check(JobId id) {
     Job job = jobs.job(id, Consistency.LOCAL);
     JobStatus status = job.status();

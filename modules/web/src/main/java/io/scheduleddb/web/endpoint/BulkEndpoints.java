@@ -43,10 +43,11 @@ public final class BulkEndpoints {
       Stream.concat(FILTER.stream(), Stream.of("cursor", "limit", "dry_run"))
           .collect(Collectors.toUnmodifiableSet());
 
-  /// Concurrent changes are batched into shared log entries.
+  /// How many jobs are changed at a time. Concurrent changes are batched into shared log entries.
   private static final int MAX_CONCURRENT_JOBS = 64;
 
-  /// The response lists this many refusals and, for a dry run, this many affected jobs.
+  /// The response lists at most this many refusals and, for a dry run, at most this many affected
+  /// jobs.
   private static final int MAX_LISTED_JOBS = 20;
 
   private BulkEndpoints() {}

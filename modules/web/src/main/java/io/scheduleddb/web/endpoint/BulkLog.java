@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Logs bulk requests. A cluster without API keys has no audit log, so this line is its only record
-/// of a request that changed or deleted many jobs.
+/// Logs bulk requests. A cluster without API keys has no audit log, so the line that this class
+/// logs is the only record of a request that changed or deleted many jobs.
 final class BulkLog {
   private static final int MAX_FILTER_CHARS = 1_000;
   private static final Set<String> NOT_FILTERS = Set.of("cursor", "limit", "dry_run");

@@ -8,7 +8,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.json.JsonBuffer;
 
-/// "Retry now", and the cluster-wide delivery pause.
+/// The endpoints that retry a job now, and that pause and resume deliveries for the whole cluster.
 public final class DeliveryEndpoints {
   private DeliveryEndpoints() {}
 

@@ -58,8 +58,9 @@ public final class InsightEndpoints {
     return ApiResponse.ok(out.close('}'));
   }
 
-  /// Scheduled times have milliseconds, but the dashboard and the CLI display whole seconds. If
-  /// nothing is due at a whole second, returns a scheduled time within that second; otherwise null.
+  /// Scheduled times have milliseconds, but the dashboard and the CLI display whole seconds. If the
+  /// requested time is a whole second at which nothing is due, returns a scheduled time later in
+  /// that second. Returns null if there is none, or in any other case.
   private static @Nullable Instant executionInSameSecond(Explanation explanation, JobService jobs) {
     if (explanation.verdict() != Explanation.Verdict.NOT_DUE || explanation.at().getNano() != 0) {
       return null;
@@ -120,7 +121,8 @@ public final class InsightEndpoints {
     return ApiResponse.ok(out.close(']').close('}'));
   }
 
-  /// Lists the limits that other jobs share, because the simulation ignores those jobs.
+  /// Writes the limits that this job shares with other jobs. The simulation ignores those jobs, so
+  /// it doesn't show how they would delay this one.
   private static void writeSharedLimits(QueuePlacement placement, JsonBuffer out) {
     if (!placement.waits()) {
       return;

@@ -22,8 +22,8 @@ import java.util.function.Function;
 
 /// `PUT` and `PATCH /jobs/{id}`.
 public final class JobReplaceEndpoints {
-  /// How often a patch is tried if the job changes concurrently. Every execution of a recurring job
-  /// is such a change.
+  /// The maximum number of times that a patch is tried while the job keeps changing concurrently.
+  /// Every execution of a recurring job changes the job.
   private static final int MAX_TRIES = 10;
 
   private JobReplaceEndpoints() {}

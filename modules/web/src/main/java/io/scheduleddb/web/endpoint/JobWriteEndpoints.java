@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The endpoints that create, cancel and delete a job.
 public final class JobWriteEndpoints {
-  /// The number of upcoming scheduled times in the response to a create or a dry run.
+  /// The number of upcoming scheduled times in the response when a job is created or previewed with
+  /// a dry run.
   static final int PREVIEWED = 5;
 
   private JobWriteEndpoints() {}
@@ -53,7 +54,8 @@ public final class JobWriteEndpoints {
     return response.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
   }
 
-  /// The job is already stored, so a preview that is too expensive is shortened instead of refused.
+  /// Computes the job's upcoming scheduled times. If that is too expensive, computes only the next
+  /// one instead of failing the request, because the job is already stored.
   private static Outlook outlook(JobService scheduling, Job job) {
     try {
       return scheduling.outlook(job, PREVIEWED);

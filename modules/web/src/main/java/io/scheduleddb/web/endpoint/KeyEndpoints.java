@@ -65,8 +65,9 @@ public final class KeyEndpoints {
         exchange, "keys", page, (key, out) -> write(key, out.open('{')).close('}'), ApiKey::id);
   }
 
-  /// A namespace shows the keys that are restricted to it alone. The default namespace shows all
-  /// keys.
+  /// Returns whether `key` is visible in `namespace`. All keys are visible in the default
+  /// namespace. Any other namespace shows only the keys that are restricted to exactly that
+  /// namespace.
   private static boolean isIn(ApiKey key, NamespaceName namespace) {
     return namespace.isDefault() || key.binding().namespaces().equals(Set.of(namespace.value()));
   }
@@ -95,7 +96,7 @@ public final class KeyEndpoints {
     return exchange.parts().services().keys();
   }
 
-  /// Writes the only response that contains the full token.
+  /// Writes a newly issued key. This is the only response that contains the full token.
   private static JsonBuffer write(ApiKeyService.Issued issued) {
     JsonBuffer out = new JsonBuffer().open('{').name("key").text(issued.token().text());
     write(issued.key(), out);

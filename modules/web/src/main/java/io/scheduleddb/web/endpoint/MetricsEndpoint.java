@@ -23,8 +23,8 @@ import java.util.ServiceLoader;
 
 /// `GET /metrics`: formats the registry with its provider's formatter.
 ///
-/// Helidon's observe feature would serve the same text, but it also adds a filter with a request
-/// context and two meters to every request.
+/// Helidon's observe feature would serve the same text, but it also runs a filter on every request,
+/// which adds a request context and updates two meters.
 ///
 /// @param before runs before each scrape, to sample the node's state
 public record MetricsEndpoint(MeterRegistry registry, MetricsConfig config, Runnable before) {
@@ -47,7 +47,8 @@ public record MetricsEndpoint(MeterRegistry registry, MetricsConfig config, Runn
             .builtInMeterNameFormat(BuiltInMeterNameFormat.SNAKE)
             .build();
     MetricsFactory factory = Services.get(MetricsFactory.class);
-    // Creating the factory applied its default labels, and the registry doesn't override them.
+    // Creating the factory installed Helidon's default labels. Creating the registry doesn't
+    // replace them, so they are replaced here.
     SystemTagsManager.instance(config);
     return new MetricsEndpoint(factory.globalRegistry(config), config, () -> {});
   }

@@ -123,7 +123,8 @@ public final class NamespaceEndpoints {
     if (quota.concurrency() > 0) {
       out.name("concurrency").number(quota.concurrency());
     }
-    // A key that covers only some jobs can't read the notification jobs that have these values.
+    // Mask the rules' credentials for a key that covers only some jobs, because it can't read the
+    // notification jobs that contain the same credentials either.
     boolean seesCredentials = rights.seesHeaders() && !rights.binding().isBound();
     NoticeFields.write(
         seesCredentials ? namespace.notices() : NoticeMask.of(namespace.notices()), out);

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// Paginates one namespace's entries, given a list of all entries sorted by qualified name.
 ///
 /// As soon as a read finds an entry of another namespace, the rest of that namespace is skipped.
-/// Reads get larger only while they return entries of the requested namespace. A page therefore
-/// costs its own size plus one entry per skipped namespace.
+/// Reads start with one entry, and double in size as long as they return only entries of the
+/// requested namespace. The cost of a page is therefore about its own size plus one entry per
+/// skipped namespace.
 final class NamespacePages {
   /// Sorts after every name in a namespace.
   private static final char LAST = '\uffff';
@@ -122,7 +123,8 @@ final class NamespacePages {
   }
 
   /// Returns the position from which to continue after the unwanted entry `foreign`, or null if no
-  /// wanted entry can follow. A namespace's names are contiguous, so it is skipped in one step.
+  /// wanted entry can follow. A namespace's names are contiguous, so a whole namespace is skipped
+  /// in one step.
   private static @Nullable String positionAfter(String foreign, @Nullable NamespaceName in) {
     if (NamespaceName.local(foreign).isEmpty()) {
       return foreign;

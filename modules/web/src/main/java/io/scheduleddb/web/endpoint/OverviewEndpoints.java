@@ -20,7 +20,8 @@ public final class OverviewEndpoints {
 
   private OverviewEndpoints() {}
 
-  /// The hosts that other teams call are hidden from callers who can't see those teams' jobs.
+  /// Returns whether the response may list the hosts that jobs call. The list spans all namespaces,
+  /// so it is hidden from callers who can't see other teams' jobs.
   private static boolean mayNameHosts(ApiRequest exchange) {
     return exchange.rights().mayEnter(null) || !exchange.parts().services().namespaces().areMany();
   }

@@ -57,8 +57,8 @@ public final class RedeliveryEndpoints {
         scheduling);
   }
 
-  /// Resolves an execution's name, which is its scheduled time or its `webhook-id`, to its
-  /// scheduled time.
+  /// Returns the scheduled time of the execution that `name` identifies. `name` is either a
+  /// scheduled time or a `webhook-id`.
   private static Instant occurrence(String name, JobId id, JobService scheduling) {
     try {
       String millis = name.substring(name.lastIndexOf('@') + 1);
@@ -123,7 +123,7 @@ public final class RedeliveryEndpoints {
     return out;
   }
 
-  /// Counts the executions that a bulk redelivery would take. Like the state machine, it skips
+  /// Counts the executions that a bulk redelivery would redeliver. Like the state machine, it skips
   /// executions of cancelled jobs and executions whose scheduled time is in the future.
   private static RedeliveryService.Redelivered preview(ApiRequest exchange, int limit) {
     ResultPage<LedgerEntry, LedgerEntry.Place> page =

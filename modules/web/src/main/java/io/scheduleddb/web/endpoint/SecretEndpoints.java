@@ -44,7 +44,7 @@ public final class SecretEndpoints {
   public static ApiResponse delete(ApiRequest exchange) {
     String name = exchange.name("secret");
     SecretService secrets = secrets(exchange);
-    // The search for the secret's users reads pages of jobs.
+    // Reserve memory, because finding the jobs that use the secret reads pages of jobs.
     exchange.memory().reserve(RequestMemory.READING);
     secrets.delete(name);
     // Masking could hide a reference, so the search uses the unrestricted services.

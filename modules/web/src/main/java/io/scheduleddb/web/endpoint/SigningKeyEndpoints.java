@@ -55,7 +55,7 @@ public record SigningKeyEndpoints(
     return ApiResponse.ok(out.close(']').close('}'));
   }
 
-  /// Returns the keys that can sign tokens: the RSA keys, or all keys if there is none.
+  /// Returns the keys that can sign tokens: the RSA keys, or all keys if there is no RSA key.
   private static List<Map<String, String>> tokenKeys(List<Map<String, String>> all) {
     List<Map<String, String>> rsa =
         all.stream().filter(key -> "RSA".equals(key.get("kty"))).toList();

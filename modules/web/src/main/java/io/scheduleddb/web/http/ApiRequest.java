@@ -55,8 +55,8 @@ public record ApiRequest(
     AccessRights rights,
     @Nullable NamespaceName in,
     Endpoint endpoint) {
-  /// A job's entity tag, which contains its revision. Proxies that compress responses turn it into
-  /// a weak tag, which identifies the same state.
+  /// A job's entity tag, which contains its revision. The weak form (`W/`) is accepted too, because
+  /// proxies that compress a response weaken its tag.
   private static final Pattern ETAG =
       Pattern.compile("(?:W/)?\"([0-9]{1,18})(?:\\.([0-9]{1,9}))?\"");
 
@@ -131,8 +131,8 @@ public record ApiRequest(
     return Routes.path(request.prologue().uriPath().rawPath());
   }
 
-  /// Returns the server's external URL with a trailing slash, or only its path if the host is
-  /// unknown.
+  /// Returns the server's external URL with a trailing slash. If the host is unknown, returns only
+  /// the path, or over TLS a URL with the placeholder host `localhost`.
   public URI publicRoot() {
     Header root = HeaderValues.create(HeaderNames.LOCATION, "/");
     URI seen = URI.create(handler.links().seenBy(request.headers(), root).get());
@@ -166,8 +166,9 @@ public record ApiRequest(
     return new Precondition.Revision(Long.parseLong(revision.group(1)));
   }
 
-  /// Returns a job's `ETag`. It includes the failure count, which can change within a revision;
-  /// `If-Match` compares only the revision.
+  /// Returns a job's `ETag`. Besides the revision, the tag includes the number of consecutive
+  /// failures, which can change while the revision stays the same. `If-Match` compares only the
+  /// revision.
   public static String tag(Job job) {
     int failures = job.streak().failures();
     return "\"" + job.revision() + (failures == 0 ? "" : "." + failures) + "\"";
@@ -285,7 +286,8 @@ public record ApiRequest(
   }
 
   /// Waits until this node has caught up to the requested consistency, then reserves memory for the
-  /// read and its response. Returns [Consistency#LOCAL], which now suffices.
+  /// read and its response. Returns [Consistency#LOCAL] for the caller to read with, because the
+  /// local store is now recent enough.
   public Consistency awaitConsistency() {
     catchUp(query.consistency());
     memory.reserve(RequestMemory.READING);
@@ -302,8 +304,8 @@ public record ApiRequest(
     confirmKey();
   }
 
-  /// Authorizes a stored API key again. The first check used this node's store, which may not yet
-  /// have contained the key's deletion or rotation.
+  /// Authorizes a stored API key again. At the first check, this node may not yet have applied a
+  /// deletion or rotation of the key.
   public void confirmKey() {
     if (rights.key() != null) {
       var _ = handler.control().admit(request, endpoint.route(), null, endpoint.permission(), in);

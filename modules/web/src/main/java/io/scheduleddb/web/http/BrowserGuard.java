@@ -10,13 +10,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Rejects the requests that another site's page can make a browser send. The browser may reach a
-/// node that the site can't, and may add a proxy's password or a client certificate by itself.
+/// Rejects requests that a browser sends on behalf of another site. Such requests are dangerous
+/// because the browser may be able to reach a node that the site itself can't, and may
+/// automatically add a proxy's password or a client certificate.
 ///
-/// - **Cross-site request forgery.** Browsers label such requests with `Sec-Fetch-Site`, or only
-///   with `Origin` if the URL is neither HTTPS nor local. Other clients send neither header.
-/// - **DNS rebinding.** A site that points its own name at a node's address is same-origin with it,
-///   and only `Host` reveals that.
+/// - **Cross-site request forgery.** Browsers identify cross-site requests with `Sec-Fetch-Site`.
+///   If the URL is neither HTTPS nor local, they send only `Origin`. Other clients send neither
+///   header.
+/// - **DNS rebinding.** If a site points its own host name at a node's address, the browser treats
+///   the node as part of that site. Only the `Host` header reveals the attack.
 ///
 /// A page can add a custom header to a cross-origin request only after a CORS preflight, which
 /// nodes never grant. A custom header therefore rules out cross-site request forgery, but not DNS
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hosts the names accepted in `Host`, in lowercase, each with an optional leading `*.`;
 ///   null to accept any
-/// @param origins the origins that may change state, as browsers write them
+/// @param origins the origins whose pages may make changes, in the format of the `Origin` header
 /// @param keysRequired whether every change needs an API key or token
 public record BrowserGuard(@Nullable Set<String> hosts, Set<String> origins, boolean keysRequired) {
   private static final HeaderName FETCH_SITE = HeaderNames.create("Sec-Fetch-Site");
@@ -77,8 +79,8 @@ public record BrowserGuard(@Nullable Set<String> hosts, Set<String> origins, boo
     }
     String origin = value(headers, HeaderNames.ORIGIN);
     // A proxy may replace `Host` without reporting the original, so the dashboard's
-    // `X-Requested-With` header is also accepted. Its value must match, because Android's WebView
-    // adds that header to all requests.
+    // `X-Requested-With` header is also accepted. Its value must be `dashboard`, because Android's
+    // WebView adds that header to all requests.
     return !origin.isEmpty()
         && !isOriginOf(origin, value(headers, HeaderNames.HOST))
         && !isOriginOf(origin, PublicLinks.forwardedAuthority(headers))

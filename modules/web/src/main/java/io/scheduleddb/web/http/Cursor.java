@@ -60,7 +60,8 @@ public final class Cursor {
     return value == null ? null : Instant.ofEpochMilli(value[0]);
   }
 
-  /// Returns the position in a cross-job list in the `cursor` parameter, or null if there is none.
+  /// Decodes the `cursor` parameter as a position in a list that spans several jobs. Returns null
+  /// if the parameter is absent.
   public static LedgerEntry.@Nullable Place place(QueryParameters query) {
     long[] value = values(query, 3);
     return value == null

@@ -21,8 +21,8 @@ public record Endpoint(
     Permission permission,
     Action action) {
 
-  /// The class of caller. Clients share a concurrency limit from which nodes are exempt, so that a
-  /// leader that is flooded by clients still hears from its followers.
+  /// The class of caller. Clients share a limit on concurrent requests. Nodes are exempt from it,
+  /// so followers can still reach a leader that clients are flooding.
   enum Access {
     /// API clients.
     CLIENT,

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Converts between local names, which users see within a namespace, and qualified names, which
 /// start with the namespace.
 public final class LocalNames {
-  /// Separates a namespace from an idempotency key, which can't contain this character.
+  /// Separates the namespace from the key in a qualified idempotency key. A client's key can't
+  /// contain this character.
   private static final char KEY_SEPARATOR = '"';
 
   private LocalNames() {}

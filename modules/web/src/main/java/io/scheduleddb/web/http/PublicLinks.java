@@ -11,12 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Rewrites `Location` and `Link` headers to the server's external URL: the configured one, or else
-/// the one that proxies report in `Forwarded` or `X-Forwarded-*`. Without either, the headers keep
-/// their paths, which the client resolves against the request URL.
+/// Rewrites `Location` and `Link` headers so that they use the server's external URL. That URL is
+/// `publicUrl` if it is set, and otherwise comes from a proxy's `Forwarded` or `X-Forwarded-*`
+/// headers. If neither is available, `Location` and `Link` contain only paths, which the client
+/// resolves against the request URL.
 ///
-/// Any client can forge the proxy headers. That is harmless, because they affect only the response
-/// to the same request, which no cache may store.
+/// Any client can forge the proxy headers. That is harmless, because they affect only that client's
+/// own response, and caches aren't allowed to store it.
 ///
 /// @param publicUrl the configured URL, without a trailing slash; null if there is none
 public record PublicLinks(@Nullable String publicUrl) {
@@ -30,7 +31,7 @@ public record PublicLinks(@Nullable String publicUrl) {
   private static final Pattern PARAMETER =
       Pattern.compile("(?i)(?:^|;)\\s*(proto|host)\\s*=\\s*(?:\"([^\"]*)\"|([^;\"\\s]*))");
 
-  /// Returns the header with an external URL if it is `Location` or `Link`, and otherwise
+  /// Rewrites a `Location` or `Link` header to use the external URL. Returns any other header
   /// unchanged.
   Header seenBy(ServerRequestHeaders client, Header header) {
     boolean location = header.headerName().equals(HeaderNames.LOCATION);

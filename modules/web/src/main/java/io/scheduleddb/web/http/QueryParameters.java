@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueryParameters {
   public static final String CONSISTENCY = "consistency";
 
-  /// In a set of known parameters, accepts and ignores all parameters.
+  /// A wildcard. If an endpoint's set of known parameters contains it, any parameter is accepted
+  /// without validation.
   public static final String ANY = "*";
 
   /// The parameters that may appear without a value, which then means true.
@@ -74,7 +75,7 @@ public final class QueryParameters {
   /// Rejects parameters that aren't in `known` or have no value.
   ///
   /// @param reads whether the request is read-only. If so, an empty `cursor` selects the first
-  ///   page, since pagination loops often start with one
+  ///   page, since pagination loops often start with an empty cursor
   void require(Set<String> known, boolean reads) {
     if (values.isEmpty() || known.contains(ANY)) {
       return;

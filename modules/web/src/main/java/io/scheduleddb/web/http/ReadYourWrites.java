@@ -9,8 +9,8 @@ import io.scheduleddb.api.log.Replicator;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
-/// Implements the `Scheduled-Db-Index` request header. The response is at least as recent as the
-/// earlier response, from any node, that carried this index.
+/// Implements the `Scheduled-Db-Index` request header. A client sends the index from an earlier
+/// response of any node, and gets a response that is at least as recent as that one.
 public final class ReadYourWrites {
   public static final HeaderName INDEX = HeaderNames.create("Scheduled-Db-Index");
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

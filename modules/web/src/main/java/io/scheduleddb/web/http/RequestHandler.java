@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 /// @param lifecycle the node's lifecycle state
 /// @param control authenticates and authorizes requests
 /// @param browsers rejects the requests of other sites' web pages
-/// @param peers rejects clients' certificates on the routes for nodes
+/// @param peers rejects callers without a node's certificate on the routes for nodes
 /// @param clients limits the number of client requests in flight
-/// @param tenants each tenant's share of those requests
+/// @param tenants limits each tenant's share of the client requests in flight
 /// @param folder the directory in which large bodies are spooled
 public record RequestHandler(
     Routes routes,
@@ -69,7 +69,8 @@ public record RequestHandler(
   /// Other nodes long-poll this path for calls, so it is excluded from the duration metric.
   private static final String LONG_POLL_PATH = "/cluster/link/calls";
 
-  /// The prefix of messages between nodes, which keep their connections until the server stops.
+  /// The path prefix of messages between nodes. Their connections stay open during shutdown, until
+  /// the server stops.
   private static final String LINK = "/cluster/link/";
 
   /// This endpoint checks the caller's certificate itself, because the caller isn't a member yet
@@ -176,8 +177,9 @@ public record RequestHandler(
     }
   }
 
-  /// Returns what a denied request asked for: the qualified name in its path, or else only the
-  /// prefix of its namespace. Returns null if there is neither.
+  /// Returns the resource to record in the audit log if the request is denied: the qualified name
+  /// from its path, or only the namespace prefix if the path has no valid name. Returns null if
+  /// there is neither.
   private static @Nullable String subject(Match match) {
     String first = match.names().isEmpty() ? "" : match.names().getFirst();
     String name = ResourceName.isValid(first) ? first : "";
@@ -239,7 +241,8 @@ public record RequestHandler(
     if (endpoint.access() != Endpoint.Access.FREE) {
       ReadYourWrites.await(request, exchange.parts().replicator());
     }
-    // Checked only once the node is serving, because it doesn't know its members earlier.
+    // This check waits until the node is serving, because the node doesn't know the cluster's
+    // members before then.
     if (endpoint.permission() == Permission.NODE && !endpoint.route().equals(JOIN)) {
       peers.requireNode(request, null);
     }
@@ -309,7 +312,8 @@ public record RequestHandler(
     }
   }
 
-  /// Returns the headers that every response has. The index is -1 until the node is serving.
+  /// Returns the headers that every response has. `Scheduled-Db-Index` is -1 until the node is
+  /// serving.
   public List<Header> common() {
     NodeServices parts = lifecycle.parts();
     long applied = parts == null ? -1 : parts.replicator().readable(Consistency.LOCAL).join();

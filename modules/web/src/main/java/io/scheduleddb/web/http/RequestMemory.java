@@ -6,8 +6,8 @@ import io.scheduleddb.web.body.MemoryPool;
 /// The heap budgets for requests.
 ///
 /// @param working for processing request bodies and building responses
-/// @param sending for responses that are being sent. It is separate so that clients that read large
-///   responses slowly delay only each other
+/// @param sending for responses that are being sent. This pool is separate, so that slow readers of
+///   large responses can delay only one another
 public record RequestMemory(MemoryPool working, MemoryPool sending) {
   /// The memory for one read from the store and the response that is built from it.
   public static final int READING = 3 << 20;
@@ -26,7 +26,7 @@ public record RequestMemory(MemoryPool working, MemoryPool sending) {
   static ApiResponse pass(
       ApiResponse response, MemoryPool.Part working, MemoryPool.Part sending, String path) {
     if (response.stream() == null) {
-      // Helidon copies the body.
+      // Reserve twice the body's size, because Helidon copies it.
       long bytes = 2L * response.body().length();
       working.keep(sending.tryReserve(bytes) ? 0 : bytes);
       return response;

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Paces and limits the schedule calculations of requests. Thread-safe.
 ///
-/// A request that calculates a lot, or reads large calendars, is *expensive*. Only a few of them
-/// per namespace run at a time, which bounds their memory and leaves room for other requests.
+/// A request that calculates a lot, or reads large calendars, is *expensive*. Only a few expensive
+/// requests per namespace run at a time, which bounds their memory and leaves room for other
+/// requests.
 public final class RequestWork {
   /// About five seconds of CPU time.
   static final long MAX_STEPS = 200_000_000;

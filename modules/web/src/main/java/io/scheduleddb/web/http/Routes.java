@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the endpoint for a method and path.
 ///
-/// This replaces Helidon's routing, which responds to a wrong method with 404. The same table also
-/// provides the metric labels and is compared with the OpenAPI file.
+/// This replaces Helidon's routing, which responds to a wrong method with 404. The table of
+/// endpoints also provides the metric labels, and a test compares it with the OpenAPI file.
 public final class Routes {
   private final List<Resource> resources;
 

@@ -3,7 +3,8 @@ package io.scheduleddb.web.http;
 import io.scheduleddb.api.schedule.WorkMeter;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Lets the worker threads of one request charge its meter, which isn't thread-safe.
+/// Lets several worker threads charge their work to one request's [WorkMeter], which isn't
+/// thread-safe by itself.
 public final class SharedWorkMeter {
   /// A worker reports its steps in batches of this size.
   private static final int BATCH_STEPS = 1_000;

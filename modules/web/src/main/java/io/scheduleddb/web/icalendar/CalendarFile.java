@@ -111,7 +111,8 @@ public final class CalendarFile {
     return excluded.all(fileZone);
   }
 
-  /// Rewrites a rejection of [#exclusions] so that it names the offending line.
+  /// Rewrites an error about the result of [#exclusions] so that it names the offending line of the
+  /// file.
   public ProblemException withLineNumber(ProblemException refusal) {
     return excluded.withLineNumber(refusal);
   }

@@ -17,7 +17,7 @@ final class CalendarZones {
   private final RuleInstances instances;
   private final Map<String, EventZone> known = new HashMap<>();
 
-  /// @param requested the zone for times without one, overriding the file's default; may be null
+  /// @param requested the zone for times that specify none; null to use the file's default zone
   CalendarZones(
       CalendarComponent calendar,
       @Nullable EventZone requested,
@@ -72,7 +72,8 @@ final class CalendarZones {
     return place == null ? EventZone.JOB : place;
   }
 
-  /// Worldwide holiday feeds specify UTC when they mean no time zone, so UTC is ignored for dates.
+  /// Returns the zone for a date. UTC is treated as no zone, because worldwide holiday feeds
+  /// specify UTC for dates that apply in every time zone.
   private EventZone dateZone(@Nullable EventZone place) {
     return EventZone.UTC.equals(place) ? local(requested) : local(place);
   }
@@ -88,7 +89,8 @@ final class CalendarZones {
   }
 
   /// Resolves a zone name. An IANA name takes precedence over the file's definition, which is often
-  /// truncated. Any other name uses the file's definition, and then the Windows zone of that name.
+  /// truncated. For any other name, the file's definition is used if there is one, and otherwise
+  /// the Windows zone of that name.
   private EventZone find(ContentLine line, String name) {
     ZoneId iana = ZoneNames.iana(name);
     if (iana != null) {

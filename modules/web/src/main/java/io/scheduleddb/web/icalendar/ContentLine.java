@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param parameters the unquoted values, by uppercase name
 /// @param value the raw value, without surrounding whitespace
 record ContentLine(int number, String name, Map<String, String> parameters, String value) {
-  /// The properties that determine what a file excludes. Other properties may be malformed.
+  /// The properties that determine what a file excludes. Syntax errors in other properties are
+  /// tolerated.
   private static final Set<String> SIGNIFICANT =
       Set.of(
           "BEGIN",
@@ -60,7 +61,8 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
           || isSignificant(lines.getLast().name)) {
         throw refused(text.number(), "is not a content line such as DTSTART:20261225T080000Z");
       }
-      // Otherwise, ignore it: it continues a text value that was wrapped without folding.
+      // Otherwise, ignore the line. It continues a text value that was wrapped without the leading
+      // space that folding requires.
     }
     return lines;
   }

@@ -37,8 +37,8 @@ final class CustomTimeZone {
 
   /// Parses a definition.
   ///
-  /// @param likely the zone that its name suggests, if any
-  /// @return null if it has no transitions
+  /// @param likely the zone that the definition's name suggests, if any
+  /// @return null if the definition has no transitions
   static @Nullable EventZone read(
       CalendarComponent zone, @Nullable ZoneId likely, Instant now, RuleInstances instances) {
     CustomTimeZone defined = new CustomTimeZone(now);

@@ -7,14 +7,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The duration of an event: a number of calendar days, followed by a time.
+/// The duration of an event: a number of calendar days, plus the hours, minutes and seconds in
+/// `time`.
 ///
-/// @param exact whether `time` is elapsed time, which DST transitions don't affect
+/// @param exact whether `time` is elapsed time rather than wall-clock time; the two differ across a
+///   DST transition
 record EventDuration(long days, Duration time, boolean exact) {
   private static final EventDuration DAY = new EventDuration(1, Duration.ZERO, false);
   static final EventDuration NONE = new EventDuration(0, Duration.ZERO, false);
 
-  /// RFC 5545 §3.3.6. Longer numbers would exceed the supported range of dates.
+  /// The duration syntax of RFC 5545 §3.3.6. The number of digits is limited, because larger values
+  /// would exceed the supported range of dates.
   private static final Pattern DURATION =
       Pattern.compile(
           "\\+?P(?=[\\dT])(?:(\\d{1,7})W)?(?:(\\d{1,7})D)?"

@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Converts the events that share a `UID` to exclusions: a series and the overrides of its
-/// instances, in any order.
+/// Converts the events that share a `UID` to exclusions. These events are a series and the
+/// overrides of its instances, and they may appear in any order.
 final class EventSeries {
   private final SeriesSpans spans;
   private final RuleInstances instances;
@@ -43,7 +43,7 @@ final class EventSeries {
     }
   }
 
-  /// Keeps the events with the highest `SEQUENCE` for each `RECURRENCE-ID`.
+  /// For each `RECURRENCE-ID`, keeps only the events with the highest `SEQUENCE`.
   private static List<CalendarEvent> newest(Collection<CalendarEvent> events) {
     Map<Object, Integer> highest = new HashMap<>();
     events.forEach(event -> highest.merge(key(event), event.sequence(), Math::max));
@@ -93,7 +93,7 @@ final class EventSeries {
     }
   }
 
-  /// Removes the instances that an `EXRULE` matches from a series.
+  /// Removes from a series the instances that match an `EXRULE`.
   private void applyExceptionRule(
       RecurrenceRuleParts except, RecurrenceRuleParts rule, SeriesPart part) {
     LocalDateTime start = part.start().time();

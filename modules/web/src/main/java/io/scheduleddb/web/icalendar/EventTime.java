@@ -24,7 +24,7 @@ record EventTime(ContentLine line, LocalDateTime time, boolean date, EventZone p
     return other.time(place.instant(time));
   }
 
-  /// Returns the day that this value identifies in an all-day series. It must be a date, or
+  /// Returns the day that this value identifies in an all-day series. The value must be a date, or
   /// midnight in the zone `other`.
   LocalDate day(EventZone other) {
     LocalDateTime begin = other.isJob() ? time : in(other);

@@ -29,8 +29,8 @@ final class ExclusionCollector {
   /// The end of the supported range of dates. Later times have no four-digit year.
   private static final LocalDateTime END = LocalDateTime.of(10_000, 1, 1, 0, 0);
 
-  /// The limits of a calendar. If a file exceeds them, as years of meetings can, past events are
-  /// dropped.
+  /// The limits of a calendar. If a file exceeds them, for example because it holds years of
+  /// meetings, past events are dropped.
   private static final int MAX_ENTRIES = 10_000;
 
   private static final int MAX_RULES = 200;
@@ -55,7 +55,8 @@ final class ExclusionCollector {
   ///
   /// @param line the source line, for error messages
   void add(ContentLine line, LocalDateTime from, LocalDateTime to, EventZone place) {
-    // Leave a day's margin if the time is converted to an instant, since the zone shifts it.
+    // A time with a zone must end a day earlier, because converting it to an instant can move it
+    // past the limit.
     if (to.isAfter(place.isJob() ? END : END.minusDays(1))) {
       throw line.refused("makes the event end after the year 9999");
     }
@@ -70,7 +71,7 @@ final class ExclusionCollector {
   /// Adds a recurrence rule.
   ///
   /// @param line the source line, for error messages
-  /// @param over whether all its instances end before [#today]
+  /// @param over whether all instances of the rule end before [#today]
   void add(ContentLine line, Exclusions.Rule rule, EventZone place, boolean over) {
     Recurring recurring = new Recurring(rule, place);
     rules.putIfAbsent(recurring, line);
@@ -79,7 +80,8 @@ final class ExclusionCollector {
     }
   }
 
-  /// Returns the local time before which an event is in the past in every zone: one day ago.
+  /// Returns the local time one day ago. An event that ended before then is in the past in every
+  /// time zone.
   LocalDateTime today(EventZone place) {
     return place.time(now).minusDays(1);
   }
@@ -93,9 +95,9 @@ final class ExclusionCollector {
     }
   }
 
-  /// Returns all exclusions, as local times in one zone where possible. That is the job's zone if
-  /// any event has no zone, otherwise `fileZone`, otherwise the first event's zone. Times in other
-  /// zones become instants.
+  /// Returns all exclusions, as local times in one zone where possible. If any event has no zone,
+  /// the job's zone is used. Otherwise `fileZone` is used or, failing that, the first event zone
+  /// that has an ID and isn't UTC. The last resort is UTC. Times in other zones become instants.
   ///
   /// @param fileZone the file's default zone; null if it has none
   Exclusions all(@Nullable EventZone fileZone) {
@@ -152,7 +154,8 @@ final class ExclusionCollector {
         rule.except());
   }
 
-  /// Rewrites a rejection of [#all] so that it names the offending line.
+  /// Rewrites an error about the exclusions from [#all] so that it names the offending line of the
+  /// file.
   ProblemException withLineNumber(ProblemException refusal) {
     Problem problem = refusal.problem();
     Matcher rule =

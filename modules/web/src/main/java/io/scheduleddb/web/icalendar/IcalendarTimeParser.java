@@ -35,7 +35,7 @@ record IcalendarTimeParser(LocalDateTime time, boolean date, @Nullable ZoneOffse
       int minute = number(parts, 6);
       int second = parts.group(7) == null ? 0 : number(parts, 7);
       boolean midnight = hour == 24 && minute == 0 && second == 0;
-      // `java.time` has no leap seconds, so one is read as the following second.
+      // `java.time` has no leap seconds, so second 60 is read as the following second.
       boolean leap = second == 60;
       LocalDateTime time = day.atTime(midnight ? 0 : hour, minute, leap ? 59 : second);
       LocalDateTime moved = time.plusDays(midnight ? 1 : 0).plusSeconds(leap ? 1 : 0);

@@ -62,8 +62,9 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
     return new RecurrenceRuleParts(line, Stream.concat(parts.stream(), Stream.of(part)).toList());
   }
 
-  /// Returns a copy with `UNTIL` converted to the series' zone. An all-day series ends at the end
-  /// of a day, even if `UNTIL` is the instant at which that day starts or ends in some zone.
+  /// Returns a copy with `UNTIL` converted to the series' zone. For an all-day series, `UNTIL`
+  /// becomes 23:59:59 on the last day, even if the file gives it as the instant at which that day
+  /// starts or ends in some zone.
   RecurrenceRuleParts endingBy(EventTime start) {
     String untilText = part("UNTIL");
     IcalendarTimeParser end = untilText == null ? null : IcalendarTimeParser.read(untilText);
@@ -79,8 +80,9 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
   }
 
   /// Returns a local time on the day that `UNTIL` refers to, when the zone isn't known. `instant`
-  /// is that day's first second, or its last if its seconds are 59. Moving 12 hours into the day
-  /// gives the right date in any zone within 12 hours of UTC.
+  /// is taken to be the last second of that day if its seconds field is 59, and otherwise the first
+  /// second. Moving 12 hours toward the middle of the day gives the right date in any zone within
+  /// 12 hours of UTC.
   private static LocalDateTime middle(Instant instant) {
     LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
     return time.getSecond() == 59

@@ -15,8 +15,8 @@ final class RuleInstances {
   /// store more.
   private static final int MAX_INSTANCES_PER_RULE = 10_000;
 
-  /// The total number of instances that are expanded and exceptions that are copied for one file.
-  /// The limits above would allow millions; this one keeps memory use to about 10 MB.
+  /// The limit for one file on expanded instances and copied exceptions together. The limits above
+  /// would allow millions; this one keeps memory use to about 10 MB.
   private static final int MAX_INSTANCES_PER_FILE = 100_000;
 
   /// The end of the supported range of dates.

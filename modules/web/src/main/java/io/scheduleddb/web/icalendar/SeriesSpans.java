@@ -6,7 +6,7 @@ import java.time.LocalDateTime;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Adds the periods that the instances of a series occupy to the exclusions.
+/// Excludes the period of each instance of a series.
 record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
   /// The longest event that a rule may repeat.
   private static final Duration MAX_DURATION = Duration.ofDays(366);
@@ -71,7 +71,8 @@ record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
     out.add(rule.line(), rule.rule(start, length, except), part.place(), over);
   }
 
-  /// A custom zone can't be stored, so the rule is expanded to instants.
+  /// Adds each instance of the rule as a separate period, because a rule with a custom time zone
+  /// can't be stored.
   private void addExpanded(SeriesPart part, RecurrenceRuleParts rule) {
     if (!rule.hasEnd()) {
       throw rule.line()

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Folding counts octets and can split a character, so lines are joined before they are decoded.
 /// The encoding comes from the byte-order mark, then from `Content-Type`, and defaults to UTF-8. A
-/// line that is invalid in that encoding is read as Windows-1252, which can affect only names.
+/// line that is invalid in that encoding is read as Windows-1252. A wrong guess can affect only
+/// names, not dates or times.
 final class UnfoldedLines {
   private static final Charset FALLBACK = Charset.forName("windows-1252");
 

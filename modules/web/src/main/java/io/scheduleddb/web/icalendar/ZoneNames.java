@@ -73,7 +73,7 @@ final class ZoneNames {
     return id == null ? null : ZoneId.of(id);
   }
 
-  /// Returns one IANA zone for each Windows zone, starting with those that the most countries use.
+  /// Returns one IANA zone for each Windows zone. Zones that are used by more countries come first.
   static List<ZoneId> usual() {
     return USUAL;
   }

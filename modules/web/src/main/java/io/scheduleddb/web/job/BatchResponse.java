@@ -42,7 +42,8 @@ public final class BatchResponse {
     out.name("revision").number(stored.job().revision()).close('}');
   }
 
-  /// Adds the result of a dry run. Nothing is stored, so it has an ID only if the client set one.
+  /// Adds the result of a dry run. Nothing is stored, so the result has an ID only if the client
+  /// set one.
   public void previewed(int index, @Nullable JobId id, JobService.Preview preview) {
     begin(index, 200);
     if (id != null) {
@@ -51,8 +52,8 @@ public final class BatchResponse {
     out.name("next_due").instant(preview.outlook().next().getFirst()).close('}');
   }
 
-  /// Adds a rejection. The job wasn't stored, except that the result is unknown if the problem is
-  /// `UNAVAILABLE`.
+  /// Adds the result for a rejected job. If the problem is `UNAVAILABLE`, the job may or may not
+  /// have been stored. With any other problem, it wasn't stored.
   public void refused(int index, Problem problem) {
     refused++;
     if (unavailable == null && problem.kind() == Problem.Kind.UNAVAILABLE) {

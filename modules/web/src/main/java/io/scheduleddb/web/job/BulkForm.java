@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The body of `POST /jobs/bulk`.
 ///
-/// @param by the offset of a move, negative for earlier; null for other actions
+/// @param by how far `move` shifts each job, negative to move it earlier; null for other actions
 /// @param ids the jobs to change; null if the query selects them with a filter
 public record BulkForm(
     Action action, @Nullable String reason, @Nullable Duration by, @Nullable List<String> ids) {

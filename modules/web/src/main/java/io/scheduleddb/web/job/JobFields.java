@@ -82,8 +82,8 @@ public final class JobFields {
     RETRIES.readInside(in, form);
   }
 
-  /// The legacy API treats `null` and an empty string as absent. The error is deferred, because a
-  /// request is known to be a legacy one only after all of it is read.
+  /// The legacy API treats `null` and an empty string as absent. The error is deferred, because the
+  /// parser can't tell whether this is a legacy request until it has read the whole body.
   private static FieldReader<JobForm> lenient(JobField<?> field, FieldReader<JobForm> reader) {
     return (in, form) -> {
       boolean empty =

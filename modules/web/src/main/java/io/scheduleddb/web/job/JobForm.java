@@ -33,7 +33,8 @@ public final class JobForm {
   /// Errors that apply unless this turns out to be a legacy request.
   final Map<String, InvalidFieldException> deferredErrors = new LinkedHashMap<>();
 
-  /// The time fields, which may be local times until `time_zone` is known.
+  /// The time fields. They are kept unresolved, because a local time can't be converted until
+  /// `time_zone` has been read.
   private final Map<JobField<?>, TimeValue> times = new HashMap<>();
 
   private String interval = "";
@@ -58,7 +59,8 @@ public final class JobForm {
     return form.draft(json, idempotencyKey, errors);
   }
 
-  /// Parses the body of the job whose ID is `path`. The body may omit the ID.
+  /// Parses a request body for the job whose ID, `path`, comes from the URL. The body may omit the
+  /// ID.
   ///
   /// @param reader determines whether read-only fields are accepted
   public static JobDraft read(String json, String path, ObjectReader<JobForm> reader) {

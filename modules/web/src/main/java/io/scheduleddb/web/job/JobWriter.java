@@ -48,7 +48,8 @@ public final class JobWriter {
   }
 
   /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, so that
-  /// a client can read such a job and `PUT` it to a 1.0 node during a rolling upgrade.
+  /// during a rolling upgrade a client can read them and `PUT` them to a node that still runs
+  /// version 1.0.
   public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
     if (retry != null) {
       out.name("retrying").bool(true);

@@ -45,8 +45,9 @@ public final class LatestExecution {
         : all.stream().findFirst();
   }
 
-  /// A cancelled execution is irrelevant once the job has been rescheduled. The exception is a
-  /// recurring job's execution with attempts, which a newer execution may have replaced.
+  /// A cancelled execution is irrelevant once the job has been rescheduled. The exception is an
+  /// execution of a recurring job that made attempts, because it may have been cancelled only when
+  /// a newer execution replaced it.
   private static boolean isRelevant(Job job, Execution execution) {
     boolean called = job.spec().schedule().recurring() && !execution.attempts().isEmpty();
     return job.status() == JobStatus.CANCELLED

@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a caller who may not see a job's credentials from sending them to a receiver of their own.
+/// Prevents a caller who isn't allowed to see a job's credentials from redirecting them to the
+/// caller's own receiver.
 public final class MaskedPatchCheck {
   private MaskedPatchCheck() {}
 
-  /// Throws if a patch moves a call or a notification to another origin, and keeps a masked value
-  /// that it doesn't set itself.
+  /// Throws if a patch changes the URL of a call or notification to another origin, unless the same
+  /// patch sets or removes every masked value that would be sent there.
   ///
   /// @param shown the job before the patch, as the caller sees it
   /// @param patched the job after the patch

@@ -11,8 +11,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Decodes text that starts with a byte-order mark, as Windows editors, PowerShell and Excel write
-/// it.
+/// Decodes text that starts with a byte-order mark. Windows editors, PowerShell and Excel write
+/// such text.
 public final class ByteOrderMark {
   private ByteOrderMark() {}
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Computes the digest that identifies a repeated request: the SHA-256 of the body with sorted
-/// member names and no whitespace. Numbers are hashed as written. Null fields are ignored, as they
-/// are during parsing, except in a payload.
+/// member names and no whitespace. Numbers are hashed as written. Outside a payload, null fields
+/// are ignored, as they are during parsing.
 public final class Fingerprint {
   private Fingerprint() {}
 

@@ -20,17 +20,17 @@ public final class IntervalParser {
 
   private IntervalParser() {}
 
-  /// Returns whether `text` is a short-form number of days or weeks and `zone` has offset
-  /// transitions. The short form means elapsed time, but a user who sets such a zone may expect a
-  /// fixed time of day.
+  /// Returns whether `text` is a number of days or weeks in the short form, such as `2d`, and
+  /// `zone` has offset transitions. The short form means elapsed time, but a user who sets such a
+  /// zone may expect a fixed time of day.
   public static boolean isAmbiguous(String text, String zone) {
     ZoneId known = ZoneParser.parse(zone);
     boolean changes = known != null && !known.getRules().isFixedOffset();
     return changes && DAYS.matcher(text.strip()).matches();
   }
 
-  /// Parses an interval. `PT…` and the short form are elapsed time. `P…` with years, months, weeks
-  /// or days is calendar time, and so is `2 months`.
+  /// Parses an interval. `PT…` and short forms such as `15m` are elapsed time. `P…` with years,
+  /// months, weeks or days is calendar time, and so is `2 months`.
   public static JobInterval parse(String input) {
     String text = civil(input.strip());
     if (!text.startsWith("P") || text.startsWith("PT")) {

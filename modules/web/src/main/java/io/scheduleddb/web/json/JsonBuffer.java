@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes compact JSON as UTF-8, either to a growing array or through a small buffer to a stream.
 ///
-/// It replaces a JSON-P generator for two reasons. A stored payload must be written verbatim, but a
-/// generator has no raw values and would alter numbers such as `1e400`. It also writes every
-/// response, and is five times as fast.
+/// This class is used instead of a JSON-P generator for two reasons. First, a stored payload must
+/// be written verbatim, but a generator can't write raw JSON and would alter numbers such as
+/// `1e400`. Second, this class is five times as fast, which matters because it writes every
+/// response.
 ///
 /// Names must be ASCII that needs no escaping. Commas are inserted based on the last byte written.
 public final class JsonBuffer {
@@ -164,8 +165,8 @@ public final class JsonBuffer {
     }
   }
 
-  /// Writes the longest prefix of `value` that is ASCII and needs no escaping, usually all of it,
-  /// and returns its length.
+  /// Writes the longest prefix of `value` that is ASCII and needs no escaping, and returns the
+  /// length of that prefix. Usually the prefix is the whole string.
   private int plain(String value) {
     ensureCapacity(value.length());
     byte[] into = bytes;

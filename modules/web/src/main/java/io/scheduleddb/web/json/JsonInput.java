@@ -20,8 +20,8 @@ public final class JsonInput implements AutoCloseable {
   /// Bounds the stack depth of recursive readers.
   static final int MAX_DEPTH = 32;
 
-  /// Disables Parsson's limit of 15 million characters. Body sizes are limited when they are
-  /// received, and a batch may be larger.
+  /// Disables Parsson's limit of 15 million characters. A batch may be larger than that, and the
+  /// size of each body is already limited when it is received.
   private static final JsonParserFactory PARSERS =
       Json.createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 

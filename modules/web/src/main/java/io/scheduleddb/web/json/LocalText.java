@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Parses and formats local dates and times: `2026-12-25`, `2026-12-25T18:00`, `18:00`, `12-25`. A
-/// date means the whole day, so as an end it is the following midnight.
+/// date covers the whole day, so an end date is parsed as midnight at the start of the next day.
 public final class LocalText {
   private static final Pattern LOCAL =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d(T\\d\\d:\\d\\d(:\\d\\d)?)?");

@@ -13,8 +13,8 @@ public record LocalTimeWriter(ZoneId zone) {
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx");
 
-  /// Returns a writer for the schedule's zone, or for UTC if it has none or this node doesn't know
-  /// it.
+  /// Returns a writer for the schedule's time zone. Uses UTC if the schedule has no zone or this
+  /// node doesn't know the zone.
   public static LocalTimeWriter of(Schedule schedule) {
     String name =
         switch (schedule) {

@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 ///   response
 /// @param <T> the object that the readers populate
 public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> readOnly) {
-  /// Accepts any JSON, so null is a value here.
+  /// The one field in which null counts as a value, because a payload can be any JSON.
   private static final String PAYLOAD = "payload";
 
   /// Reads the input's current value. Throws [InvalidFieldException] if it is invalid.

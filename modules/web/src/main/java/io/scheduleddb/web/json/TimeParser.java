@@ -24,8 +24,8 @@ public final class TimeParser {
       "must be an RFC 3339 date-time with an offset, or seconds since 1970";
   private static final String YEARS = "must be in the years 1970 to 9999";
 
-  /// 2000-01-01. An error suggests that a number is in milliseconds or a smaller unit only if it
-  /// would then be a time after this date.
+  /// 2000-01-01 in epoch seconds. When a timestamp is too large, the error suggests that it may be
+  /// in milliseconds or a smaller unit, but only if that reading gives a time after this date.
   private static final long MIN_PLAUSIBLE_SECONDS = 946_684_800;
 
   static final String SHAPE_OF_DURATION = "must be " + DurationParser.SHAPE;

@@ -34,8 +34,8 @@ final class CpuWait {
     return !seen.isEmpty();
   }
 
-  /// Returns the total since the process started. It omits the time between a thread's last sample
-  /// and its exit.
+  /// Returns the total wait time since the process started. For a thread that has exited, any wait
+  /// after its last sample is missing.
   synchronized long seconds() {
     Map<String, Long> now = new HashMap<>();
     for (Path thread : folders()) {

@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A family of gauges with one label, whose values are added and removed at runtime.
+/// A family of gauges that differ in the value of one label. Gauges are added and removed at
+/// runtime.
 final class DynamicGauges {
   private final MeterFactory meterFactory;
   private final String name;

@@ -16,8 +16,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// Creates meters in one registry. Meters are registered at startup, so that rates include their
-/// first event.
+/// Creates meters in one registry. Meters are registered at startup, so that a counter is scraped
+/// at 0 and Prometheus includes its first increment in rates.
 public record MeterFactory(MeterRegistry registry) {
 
   public Counter counter(String name, String description) {
@@ -31,9 +31,10 @@ public record MeterFactory(MeterRegistry registry) {
 
   /// Registers a counter whose value is read from `value` at each scrape.
   ///
-  /// Micrometer holds the state object of such a counter weakly, and freezes the counter once that
-  /// object is collected. It holds the function strongly, so the function owns `value`, and the
-  /// state object is one that is never collected.
+  /// Micrometer keeps only a weak reference to the state object of such a counter, and freezes the
+  /// counter once that object is garbage-collected. It keeps a strong reference to the function.
+  /// The function therefore captures `value`, and the state object is `MeterFactory.class`, which
+  /// is never collected.
   void counter(String name, String description, LongSupplier value) {
     registry.getOrCreate(
         FunctionalCounter.builder(name, MeterFactory.class, _ -> value.getAsLong())

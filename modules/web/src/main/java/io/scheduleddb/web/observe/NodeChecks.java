@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The node's health checks. Each tests one condition and returns immediately from local state.
 ///
-/// `HealthEndpoints` evaluates them instead of Helidon's observe feature, which has different paths
-/// and response bodies than the API specifies, and adds a filter to every request.
+/// `HealthEndpoints` evaluates the checks. Helidon's observe feature isn't used, because its paths
+/// and response bodies differ from those that the API specifies, and it adds a filter to every
+/// request.
 ///
 /// @param lifecycle the node's lifecycle state; the cluster checks fail until the node is serving
 /// @param readyLag the maximum number of committed but unapplied log entries
@@ -76,7 +77,7 @@ public record NodeChecks(NodeLifecycle lifecycle, long readyLag) {
         || parts.scheduling().vitals().stepDuration(parts.clock().instant()).compareTo(limit) < 0;
   }
 
-  /// Returns why this node makes no calls if its dispatcher is stalled, otherwise null.
+  /// Returns a description of the stall if the dispatcher is stalled, and otherwise null.
   public @Nullable String stall() {
     return passes(dispatching())
         ? null

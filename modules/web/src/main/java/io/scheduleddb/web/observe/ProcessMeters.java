@@ -59,7 +59,7 @@ public final class ProcessMeters {
     }
   }
 
-  /// Excludes the descriptor that is opened to list them.
+  /// Counts the open file descriptors, excluding the one that is opened to list them.
   private static double openFiles() {
     try (Stream<Path> files = Files.list(PROC.resolve("fd"))) {
       return files.count() - 1;

@@ -38,7 +38,7 @@ public final class ExclusionFields {
   /// The longest duration of a rule. Use `periods` for anything longer.
   static final Duration MAX_RULE_DURATION = Duration.ofDays(366);
 
-  /// The default start of a rule, which is a Monday.
+  /// The default start of a rule: 2001-01-01, a Monday.
   private static final LocalDateTime DEFAULT_START = LocalDate.of(2001, 1, 1).atStartOfDay();
 
   static final Map<String, DayOfWeek> WEEKDAYS = new LinkedHashMap<>();

@@ -21,7 +21,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Parses and writes `url`, `format`, `headers` and `routing_key`, which rules and tests share.
+/// Parses and writes `url`, `format`, `headers` and `routing_key`, which appear both in
+/// notification rules and in requests to send a test notification.
 final class NoticeDestinationFields {
   private static final Map<String, NoticeFormat> FORMATS = new LinkedHashMap<>();
 
@@ -67,7 +68,7 @@ final class NoticeDestinationFields {
 
   /// Returns the destination, or null if there is no URL.
   ///
-  /// @param failures whether it receives failures rather than successes
+  /// @param failures whether the destination is notified of failures rather than successes
   /// @throws InvalidFieldException if the fields contradict each other
   @Nullable NoticeDestination destination(boolean failures) {
     if (url == null || url.equals(NoticeRule.NOBODY)) {

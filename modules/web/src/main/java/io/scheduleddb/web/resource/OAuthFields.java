@@ -106,7 +106,8 @@ public final class OAuthFields {
     return text;
   }
 
-  /// The message omits the value, which is probably the secret itself.
+  /// Parses `client_secret`, which must refer to a stored secret. The error message omits the
+  /// invalid value, because that is probably the secret itself.
   private static String secret(JsonInput in) {
     String text = Scalars.word(in, MAX_LENGTH);
     if (!text.matches("\\{secret:[^{}]*}") || !SecretText.hasSecret(text)) {

@@ -69,7 +69,7 @@ public final class QueueFields {
   private @Nullable NoticeRule onFailure;
   private @Nullable NoticeRule onSuccess;
 
-  /// Null if the request doesn't specify it.
+  /// Whether to pause the queue; null if the request doesn't say.
   public @Nullable Boolean paused;
 
   private static final class RateFields {
