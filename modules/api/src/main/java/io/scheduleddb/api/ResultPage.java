@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> the item type
 /// @param <K> the cursor type
 /// @param items the items in order, which one thread may iterate once. The iterator throws if an
-///     item fails to load
+///   item fails to load
 /// @param read whether all items are already in memory
 /// @param next the cursor after which the list continues; null on the last page
 public record ResultPage<T, K>(Iterator<T> items, boolean read, @Nullable K next) {

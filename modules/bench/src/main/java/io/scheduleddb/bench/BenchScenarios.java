@@ -133,10 +133,10 @@ final class BenchScenarios {
     return Math.round(Median.of(readings));
   }
 
-  /// Measures recurring jobs that become due one after another. Options:
-  /// `--rate --seconds --jobs --warmup`. No job is due twice during the measurement, but each
-  /// execution computes and stores the job's next scheduled time. The jobs aren't created in the
-  /// order in which they are due, so consecutive executions are scattered across the store.
+  /// Measures recurring jobs that become due one after another. Options: `--rate --seconds --jobs
+  /// --warmup`. No job is due twice during the measurement, but each execution computes and stores
+  /// the job's next scheduled time. The jobs aren't created in the order in which they are due, so
+  /// consecutive executions are scattered across the store.
   String recurring() throws IOException, InterruptedException, TimeoutException {
     int rate = options.number("rate", 2_000);
     int jobs = options.number("jobs", 1_000_000);

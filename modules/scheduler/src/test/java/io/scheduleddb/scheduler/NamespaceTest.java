@@ -129,7 +129,7 @@ class NamespaceTest {
     String after = "";
     while (seen.size() < 3) {
       String last = after;
-      NamespaceService.Shown next =
+      NamespaceService.Details next =
           simulation
               .askServices(
                   services -> services.namespaces().namespaces(last, 1, Consistency.LINEARIZABLE))
@@ -267,7 +267,7 @@ class NamespaceTest {
 
   @Test
   void jobsWithoutAQueueShareKeysWithinTheirNamespace() {
-    NamespaceService.Shown shown =
+    NamespaceService.Details shown =
         simulation.askServices(
             services -> services.namespaces().namespace(BILLING, Consistency.LINEARIZABLE));
     assertEquals(0, shown.jobs());

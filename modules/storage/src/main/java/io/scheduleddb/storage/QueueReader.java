@@ -78,7 +78,7 @@ final class QueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public List<Queue> watched(int limit) {
+  public List<Queue> monitored(int limit) {
     return read(session -> {
       QueueTable queues = new QueueTable(session);
       QueueTicketTable tickets = new QueueTicketTable(session);

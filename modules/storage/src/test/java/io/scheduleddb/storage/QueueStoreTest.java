@@ -216,12 +216,12 @@ class QueueStoreTest extends StoreContract {
     put(turn(5, new QueuePlacement("busy", 5, "k"), 1, Stage.UP));
     Queue none = Queue.unlimited("");
     List<Queue> waiting = List.of(none, LIMITED, Queue.unlimited("sms"));
-    assertEquals(waiting, reader().watched(3));
-    assertEquals(waiting.subList(0, 2), reader().watched(2));
+    assertEquals(waiting, reader().monitored(3));
+    assertEquals(waiting.subList(0, 2), reader().monitored(2));
     List<Queue> all = new ArrayList<>(waiting);
     all.addAll(List.of(Queue.unlimited("fax"), Queue.unlimited("telex")));
-    assertEquals(all.subList(0, 4), reader().watched(4));
-    assertEquals(all, reader().watched(9));
+    assertEquals(all.subList(0, 4), reader().monitored(4));
+    assertEquals(all, reader().monitored(9));
   }
 
   @Test

@@ -39,7 +39,7 @@ public record InMemoryNamespaces(
   }
 
   @Override
-  public Shown namespace(NamespaceName name, Consistency consistency) {
+  public Details namespace(NamespaceName name, Consistency consistency) {
     require(name);
     return shown(
         namespaces.getOrDefault(
@@ -48,16 +48,17 @@ public record InMemoryNamespaces(
                 name, Quota.NONE, false, InMemoryScheduling.NOW, InMemoryScheduling.NOW)));
   }
 
-  private Shown shown(Namespace namespace) {
-    return new Shown(
+  private Details shown(Namespace namespace) {
+    return new Details(
         namespace,
         counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum(),
         new Usage(Map.of(Usage.Kind.JOBS, 300L, Usage.Kind.HISTORY, 120L)));
   }
 
   @Override
-  public Page<Shown> namespaces(String after, int limit, Consistency consistency) {
-    List<Shown> all = namespaces.tailMap(after, false).values().stream().map(this::shown).toList();
+  public Page<Details> namespaces(String after, int limit, Consistency consistency) {
+    List<Details> all =
+        namespaces.tailMap(after, false).values().stream().map(this::shown).toList();
     return new Page<>(all.subList(0, Math.min(limit, all.size())), all.size() > limit);
   }
 

@@ -58,19 +58,19 @@ public final class InMemoryQueues implements QueueService {
   }
 
   @Override
-  public Shown queue(String name, Consistency consistency) {
-    return new Shown(settings(name), LOAD);
+  public Details queue(String name, Consistency consistency) {
+    return new Details(settings(name), LOAD);
   }
 
   @Override
-  public Page<Shown> watched() {
+  public Page<Details> monitored() {
     return queues("", 2, Consistency.LOCAL);
   }
 
   @Override
-  public Page<Shown> queues(String after, int limit, Consistency consistency) {
-    List<Shown> all =
-        queues.tailMap(after, false).values().stream().map(q -> new Shown(q, LOAD)).toList();
+  public Page<Details> queues(String after, int limit, Consistency consistency) {
+    List<Details> all =
+        queues.tailMap(after, false).values().stream().map(q -> new Details(q, LOAD)).toList();
     return new Page<>(all.subList(0, Math.min(limit, all.size())), all.size() > limit);
   }
 }

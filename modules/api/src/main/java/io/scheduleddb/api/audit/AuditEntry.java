@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// @param subject the affected resource, such as a job ID or queue name; null if there is no single
 ///   named resource
 /// @param count the number of resources that were changed or, for a rejection, the number of
-///     similar requests that were rejected
+///   similar requests that were rejected
 public record AuditEntry(
     AuditedRequest request, @Nullable String subject, Result result, int count) {
 

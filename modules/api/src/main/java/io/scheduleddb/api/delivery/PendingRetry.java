@@ -5,7 +5,7 @@ import java.time.Instant;
 /// The next attempt of an execution whose earlier attempts have failed.
 ///
 /// @param nextAttemptAt when the backoff ends; in the past if the attempt is in flight or is being
-///     delayed
+///   delayed
 /// @param attemptsMade the number of failed attempts, counted from the last redelivery if there was
 ///   one
 /// @param attemptsLimit the job's `max_attempts`, or `attemptsMade + 1` if that is higher. The

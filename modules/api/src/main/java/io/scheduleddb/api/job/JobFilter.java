@@ -77,7 +77,7 @@ public record JobFilter(
   /// Returns whether a job meets every condition.
   ///
   /// @param hasRetry looks up whether the job has a pending retry; called only if the filter sets
-  ///     `retrying`
+  ///   `retrying`
   public boolean shows(Job job, BooleanSupplier hasRetry) {
     return shows(job) && (retrying == null || retrying == hasRetry.getAsBoolean());
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// for a call.
 ///
 /// @param clientSecret a `{secret:NAME}` placeholder, which is replaced with the secret's value
-///     only while a call is being made
+///   only while a call is being made
 /// @param scope space-separated scopes; empty for none
 /// @param audience the `audience` parameter, which Auth0 requires; empty for none
 /// @param resource the `resource` parameter (RFC 8707); empty for none

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param jitter whether the delay is chosen at random between zero and the backoff ("full
 ///   jitter"), so that calls that failed together aren't retried together
 /// @param maxAge the maximum time from the scheduled time to the start of a retry; null for no
-///     limit
+///   limit
 /// @param on the failures to retry
 public record RetryPolicy(
     int maxAttempts,

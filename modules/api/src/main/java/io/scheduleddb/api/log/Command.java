@@ -94,7 +94,7 @@ public sealed interface Command {
   /// @param due times of the old schedule up to `from` that must be delivered, but were never
   ///   scheduled because no node was delivering
   /// @param missed times of the old schedule that were never scheduled either, but that the misfire
-  ///     policy drops
+  ///   policy drops
   record ReplaceJob(
       CreateJob job, Instant from, List<Instant> inFlight, List<Instant> due, List<Instant> missed)
       implements Client {

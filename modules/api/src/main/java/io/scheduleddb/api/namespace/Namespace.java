@@ -8,7 +8,7 @@ import java.time.Instant;
 ///
 /// @param deleting whether the namespace and its content are being deleted
 /// @param notices the notification rules for jobs that neither have their own rules nor inherit any
-///     from a queue
+///   from a queue
 public record Namespace(
     NamespaceName name,
     Quota quota,

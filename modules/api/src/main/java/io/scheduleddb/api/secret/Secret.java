@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A stored secret. Its values can be decrypted only with the nodes' key.
 ///
 /// @param values the encrypted values, newest first. After a rotation, the older values keep
-///     signing calls for a while
+///   signing calls for a while
 public record Secret(String name, List<Sealed> values, Instant createdAt, Instant updatedAt) {
   /// The maximum length of a value, in characters.
   public static final int MAX_LENGTH = 4_096;

@@ -28,10 +28,10 @@ public interface NamespaceService {
   /// @param whole whether to delete it even if it has jobs
   boolean delete(NamespaceName name, boolean whole);
 
-  Shown namespace(NamespaceName name, Consistency consistency);
+  Details namespace(NamespaceName name, Consistency consistency);
 
   /// Returns the namespaces after `after`, ordered by name.
-  Page<Shown> namespaces(String after, int limit, Consistency consistency);
+  Page<Details> namespaces(String after, int limit, Consistency consistency);
 
   /// Returns the names of all namespaces but the default one, without reading their usage.
   List<NamespaceName> names();
@@ -46,5 +46,5 @@ public interface NamespaceService {
   Map<JobStatus, Long> counts(NamespaceName name);
 
   /// A namespace with its job count and storage usage.
-  record Shown(Namespace namespace, long jobs, Usage usage) {}
+  record Details(Namespace namespace, long jobs, Usage usage) {}
 }

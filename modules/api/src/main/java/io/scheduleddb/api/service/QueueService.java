@@ -28,7 +28,7 @@ public interface QueueService {
 
   Queue resume(String name);
 
-  Shown queue(String name, Consistency consistency);
+  Details queue(String name, Consistency consistency);
 
   /// Returns the settings of a queue from this node's store, without counting its load.
   Queue settings(String name);
@@ -37,12 +37,12 @@ public interface QueueService {
   List<Queue> settings(NamespaceName namespace);
 
   /// Returns the queues after `after`, ordered by name.
-  Page<Shown> queues(String after, int limit, Consistency consistency);
+  Page<Details> queues(String after, int limit, Consistency consistency);
 
-  /// Returns the queues to monitor, from this node's [QueueStore.Reader#watched]. The result is
+  /// Returns the queues to monitor, from this node's [QueueStore.Reader#monitored]. The result is
   /// cached, so frequent calls are cheap.
-  Page<Shown> watched();
+  Page<Details> monitored();
 
   /// A queue with its current load.
-  record Shown(Queue queue, QueueStore.Load load) {}
+  record Details(Queue queue, QueueStore.Load load) {}
 }

@@ -86,7 +86,7 @@ public interface QueueStore {
     /// Returns the queues to monitor: first those with waiting occurrences (including those waiting
     /// for a key), then the others that have settings. Each group is ordered by name. The unnamed
     /// queue represents jobs without a queue.
-    List<Queue> watched(int limit);
+    List<Queue> monitored(int limit);
   }
 
   /// The state of an occurrence and its queue.

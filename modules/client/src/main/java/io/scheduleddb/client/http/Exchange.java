@@ -240,8 +240,8 @@ final class Exchange {
   }
 
   /**
-   * Returns whether too little time would remain for another attempt after waiting
-   * {@code backoffMs}. Starting an attempt that cannot finish would only make the result uncertain.
+   * Returns whether too little time would remain for another attempt after waiting {@code
+   * backoffMs}. Starting an attempt that cannot finish would only make the result uncertain.
    */
   private boolean isLate(long backoffMs) {
     long leastNanos = call.timeLimit().toNanos() / 20;

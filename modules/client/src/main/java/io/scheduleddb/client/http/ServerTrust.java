@@ -73,8 +73,8 @@ public final class ServerTrust {
   }
 
   /**
-   * Returns the trust managers for {@code store}, or for the platform's trust store if
-   * {@code store} is null.
+   * Returns the trust managers for {@code store}, or for the platform's trust store if {@code
+   * store} is null.
    */
   private static TrustManager[] managers(@Nullable KeyStore store) throws GeneralSecurityException {
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");

@@ -8,13 +8,13 @@ import java.util.List;
 ///
 /// @param round the interval between peer scans during cluster formation
 /// @param look how long a scan waits for responses; a response that arrives later counts toward the
-///     next scan
+///   next scan
 /// @param maxPeers the maximum number of addresses per scan; the rest count as unresponsive
 /// @param step the interval between membership checks
 /// @param change the timeout for one membership change, after which the change is retried. Most of
 ///   this time is needed for a new member to catch up
 /// @param request how long a request from a user or node may take, including its wait in the queue
-///     and the change itself
+///   and the change itself
 /// @param retry how long such a request is retried while it cannot be served; longer than an
 ///   election
 /// @param maxRequests the maximum number of requests queued at the leader; each blocks a thread

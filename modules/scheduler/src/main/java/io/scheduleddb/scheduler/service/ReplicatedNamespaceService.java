@@ -35,7 +35,7 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
   }
 
   @Override
-  public Shown namespace(NamespaceName name, Consistency consistency) {
+  public Details namespace(NamespaceName name, Consistency consistency) {
     commandClient.catchUp(consistency);
     Namespace namespace = found(name);
     if (namespace == null) {
@@ -52,13 +52,14 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
         : namespace;
   }
 
-  private Shown shown(Namespace namespace) {
+  private Details shown(Namespace namespace) {
     long jobs = counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum();
-    return new Shown(namespace, jobs, commandClient.reader().namespaces().usage(namespace.name()));
+    return new Details(
+        namespace, jobs, commandClient.reader().namespaces().usage(namespace.name()));
   }
 
   @Override
-  public Page<Shown> namespaces(String after, int limit, Consistency consistency) {
+  public Page<Details> namespaces(String after, int limit, Consistency consistency) {
     commandClient.catchUp(consistency);
     TreeMap<String, Namespace> found = new TreeMap<>();
     commandClient

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// Serves requests for queues.
 public final class ReplicatedQueueService implements QueueService {
   /// The maximum number of queues with metrics. Each adds a few time series per node.
-  static final int MAX_WATCHED = 100;
+  static final int MAX_MONITORED_QUEUES = 100;
 
   /// How long the metrics of queues are cached. Counting the waiting occurrences scans their rows,
   /// which takes up to 35 ms for 60,000 of them.
-  static final Duration WATCH_INTERVAL = Duration.ofSeconds(5);
+  static final Duration METRICS_INTERVAL = Duration.ofSeconds(5);
 
   /// The maximum number of queues that are read to find those of one namespace.
   private static final int MAX_SCANNED = 20_000;
@@ -31,13 +31,13 @@ public final class ReplicatedQueueService implements QueueService {
   private final CommandClient commandClient;
   private final Courier courier;
   private final InstantSource clock;
-  private final CachedValue<Page<Shown>> watched;
+  private final CachedValue<Page<Details>> monitored;
 
   public ReplicatedQueueService(CommandClient commandClient, Courier courier, InstantSource clock) {
     this.commandClient = commandClient;
     this.courier = courier;
     this.clock = clock;
-    this.watched = new CachedValue<>(WATCH_INTERVAL, clock, this::watch);
+    this.monitored = new CachedValue<>(METRICS_INTERVAL, clock, this::loadMonitored);
   }
 
   @Override
@@ -72,7 +72,7 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   @Override
-  public Shown queue(String name, Consistency consistency) {
+  public Details queue(String name, Consistency consistency) {
     commandClient.catchUp(consistency);
     return shown(settings(name));
   }
@@ -91,28 +91,30 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   @Override
-  public Page<Shown> queues(String after, int limit, Consistency consistency) {
+  public Page<Details> queues(String after, int limit, Consistency consistency) {
     commandClient.catchUp(consistency);
     var found = commandClient.reader().queues().queues(after, limit + 1);
     return CommandClient.page(found.stream().map(this::shown).toList(), limit);
   }
 
   @Override
-  public Page<Shown> watched() {
-    return watched.now();
+  public Page<Details> monitored() {
+    return monitored.now();
   }
 
-  private Page<Shown> watch() {
+  private Page<Details> loadMonitored() {
     Page<Queue> found =
-        CommandClient.page(commandClient.reader().queues().watched(MAX_WATCHED + 1), MAX_WATCHED);
+        CommandClient.page(
+            commandClient.reader().queues().monitored(MAX_MONITORED_QUEUES + 1),
+            MAX_MONITORED_QUEUES);
     return new Page<>(found.items().stream().map(this::shown).toList(), found.more());
   }
 
-  private Shown shown(Queue queue) {
+  private Details shown(Queue queue) {
     QueueStore.Load load = commandClient.reader().queues().load(queue.name());
     Instant held = load.heldUntil();
     boolean over = held != null && !held.isAfter(clock.instant());
-    return new Shown(
+    return new Details(
         queue, over ? new QueueStore.Load(load.waiting(), load.inFlight(), load.oldest()) : load);
   }
 }

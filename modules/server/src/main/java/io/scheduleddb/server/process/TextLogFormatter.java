@@ -5,8 +5,8 @@ import io.scheduleddb.api.JsonText;
 import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 
-/// Formats each record as one line of text, such as
-/// `2026-01-02T03:04:05.006Z info scheduled-db: message event=leads term=7`.
+/// Formats each record as one line of text, such as `2026-01-02T03:04:05.006Z info scheduled-db:
+/// message event=leads term=7`.
 final class TextLogFormatter extends LogFormatter {
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"=]]+");
 

@@ -100,7 +100,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public List<Queue> watched(int limit) {
+  public List<Queue> monitored(int limit) {
     return store.committed(tables -> {
       Stream<String> waiting =
           tables.turns.values().stream()

@@ -60,15 +60,15 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
   }
 
   @Override
-  public Shown queue(String name, Consistency consistency) {
+  public Details queue(String name, Consistency consistency) {
     require(name);
     return all.queue(name, consistency);
   }
 
   @Override
-  public Page<Shown> queues(String after, int limit, Consistency consistency) {
+  public Page<Details> queues(String after, int limit, Consistency consistency) {
     List<String> remaining = names.stream().filter(name -> name.compareTo(after) > 0).toList();
-    List<Shown> shown =
+    List<Details> shown =
         remaining.stream().limit(limit).map(name -> all.queue(name, consistency)).toList();
     return new Page<>(shown, remaining.size() > limit);
   }
@@ -85,7 +85,7 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
   }
 
   @Override
-  public Page<Shown> watched() {
+  public Page<Details> monitored() {
     throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all queues");
   }
 }

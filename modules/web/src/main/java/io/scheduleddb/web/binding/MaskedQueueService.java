@@ -40,12 +40,12 @@ record MaskedQueueService(QueueService all) implements QueueService {
   }
 
   @Override
-  public Shown queue(String name, Consistency consistency) {
+  public Details queue(String name, Consistency consistency) {
     return masked(all.queue(name, consistency));
   }
 
   @Override
-  public Page<Shown> queues(String after, int limit, Consistency consistency) {
+  public Page<Details> queues(String after, int limit, Consistency consistency) {
     return masked(all.queues(after, limit, consistency));
   }
 
@@ -60,15 +60,15 @@ record MaskedQueueService(QueueService all) implements QueueService {
   }
 
   @Override
-  public Page<Shown> watched() {
-    return masked(all.watched());
+  public Page<Details> monitored() {
+    return masked(all.monitored());
   }
 
-  private static Page<Shown> masked(Page<Shown> page) {
+  private static Page<Details> masked(Page<Details> page) {
     return new Page<>(page.items().stream().map(MaskedQueueService::masked).toList(), page.more());
   }
 
-  private static Shown masked(Shown shown) {
-    return new Shown(NoticeMask.of(shown.queue()), shown.load());
+  private static Details masked(Details shown) {
+    return new Details(NoticeMask.of(shown.queue()), shown.load());
   }
 }

@@ -11,7 +11,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.api.service.NamespaceService.Shown;
+import io.scheduleddb.api.service.NamespaceService.Details;
 import io.scheduleddb.web.access.AccessRights;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.http.ApiRequest;
@@ -74,7 +74,7 @@ public final class NamespaceEndpoints {
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     var consistency = exchange.awaitConsistency();
     String after = Cursor.text(query);
-    Page<Shown> page =
+    Page<Details> page =
         exchange.rights().mayEnter(null)
             ? namespaces(exchange).namespaces(after, limit, consistency)
             : NamespacePages.named(
@@ -99,7 +99,7 @@ public final class NamespaceEndpoints {
     return new NamespaceName(exchange.rawId());
   }
 
-  private static void write(Shown shown, AccessRights rights, JsonBuffer out) {
+  private static void write(Details shown, AccessRights rights, JsonBuffer out) {
     write(shown.namespace(), rights, out.open('{'));
     out.name("jobs").number(shown.jobs());
     out.name("bytes").number(shown.usage().total()).name("bytes_by_kind").open('{');

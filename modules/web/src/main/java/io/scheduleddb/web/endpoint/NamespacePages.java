@@ -7,7 +7,7 @@ import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.api.service.NamespaceService.Shown;
+import io.scheduleddb.api.service.NamespaceService.Details;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -90,13 +90,13 @@ final class NamespacePages {
   }
 
   /// Returns a page of the namespaces with these names, looking up each one.
-  static Page<Shown> named(
+  static Page<Details> named(
       NamespaceService namespaces,
       SortedSet<String> names,
       String after,
       int limit,
       Consistency consistency) {
-    List<Shown> found = new ArrayList<>();
+    List<Details> found = new ArrayList<>();
     for (String name : names.tailSet(after + '\0')) {
       try {
         found.add(namespaces.namespace(new NamespaceName(name), consistency));

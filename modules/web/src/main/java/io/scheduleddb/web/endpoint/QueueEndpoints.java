@@ -74,7 +74,7 @@ public final class QueueEndpoints {
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     QueueService queues = exchange.parts().services().queues();
     Consistency consistency = exchange.awaitConsistency();
-    Page<QueueService.Shown> page =
+    Page<QueueService.Details> page =
         NamespacePages.of(
             exchange.in(),
             Cursor.text(query),
@@ -85,7 +85,7 @@ public final class QueueEndpoints {
         exchange, "queues", page, QueueEndpoints::write, shown -> shown.queue().name());
   }
 
-  private static void write(QueueService.Shown shown, JsonBuffer out) {
+  private static void write(QueueService.Details shown, JsonBuffer out) {
     QueueStore.Load load = shown.load();
     settings(shown.queue(), out.open('{')).name("waiting").number(load.waiting());
     if (load.oldest() != null) {

@@ -3,7 +3,7 @@ package io.scheduleddb.web.observe;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.api.service.NamespaceService.Shown;
+import io.scheduleddb.api.service.NamespaceService.Details;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -37,18 +37,19 @@ final class NamespaceGauges {
   }
 
   void show(NamespaceService namespaces) {
-    List<Shown> all = namespaces.namespaces("", MAX_EXAMINED, Consistency.LOCAL).items();
+    List<Details> all = namespaces.namespaces("", MAX_EXAMINED, Consistency.LOCAL).items();
     boolean many = namespaces.areMany();
-    List<Shown> byJobs = many ? largest(all, Shown::jobs) : List.of();
-    show(jobs, byJobs, Shown::jobs);
+    List<Details> byJobs = many ? largest(all, Details::jobs) : List.of();
+    show(jobs, byJobs, Details::jobs);
     showLimits(limits, byJobs, Quota::maxJobs);
     boolean limited = all.stream().anyMatch(each -> each.namespace().quota().maxBytes() > 0);
-    List<Shown> byBytes = many || limited ? largest(all, each -> each.usage().total()) : List.of();
+    List<Details> byBytes =
+        many || limited ? largest(all, each -> each.usage().total()) : List.of();
     show(bytes, byBytes, each -> each.usage().total());
     showLimits(byteLimits, byBytes, Quota::maxBytes);
   }
 
-  private static List<Shown> largest(List<Shown> all, ToLongFunction<Shown> size) {
+  private static List<Details> largest(List<Details> all, ToLongFunction<Details> size) {
     return all.stream()
         .sorted(Comparator.comparingLong(size).reversed())
         .limit(MAX_REPORTED)
@@ -56,7 +57,7 @@ final class NamespaceGauges {
   }
 
   private static void showLimits(
-      DynamicGauges gauges, List<Shown> namespaces, ToLongFunction<Quota> limit) {
+      DynamicGauges gauges, List<Details> namespaces, ToLongFunction<Quota> limit) {
     show(
         gauges,
         namespaces.stream()
@@ -66,7 +67,7 @@ final class NamespaceGauges {
   }
 
   private static void show(
-      DynamicGauges gauges, List<Shown> namespaces, ToDoubleFunction<Shown> value) {
+      DynamicGauges gauges, List<Details> namespaces, ToDoubleFunction<Details> value) {
     gauges.show(
         namespaces.stream()
             .collect(

@@ -21,7 +21,7 @@ record NodeReading(
     DeliveryState deliveries,
     ClusterView view,
     NodeServices.Storage storage,
-    Page<QueueService.Shown> queues,
+    Page<QueueService.Details> queues,
     Instant at) {
 
   static NodeReading of(NodeServices node) {
@@ -32,7 +32,7 @@ record NodeReading(
         node.services().deliveries().storedState(),
         node.replicator().view(),
         node.storage().get(),
-        node.services().queues().watched(),
+        node.services().queues().monitored(),
         node.clock().instant());
   }
 

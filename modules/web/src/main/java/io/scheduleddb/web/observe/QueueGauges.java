@@ -1,6 +1,6 @@
 package io.scheduleddb.web.observe;
 
-import io.scheduleddb.api.service.QueueService.Shown;
+import io.scheduleddb.api.service.QueueService.Details;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -39,7 +39,7 @@ final class QueueGauges {
 
   /// Updates the gauges from `reading`.
   void show(NodeReading reading) {
-    List<Shown> queues = reading.queues().items();
+    List<Details> queues = reading.queues().items();
     waiting.show(values(queues, shown -> true, shown -> shown.load().waiting()));
     oldest.show(values(queues, shown -> true, shown -> reading.age(shown.load().oldest())));
     inFlight.show(
@@ -48,7 +48,7 @@ final class QueueGauges {
   }
 
   private static Map<String, Double> values(
-      List<Shown> queues, Predicate<Shown> which, ToDoubleFunction<Shown> value) {
+      List<Details> queues, Predicate<Details> which, ToDoubleFunction<Details> value) {
     return queues.stream()
         .filter(which)
         .collect(Collectors.toMap(shown -> shown.queue().name(), value::applyAsDouble));

@@ -93,7 +93,7 @@ class NamespacePagesTest {
                   return namespaces.namespace((NamespaceName) arguments[0], Consistency.LOCAL);
                 });
 
-    Page<NamespaceService.Shown> page =
+    Page<NamespaceService.Details> page =
         NamespacePages.named(
             counted, new TreeSet<>(Set.of("gone", "n4", "n7", "n9")), "", 2, Consistency.LOCAL);
 
