@@ -166,6 +166,12 @@ class CrontabImporterTest {
           export N=`date`; echo "start $N" >> a.log && python runner.py  ^ runner
           if [ -f .env ]; then . ./.env; fi && uv run python check.py    ^ check
           test -x /usr/sbin/anacron || run-parts /etc/cron.daily         ^ run-parts
+          sleep $(( RANDOM \\% 600 )) && /opt/renew.sh                   ^ renew
+          sleep $(( ( RANDOM % 60 ) + 1 ))m && /opt/renew.sh             ^ renew
+          curl -H "X-Key: $KEY" "${BASE}/api/expire?all=1" >> $LOGS/a    ^ expire
+          curl -sSo $DIR/out.json -d @$DIR/in.json "$APP"/jobs/sync      ^ sync
+          wget -qO- $HOST:$PORT/cron.php                                 ^ cron
+          curl -u $LOGIN "$DAILY_REPORT_URL"                             ^ daily_report
           """)
   void theIdNamesTheScript(String command, String id) {
     assertEquals(id, only(read("@daily " + command)).id());

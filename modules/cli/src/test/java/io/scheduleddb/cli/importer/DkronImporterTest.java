@@ -130,4 +130,21 @@ class DkronImporterTest {
     assertJob("timeout: 30s", job);
     assertMentions("timeout 10s is not a number of seconds", job.notes());
   }
+
+  @Test
+  void aJobWithoutAnExecutorRunsItsCommand() {
+    String fields = "schedule: '@daily', timezone: Asia/Tokyo, retries: 1, command: 'echo $A', ";
+    ImportedJob job = only(read(fields + "shell: true, environment_variables: ['A=1,2']"));
+    assertJob("{time_zone: Asia/Tokyo, retry: {max_attempts: 2}}", job);
+    assertCommand("{run: echo $A, environment: {A: '1,2'}}", job);
+    assertEquals(List.of(), job.notes());
+    assertEquals("echo '$A'", only(read(fields + "shell: false")).command().getString("run"));
+  }
+
+  @Test
+  void aJobWithoutAnExecutorIsSkippedIfItsDayFieldsHadAnotherMeaning() {
+    assertSkipped("both day fields", read("schedule: 0 0 6 */2 * MON, command: date"));
+    assertSkipped("both day fields", read("schedule: 0 0 6 1 * */2, command: date"));
+    assertEquals("report", only(read("schedule: 0 0 6 */2 * *, command: date")).id());
+  }
 }

@@ -166,4 +166,24 @@ class EventBridgeImporterTest {
     ImportResult result = read(first + "\uFEFF" + first.replace("\"close\"", "\"open\""));
     assertEquals(List.of("close", "open"), ids(result));
   }
+
+  @Test
+  void acronymsInParameterNamesAreSpelledAsTheCliRequires() {
+    String sdk = "arn:aws:scheduler:::aws-sdk:";
+    String input = ", \"Input\": \"{\\\"%s\\\": \\\"DbName\\\"}\"";
+    ImportResult result =
+        read(
+            schedule(
+                "rate(1 day)",
+                sdk + "rds:stopDBInstance",
+                input.formatted("DbInstanceIdentifier")));
+    assertCommand("input: '{\"DBInstanceIdentifier\":\"DbName\"}'", only(result));
+    assertMentions("check the input of each command", result.notes());
+    assertCommand(
+        "input: '{\"enableECSManagedTags\":\"DbName\"}'",
+        only(
+            read(
+                schedule(
+                    "rate(1 day)", sdk + "ecs:runTask", input.formatted("EnableEcsManagedTags")))));
+  }
 }

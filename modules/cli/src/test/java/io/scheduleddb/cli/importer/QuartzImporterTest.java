@@ -184,4 +184,16 @@ class QuartzImporterTest {
     assertTrue(
         assertThrows(CliException.class, () -> read(text)).text().contains("FROM QRTZ_TRIGGERS"));
   }
+
+  @Test
+  void aRequestForRecoveryIsReported() {
+    String file = xml(trigger("cron", "<cron-expression>0 0 9 * * ?</cron-expression>"));
+    String recover = file.replace("</job-class>", "</job-class><recover>%s</recover>");
+    assertMentions("recovery is not imported", only(read(recover.formatted(true))).notes());
+    assertEquals(only(read(file)).notes(), only(read(recover.formatted(false))).notes());
+    assertMentions(
+        "recovery is not imported", only(read(row(CRON + ", REQUESTS_RECOVERY: '1'"))).notes());
+    assertEquals(
+        only(read(row(CRON))).notes(), only(read(row(CRON + ", REQUESTS_RECOVERY: '0'"))).notes());
+  }
 }

@@ -67,4 +67,15 @@ class VercelImporterTest {
             .text()
             .contains("\"crons\""));
   }
+
+  @Test
+  void aTimeLimitAppliesToTheRoutesOfARouteGroup() {
+    String file =
+        """
+        functions: {'app/(admin)/(jobs)/api/cron/**/*.ts': {maxDuration: 600}}
+        crons: [{path: %s, schedule: 0 5 * * *}]
+        """;
+    assertJob("timeout: 10m", only(read(file.formatted("/api/cron/mail/send"))));
+    assertJob("timeout: 15m", only(read(file.formatted("/api/other"))));
+  }
 }

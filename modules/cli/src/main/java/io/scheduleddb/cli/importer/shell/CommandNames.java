@@ -2,12 +2,17 @@ package io.scheduleddb.cli.importer.shell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Finds the words that best describe a shell command, for use in its job's ID.
 public final class CommandNames {
+  /// The name of a command in which no program was found.
+  public static final String UNNAMED = "job";
+
   /// Programs that run the program or script that follows them.
   private static final Pattern LAUNCHER =
       Pattern.compile(
@@ -30,6 +35,16 @@ public final class CommandNames {
   private static final Pattern URL =
       Pattern.compile("\\b(?:curl|wget)\\s.*?://[^/\\s]+/([\\w./-]*\\w)");
 
+  /// A URL whose scheme and host come from a variable, as in `"${BASE}/jobs/run"`. The variable
+  /// must not be the value of an option that takes a file.
+  private static final Pattern VARIABLE_URL =
+      Pattern.compile(
+          "(?<!\\s-[a-zA-Z]{0,8}[oOKTbcDEP]|--output|--config|--cacert|--cert|--key|-file|\\s)"
+              + "\\s+\"?\\$\\{?\\w+\\}?\"?(?::[^/\\s]+)?/([\\w./-]*\\w)");
+
+  /// A variable that holds a whole URL, judging by its name, as in `$REPORT_URL`.
+  private static final Pattern URL_VARIABLE = Pattern.compile("\\$\\{?(\\w+)_URL\\b");
+
   /// Options of launchers whose value is not the program.
   private static final Pattern OPTION_WITH_VALUE =
       Pattern.compile("-u|--user|-cp|--env-file|--project-directory|--profile");
@@ -45,9 +60,10 @@ public final class CommandNames {
   public static List<String> of(String command) {
     String plain =
         command
+            .replaceAll("\\$\\(\\(.*?(\\)\\)|$)", "")
             .replaceAll("`[^`]*`|\\$\\([^()]*\\)", "")
             .replaceAll("[12&]?>[>&]?\\s*[^\\s;&|]+|\\s#.*", " ");
-    String launcher = "job";
+    String launcher = UNNAMED;
     List<String> logging = List.of();
     for (String part : plain.split("[;|&()]+", -1)) {
       List<String> names = new ArrayList<>();
@@ -67,9 +83,8 @@ public final class CommandNames {
         }
         previous = word;
       }
-      Matcher url = URL.matcher(part);
-      if (!names.isEmpty() && names.getFirst().matches("curl|wget") && url.find()) {
-        return List.of(withoutExtension(fileName(url.group(1))));
+      if (!names.isEmpty() && names.getFirst().matches("curl|wget")) {
+        return urlName(part).map(List::of).orElse(names);
       }
       if (!names.isEmpty() && !LOGGING.contains(names.getFirst())) {
         return names;
@@ -77,6 +92,20 @@ public final class CommandNames {
       logging = logging.isEmpty() ? names : logging;
     }
     return logging.isEmpty() ? List.of(launcher) : logging;
+  }
+
+  /// Returns a name for the URL that a `curl` or `wget` command calls.
+  private static Optional<String> urlName(String command) {
+    for (Pattern pattern : List.of(URL, VARIABLE_URL)) {
+      Matcher url = pattern.matcher(command);
+      if (url.find()) {
+        return Optional.of(withoutExtension(fileName(url.group(1))));
+      }
+    }
+    Matcher variable = URL_VARIABLE.matcher(command);
+    return variable.find()
+        ? Optional.of(variable.group(1).toLowerCase(Locale.ROOT))
+        : Optional.empty();
   }
 
   /// Rejects words that are numbers, settings or lock files, and those that may hold credentials.

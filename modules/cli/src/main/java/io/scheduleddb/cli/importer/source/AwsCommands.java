@@ -4,11 +4,6 @@ import io.scheduleddb.cli.importer.entry.SourceFields;
 import io.scheduleddb.cli.importer.shell.ShellWords;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
-import jakarta.json.JsonArray;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonValue;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -23,11 +18,13 @@ final class AwsCommands {
   private static final Pattern UNIVERSAL =
       Pattern.compile("aws-sdk:([a-z0-9]+):([a-z][A-Za-z0-9]*)");
 
-  /// The services whose name and parameter names are the same in EventBridge and in the AWS CLI.
+  /// The supported services. Each has the same name in EventBridge and in the AWS CLI.
   private static final Set<String> UNIVERSAL_SERVICES =
       Set.of(
           "autoscaling",
+          "batch",
           "ec2",
+          "ecs",
           "elasticache",
           "glue",
           "rds",
@@ -36,13 +33,6 @@ final class AwsCommands {
           "sns",
           "sqs",
           "ssm");
-
-  /// The services whose parameters start with a lowercase letter in the AWS CLI only.
-  private static final Set<String> LOWERCASE_SERVICES = Set.of("batch", "ecs");
-
-  /// The parameters of those services whose keys are data.
-  private static final Set<String> MAPS =
-      Set.of("Parameters", "Tags", "Options", "Labels", "Annotations");
 
   private static final String INPUT = " \"$(cat)\"";
 
@@ -105,9 +95,7 @@ final class AwsCommands {
   /// Converts a universal target, such as `aws-sdk:rds:stopDBInstance`.
   private static String universal(String resource, String arn) {
     Matcher parts = UNIVERSAL.matcher(resource);
-    if (!parts.matches()
-        || !(UNIVERSAL_SERVICES.contains(parts.group(1))
-            || LOWERCASE_SERVICES.contains(parts.group(1)))) {
+    if (!parts.matches() || !UNIVERSAL_SERVICES.contains(parts.group(1))) {
       throw unsupported(arn);
     }
     String operation =
@@ -118,39 +106,6 @@ final class AwsCommands {
         + operation.toLowerCase(Locale.ROOT)
         + " --cli-input-json"
         + INPUT;
-  }
-
-  /// Returns a target's input as its command expects it.
-  static String input(String arn, String input) {
-    if (LOWERCASE_SERVICES.stream()
-        .noneMatch(service -> arn.contains(":aws-sdk:" + service + ":"))) {
-      return input;
-    }
-    return JsonDocuments.compact(withLowercaseNames(JsonDocuments.read(input, "Target.Input")));
-  }
-
-  private static JsonValue withLowercaseNames(JsonValue value) {
-    if (value instanceof JsonArray array) {
-      JsonArrayBuilder items = JsonDocuments.JSON.createArrayBuilder();
-      array.forEach(item -> items.add(withLowercaseNames(item)));
-      return items.build();
-    }
-    if (!(value instanceof JsonObject object)) {
-      return value;
-    }
-    JsonObjectBuilder members = JsonDocuments.JSON.createObjectBuilder();
-    object.forEach((name, member) ->
-        members.add(
-            lowercase(name),
-            MAPS.contains(name) && member instanceof JsonObject
-                ? member
-                : withLowercaseNames(member)));
-    return members.build();
-  }
-
-  /// Returns a parameter's name with its first letter in lowercase.
-  static String lowercase(String name) {
-    return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
   }
 
   private static CliException unsupported(String arn) {

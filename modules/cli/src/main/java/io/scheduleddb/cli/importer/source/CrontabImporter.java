@@ -184,6 +184,10 @@ public final class CrontabImporter {
       http = httpCommand(command);
     } catch (CliException e) {
       List<String> names = CommandNames.of(command.command());
+      if (names.equals(List.of(CommandNames.UNNAMED))) {
+        // An unescaped % may have ended the command before its program.
+        names = CommandNames.of(field);
+      }
       String longer = String.join("-", names.subList(0, Math.min(names.size(), 2)));
       String longest = String.join("-", names.subList(0, Math.min(names.size(), 4)));
       name(job, times, field, names.getFirst(), longer, longest);

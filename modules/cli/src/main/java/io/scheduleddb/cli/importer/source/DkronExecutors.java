@@ -97,15 +97,8 @@ final class DkronExecutors {
   }
 
   static List<String> shell(SourceFields config, String name, ImportedJob job) {
-    Map<String, String> environment = new LinkedHashMap<>();
-    for (String each : config.text("env").split(",", -1)) {
-      String[] parts = each.split("=", 2);
-      if (parts.length == 2 && !parts[0].isEmpty()) {
-        environment.put(parts[0], parts[1]);
-      } else if (!each.isEmpty()) {
-        job.note("executor_config.env has an item that is not NAME=value, which is not imported");
-      }
-    }
+    Map<String, String> environment =
+        environment(List.of(config.text("env").split(",", -1)), "executor_config.env", job);
     environment.put("ENV_JOB_NAME", name);
     String command = config.required("command");
     boolean shell = config.text("shell").matches("1|t|T|true|TRUE|True");
@@ -122,6 +115,31 @@ final class DkronExecutors {
     boolean limited = timeout.isPositive() && timeout.compareTo(Duration.ofMinutes(59)) < 0;
     job.timeout(limited ? timeout.plusSeconds(10) : timeout);
     return Retries.COMMAND_FAILURES;
+  }
+
+  /// Converts the command of a Dkron 0.x job, whose settings are fields of the job itself.
+  static List<String> legacyCommand(SourceFields source, ImportedJob job) {
+    String command = source.required("command");
+    String field = "environment_variables";
+    job.run(
+        new ReceiverCommand(source.flag("shell") ? command : withoutShell(command, job))
+            .environment(environment(source.texts(field), field, job)),
+        "it runs a shell command");
+    return Retries.COMMAND_FAILURES;
+  }
+
+  private static Map<String, String> environment(
+      List<String> items, String field, ImportedJob job) {
+    Map<String, String> environment = new LinkedHashMap<>();
+    for (String item : items) {
+      String[] parts = item.split("=", 2);
+      if (parts.length == 2 && !parts[0].isEmpty()) {
+        environment.put(parts[0], parts[1]);
+      } else if (!item.isEmpty()) {
+        job.note(field + " has an item that is not NAME=value, which is not imported");
+      }
+    }
+    return environment;
   }
 
   private static String payload(SourceFields config) {
@@ -162,7 +180,7 @@ final class DkronExecutors {
       }
     }
     if (quote != 0) {
-      throw CliException.badData("executor_config.command has an unterminated quote");
+      throw CliException.badData("its command has an unterminated quote");
     }
     addWord(word, words);
     return String.join(" ", words);

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Imports Dkron jobs from the response to `GET /v1/jobs`. Dkron doesn't catch up after an outage.
@@ -23,6 +24,11 @@ public final class DkronImporter {
   /// For each field of an expression, the number of values that `~` can have and the first one.
   private static final int[][] HASH_RANGES = {{60, 0}, {60, 0}, {24, 0}, {28, 1}, {12, 1}, {7, 0}};
 
+  /// An expression in which one day field has a step, such as `*/2`, and the other is restricted.
+  private static final Pattern STEP_WITH_OTHER_DAY_FIELD =
+      Pattern.compile(
+          "(\\S+\\s+){3}([*?]/\\S+\\s+\\S+\\s+(?![*?]$)\\S+|(?![*?]\\s)\\S+\\s+\\S+\\s+[*?]/\\S+)");
+
   private final ImportResult result;
 
   public DkronImporter(ImportResult result) {
@@ -31,11 +37,17 @@ public final class DkronImporter {
 
   /// @throws CliException if the text contains no Dkron job
   public void read(String text) {
-    List<JsonValue> jobs = SourceDocuments.read(text, EXPECTED, job -> job.has("executor"), result);
+    List<JsonValue> jobs =
+        SourceDocuments.read(text, EXPECTED, job -> job.has("executor") || isLegacy(job), result);
     for (int i = 0; i < jobs.size(); i++) {
       String name = SourceDocuments.view(jobs.get(i)).peek("name");
       result.add(SourceDocuments.origin("job", name, i), jobs.get(i), this::convert);
     }
+  }
+
+  /// Returns whether a job is in the format of Dkron 0.x, which has a command but no executor.
+  private static boolean isLegacy(SourceFields job) {
+    return !job.has("executor") && job.has("command") && job.has("schedule");
   }
 
   private void convert(SourceFields source, ImportedJob job) {
@@ -70,15 +82,20 @@ public final class DkronImporter {
       job.note(
           "tags is not imported: Dkron ran the job on each matching node, but it now runs once");
     }
-    SourceFields config = source.object("executor_config");
     List<String> failures =
-        switch (source.required("executor")) {
-          case "http" -> DkronExecutors.http(config, job);
-          case "shell" -> DkronExecutors.shell(config, name, job);
-          default -> throw source.invalid("executor", "http or shell");
-        };
+        isLegacy(source) ? DkronExecutors.legacyCommand(source, job) : executor(source, name, job);
     long attempts = source.count("retries", 0) + 1L;
     job.retry(new Retries(attempts, Duration.ofMillis(500), Duration.ofSeconds(5), failures, null));
+  }
+
+  /// Converts a job's executor, and returns the failures that Dkron retries.
+  private static List<String> executor(SourceFields source, String name, ImportedJob job) {
+    SourceFields config = source.object("executor_config");
+    return switch (source.required("executor")) {
+      case "http" -> DkronExecutors.http(config, job);
+      case "shell" -> DkronExecutors.shell(config, name, job);
+      default -> throw source.invalid("executor", "http or shell");
+    };
   }
 
   private void schedule(SourceFields source, String name, ImportedJob job) {
@@ -91,7 +108,15 @@ public final class DkronImporter {
       job.schedule().once(SourceTimes.instant(times.substring("@at ".length()), ZoneOffset.UTC));
       return;
     }
+    if (isLegacy(source) && STEP_WITH_OTHER_DAY_FIELD.matcher(times).matches()) {
+      throw CliException.badData(
+          "Dkron 0.x requires both day fields of \""
+              + times
+              + "\" to match, unlike later versions;"
+              + " create this job manually");
+    }
     if (times.matches("@(yearly|annually|monthly|weekly|daily|midnight|hourly)")
+        && !isLegacy(source)
         && !zone.isEmpty()) {
       job.note("Dkron ignores timezone for " + times + ", and uses the zone of its servers");
       zone = "";

@@ -28,7 +28,7 @@ final class EcsTask {
             .add("count", parameters.count("TaskCount", 1));
     for (String flag : List.of("EnableECSManagedTags", "EnableExecuteCommand")) {
       if (parameters.has(flag)) {
-        request.add(AwsCommands.lowercase(flag), parameters.flag(flag));
+        request.add(AwsParameters.lowercase(flag), parameters.flag(flag));
       }
     }
     addList(request, parameters, "CapacityProviderStrategy", "capacityProvider", "base", "weight");
@@ -51,7 +51,8 @@ final class EcsTask {
     for (String name : List.of("Subnets", "SecurityGroups")) {
       if (source.has(name)) {
         vpc.add(
-            AwsCommands.lowercase(name), JsonDocuments.JSON.createArrayBuilder(source.texts(name)));
+            AwsParameters.lowercase(name),
+            JsonDocuments.JSON.createArrayBuilder(source.texts(name)));
       }
     }
     return vpc;
@@ -62,7 +63,7 @@ final class EcsTask {
     if (parameters.has(name)) {
       JsonArrayBuilder list = JsonDocuments.JSON.createArrayBuilder();
       parameters.objects(name).forEach(item -> list.add(members(item, fields)));
-      request.add(AwsCommands.lowercase(name), list);
+      request.add(AwsParameters.lowercase(name), list);
     }
   }
 
@@ -73,7 +74,7 @@ final class EcsTask {
       if (source.has(name) && NUMBERS.contains(name)) {
         members.add(name, source.count(name, 0));
       } else if (source.has(name)) {
-        members.add(AwsCommands.lowercase(name), source.text(name));
+        members.add(AwsParameters.lowercase(name), source.text(name));
       }
     }
     return members;

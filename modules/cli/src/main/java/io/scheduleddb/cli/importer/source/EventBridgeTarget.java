@@ -96,7 +96,7 @@ final class EventBridgeTarget {
     }
     String input =
         target.has("Input")
-            ? AwsCommands.input(target.peek("Arn"), input())
+            ? AwsParameters.forCli(target.peek("Arn"), input())
             : universal || task ? "{}" : event();
     Map<String, String> placeholders = new TreeMap<>(ATTRIBUTES);
     placeholders
@@ -104,6 +104,9 @@ final class EventBridgeTarget {
         .removeIf(attribute -> !input.contains(attribute) || (rule && target.has("Input")));
     if (universal) {
       result.note("Universal targets run in the default region of the AWS CLI.");
+      result.note(
+          "The AWS CLI writes some acronyms in parameter names in uppercase, as in RoleARN. Only"
+              + " common RDS and ECS names are converted, so check the input of each command.");
     }
     if (!placeholders.isEmpty()) {
       job.note(

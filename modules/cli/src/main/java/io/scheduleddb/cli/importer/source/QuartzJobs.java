@@ -49,6 +49,13 @@ final class QuartzJobs {
     job.set("webhook_url", CallUrl.parse(called).toString());
   }
 
+  /// Reports that a Quartz job requests recovery, which the imported job doesn't provide.
+  static void noteRecovery(ImportedJob job) {
+    job.note(
+        "recovery is not imported: Quartz reran the job if the application crashed during it; to"
+            + " repeat a failed call, raise retry.max_attempts");
+  }
+
   /// Returns a trigger's time zone, which may be one of Java's three-letter IDs.
   ZoneId zone(String name) {
     if (name.isEmpty()) {

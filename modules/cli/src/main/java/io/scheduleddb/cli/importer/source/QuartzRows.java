@@ -81,8 +81,10 @@ final class QuartzRows {
         "prev_fire_time",
         "job_class_name",
         "is_durable",
-        "is_volatile",
-        "requests_recovery");
+        "is_volatile");
+    if (row.flag("requests_recovery")) {
+      QuartzJobs.noteRecovery(job);
+    }
     row.ignoreDefault("priority", "5");
     row.ignoreDefault("is_update_data", "false");
     row.ignoreDefault("is_update_data", "0");

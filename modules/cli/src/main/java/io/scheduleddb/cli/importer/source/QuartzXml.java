@@ -120,6 +120,9 @@ final class QuartzXml {
     }
     job.describe("description", detail.text("description"), 1_024);
     job.describe("description", trigger.text("description"), 1_024);
+    if (detail.flag("recover")) {
+      QuartzJobs.noteRecovery(job);
+    }
     job.excludeCalendar(trigger.text("calendar-name"));
     Map<String, String> data = new LinkedHashMap<>();
     for (SourceFields owner : List.of(detail, trigger)) {

@@ -53,8 +53,10 @@ final class VercelFunctions {
 
   private static boolean matchesAny(String pattern, List<String> files) {
     try {
-      // For Vercel, but not for Java, **/ also matches no directory at all.
-      String glob = pattern.replaceFirst("^\\.?/", "").replace("**/", "{,**/}");
+      // A route group of Next.js, such as (admin)/, is a directory that isn't part of the URL.
+      String withoutGroups = pattern.replaceAll("(?<=/)\\([\\w.-]+\\)/", "");
+      // In Vercel's patterns, **/ also matches zero directories. In Java's, it doesn't.
+      String glob = withoutGroups.replaceFirst("^\\.?/", "").replace("**/", "{,**/}");
       PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + glob);
       return files.stream().anyMatch(file -> matcher.matches(Path.of(file)));
     } catch (IllegalArgumentException e) {
