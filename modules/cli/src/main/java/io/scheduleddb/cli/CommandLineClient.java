@@ -57,7 +57,8 @@ public final class CommandLineClient {
     commands.put("completion", Completion::script);
   }
 
-  /// Returns the command tree: only the command named `word`, or all if there is no such command.
+  /// Returns a command tree that contains only the command named `word`. If there is no such
+  /// command, the tree contains all commands.
   CommandSpec root(String word) {
     CommandSpec root = CommandSpec.create().name(PROGRAM);
     commands.forEach((name, command) -> {

@@ -106,7 +106,8 @@ final class ChangePlanner {
     return new Change(job.with(body), stored == null ? "" : stored.revision(), before, after);
   }
 
-  /// Returns the job with its set label. Without `--set`, a stored job keeps its current set.
+  /// Returns the job with its set label. Without `--set`, a job that already exists stays in its
+  /// current set.
   private JsonObject withSetLabel(Resource job, @Nullable JsonObject before) {
     String owner =
         before == null ? "" : JsonFields.text(JsonFields.object(before, "labels"), SET_LABEL);
@@ -125,7 +126,8 @@ final class ChangePlanner {
     return JsonDocuments.JSON.createObjectBuilder(job.body()).add("labels", labels).build();
   }
 
-  /// Removes references to calendars that this `apply` creates, which a dry run would reject.
+  /// Removes references to calendars that this `apply` will create. They don't exist yet, so a dry
+  /// run would reject the job.
   private JsonObject withoutNewCalendars(JsonObject body) {
     if (newCalendars.isEmpty() || !(body.get("exclude_calendars") instanceof JsonArray names)) {
       return body;

@@ -39,8 +39,8 @@ final class FieldDifferences {
         lines.add("~ " + name + ": " + format(name, from) + " -> " + format(name, to));
       }
     }
-    // A comparison by field misses null members and the order of keys, but in a payload they change
-    // the body that the receiver gets.
+    // Comparing field by field ignores null members and the order of keys. In a payload both
+    // matter, because they change the body that the receiver gets.
     boolean reported = lines.stream().anyMatch(line -> line.matches("(?s). payload[.:].*"));
     JsonValue from = before.getOrDefault(PAYLOAD, JsonValue.NULL);
     JsonValue to = after.getOrDefault(PAYLOAD, JsonValue.NULL);

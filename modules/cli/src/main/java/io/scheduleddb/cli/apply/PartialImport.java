@@ -12,7 +12,8 @@ import java.util.List;
 ///
 /// The marker is data, because converters drop comments and pipes drop exit codes. The document has
 /// a field that lists what is missing, which also works when there are no jobs. Each job has a
-/// label, which survives when a tool such as `jq` extracts the jobs. `apply` stores neither.
+/// label, which survives when a tool such as `jq` extracts the jobs. `apply` stores neither the
+/// field nor the label.
 public final class PartialImport {
   static final String FIELD = "partial_import";
   static final String LABEL = "partial-import";

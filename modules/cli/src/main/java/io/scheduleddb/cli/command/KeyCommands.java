@@ -76,8 +76,8 @@ final class KeyCommands {
                 })));
   }
 
-  /// Returns the key's namespaces. A key that lists none applies to all namespaces if it has the
-  /// admin scope, and otherwise to the default namespace.
+  /// Returns the key's namespaces. A key without a list of namespaces applies to all namespaces if
+  /// it has the admin scope, and otherwise to the default namespace.
   private static String namespaces(JsonObject key) {
     String named = JsonFields.list(key, "namespaces");
     boolean all = JsonFields.list(key, "scopes").contains("admin");
@@ -110,7 +110,7 @@ final class KeyCommands {
       if (invocation.has(Invocation.NAMESPACE)) {
         throw CliException.usage("-n and --for-namespaces cannot be used together");
       }
-      // Keys that list their namespaces are created in the default namespace.
+      // A key with its own list of namespaces is created in the default namespace.
       url.in(Namespaces.DEFAULT);
       key.add("namespaces", JsonDocuments.JSON.createArrayBuilder(List.of(namespaces.split(","))));
     }

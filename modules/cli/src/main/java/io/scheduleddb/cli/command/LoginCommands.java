@@ -56,7 +56,8 @@ final class LoginCommands {
     ServerSettings settings = invocation.settings();
     Terminal terminal = invocation.terminal();
     TokenFile file = new TokenFile(terminal);
-    // Check these now, so that the user doesn't complete a sign-in that would fail at the end.
+    // Check the output format and the token file now, so that the user doesn't complete a sign-in
+    // that would fail at the end.
     invocation.format();
     file.check();
     ServerResponse server;

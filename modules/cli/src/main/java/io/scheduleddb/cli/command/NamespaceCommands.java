@@ -112,7 +112,8 @@ final class NamespaceCommands {
     return 0;
   }
 
-  /// Returns the stored namespace, so that limits without an option keep their values.
+  /// Returns the stored namespace, so that limits that aren't set on the command line keep their
+  /// values.
   private static JsonObject stored(Invocation invocation) {
     try {
       return invocation.server().get(url(invocation)).body();

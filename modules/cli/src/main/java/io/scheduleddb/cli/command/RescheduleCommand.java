@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `cluster reschedule`: moves jobs to the times that updated time zone data gives them.
+/// `cluster reschedule`: recomputes the scheduled times of jobs after a time zone data update.
 final class RescheduleCommand {
   private static final String DRY_RUN = "--dry-run";
   private static final String FORCE = "--force";
@@ -70,8 +70,8 @@ final class RescheduleCommand {
     return dryRun || moved == listed ? 0 : CliException.REFUSED;
   }
 
-  /// Passes each affected job to `action`. A page can be empty even if more follow, because the
-  /// server limits the time that it spends on each.
+  /// Passes each affected job to `action`. A page can be empty even if more pages follow, because
+  /// the server limits the time that it spends on each page.
   private void forEachJob(boolean apply, Consumer<JsonObject> action) {
     String cursor = "";
     do {
@@ -88,7 +88,8 @@ final class RescheduleCommand {
     } while (!cursor.isEmpty());
   }
 
-  /// Keeps a node that hasn't been updated yet from moving jobs back to outdated times.
+  /// Fails if the node's time zone data is older than the data that the job was scheduled with.
+  /// Such a node would move the job back to an outdated time.
   private void requireCurrentData(JsonObject job) {
     String scheduledWith = JsonFields.text(job, "reckoned_by");
     if (scheduledWith.compareTo(version) > 0) {

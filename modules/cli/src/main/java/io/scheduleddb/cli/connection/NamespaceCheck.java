@@ -22,8 +22,8 @@ final class NamespaceCheck {
     this.passed = chosen.equals(Namespaces.ALL);
   }
 
-  /// Checks the namespace after a rejection. It does so only once, because a command may request
-  /// many jobs that don't exist yet.
+  /// Checks the namespace after a rejection. The check runs only once, because a command may
+  /// request many jobs that don't exist yet.
   ///
   /// @throws CliException if the namespace doesn't exist or is not accessible
   void after(RefusedException refusal) {

@@ -52,7 +52,7 @@ public final class RefusedException extends RuntimeException {
       JsonValue problem = JsonDocuments.read(new String(body, StandardCharsets.UTF_8), "response");
       return problem instanceof JsonObject object ? object : JsonValue.EMPTY_JSON_OBJECT;
     } catch (CliException e) {
-      // A proxy's error page adds nothing to the status.
+      // A proxy's error page says no more than the status code does.
       return JsonValue.EMPTY_JSON_OBJECT;
     }
   }
@@ -86,7 +86,8 @@ public final class RefusedException extends RuntimeException {
             .toList();
   }
 
-  /// Returns the exception that ends a command whose only resource came from a file.
+  /// Returns the exception to throw when a command sent a single resource from a file and the
+  /// server rejected it.
   public CliException at(SourceValue source, String title) {
     return new CliException(CliException.REFUSED, String.join("; ", describe(source, title)));
   }

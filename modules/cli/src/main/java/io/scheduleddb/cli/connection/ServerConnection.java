@@ -61,7 +61,7 @@ public final class ServerConnection implements AutoCloseable {
       all.put("Content-Type", "application/json");
     }
     if (method.equals("POST")) {
-      // Makes retries safe.
+      // The idempotency key makes it safe to retry the request.
       all.put("Idempotency-Key", UUID.randomUUID().toString());
     }
     for (int i = 0; i < headers.length; i += 2) {

@@ -28,7 +28,8 @@ final class ServerTransport implements AutoCloseable {
   /// Exceeds the slowest normal request, such as a bulk change of 1,000 jobs.
   private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
 
-  /// The attempts outlast a failover, which takes up to two seconds. A wrong address fails at once.
+  /// Allows enough attempts to outlast a failover, which takes up to two seconds. A request to a
+  /// wrong address fails without retries.
   private static final RetryLimits RETRIES = new RetryLimits(6, Duration.ofSeconds(10), false);
 
   private static final int UNAUTHORIZED = 401;

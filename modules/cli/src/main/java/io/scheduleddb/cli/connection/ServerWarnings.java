@@ -11,7 +11,8 @@ final class ServerWarnings {
   /// A proxy may join several headers into one. Codes other than 299 come from caches.
   private static final Pattern WARNING = Pattern.compile("\\b299 \\S+ \"([^\"]*)\"");
 
-  /// Later warnings are still reported, but may be repeated.
+  /// The number of warnings to remember. Further warnings are still reported, but may be reported
+  /// more than once.
   private static final int MAX_REMEMBERED = 1_000;
 
   private final Consumer<String> sink;

@@ -23,7 +23,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Checks imported jobs with the dry run that `apply` makes, and prints their next times according
-/// to both the source scheduler and the server. Without a server, it prints only the former.
+/// to both the source scheduler and the server. Without a server, it prints only the source
+/// scheduler's times.
 final class ImportPreview {
   private static final int SHOWN = 3;
 
@@ -57,14 +58,15 @@ final class ImportPreview {
     }
   }
 
-  /// Sends a valid job, so that a missing permission isn't mistaken for a fault of the imported
-  /// ones.
+  /// Returns whether the server accepts a dry run of a job that is known to be valid. This keeps a
+  /// missing permission from being reported as an error in the imported jobs.
   private boolean acceptsJobs() {
     JsonObject valid = JsonDocuments.JSON.createObjectBuilder().add("interval", "1h").build();
     try {
       ServerResponse response =
           server.send("POST", RequestUrl.of("jobs").with("dry_run", true), valid);
-      // An interval is anchored at the server's time, which is not the real time on a test node.
+      // The anchor of a new interval job reveals the server's current time. On a test node, that
+      // time can differ from the real time.
       serverTime = JsonFields.instant(JsonFields.object(response.body(), "job"), "anchor");
       return true;
     } catch (RefusedException e) {
@@ -86,7 +88,8 @@ final class ImportPreview {
       if (response.body().get("next") instanceof JsonArray times && !times.isEmpty()) {
         List<Instant> after =
             times.stream().limit(SHOWN).map(JsonFields::text).map(Instant::parse).toList();
-        // Both columns must start at the time at which the server computed its own.
+        // Both columns must start at the same instant: the one from which the server computed its
+        // next times.
         Instant date = Objects.requireNonNullElse(response.date(), result.options().now());
         date = serverTime != null && serverTime.isAfter(date) ? serverTime : date;
         Instant from = after.getFirst().isAfter(date) ? date : after.getFirst().minusMillis(1);
@@ -99,8 +102,8 @@ final class ImportPreview {
     }
   }
 
-  /// Refers to the source's calendar only if the server has it, because `apply` would fail
-  /// otherwise.
+  /// Makes the job exclude the source's calendar only if the server has a calendar of that name,
+  /// because `apply` would fail otherwise.
   private void excludeCalendar(ImportedJob job) {
     String name = job.calendar();
     if (name.isEmpty()) {

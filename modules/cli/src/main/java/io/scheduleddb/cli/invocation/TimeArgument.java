@@ -29,7 +29,8 @@ public final class TimeArgument {
 
   private TimeArgument() {}
 
-  /// Joins each negative offset to the time before it, so that it isn't parsed as an option.
+  /// Joins a negative offset, such as `-05:00`, to the preceding time argument, so that the offset
+  /// isn't parsed as an option.
   public static List<String> joinOffsets(List<String> words) {
     List<String> joined = new ArrayList<>();
     for (String word : words) {

@@ -93,7 +93,8 @@ final class BackfillCommand {
     return body.build();
   }
 
-  /// Returns the start of the rest of the period, or an empty string at its end.
+  /// Returns the time at which the next request must start, or an empty string if the whole period
+  /// is covered.
   private String count(JsonObject response) {
     if (response.get("first") instanceof JsonArray times) {
       times.stream()

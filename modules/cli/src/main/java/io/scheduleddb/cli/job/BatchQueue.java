@@ -13,8 +13,8 @@ final class BatchQueue {
   private static final int MAX_BATCH_SIZE = 10_000;
   private static final int MIN_BATCH_SIZE = 10;
 
-  /// The number of consecutive, fully rejected batches after which sending stops. By then, either
-  /// the limit is not a rate limit or the rate is too low to wait for.
+  /// Sending stops after this many consecutive batches were rejected entirely. In that case, either
+  /// the quota is not a rate limit, or the rate is so low that waiting would take too long.
   private static final int MAX_REJECTED_BATCHES = 10;
 
   private final Deque<Item> remaining = new ArrayDeque<>();

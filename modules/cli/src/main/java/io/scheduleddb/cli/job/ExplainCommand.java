@@ -39,8 +39,9 @@ final class ExplainCommand {
     return 0;
   }
 
-  /// A time without an offset is in the job's time zone. Tables show times in the user's zone,
-  /// however, so that one is used if it is the only one in which the job is due at that time.
+  /// A time without an offset is in the job's time zone. However, users also copy times from
+  /// tables, which show the user's zone. The user's zone is therefore used if the job is due at
+  /// that time in the user's zone but not in the job's.
   private static JsonObject explanation(String id, String time, Invocation invocation) {
     String inJobZone = TimeArgument.ofJob(time, id, invocation);
     JsonObject explanation = fetch(id, inJobZone, invocation);

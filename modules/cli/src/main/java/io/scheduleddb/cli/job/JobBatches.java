@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /// Creates several jobs for `jobs create`, at the rate that their namespace allows.
 final class JobBatches {
-  /// The maximum number of attempts for a batch with uncertain results. They are enough to outlast
-  /// a failover, which takes up to two seconds.
+  /// The maximum number of attempts for a batch whose outcome is unknown. This many attempts
+  /// outlast a failover, which takes up to two seconds.
   private static final int MAX_ATTEMPTS = 4;
 
   private static final long RETRY_DELAY_NANOS = 1_000_000_000;

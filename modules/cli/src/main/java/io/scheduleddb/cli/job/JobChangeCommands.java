@@ -44,7 +44,8 @@ public final class JobChangeCommands {
       this.done = done;
     }
 
-    /// Returns whether the job can't store a reason, so that only a bulk request accepts one.
+    /// Returns whether the reason for this action is logged instead of stored with the job. For
+    /// such actions, only the bulk endpoint accepts a reason.
     boolean logsReason() {
       return this == DELETE || this == MOVE;
     }
@@ -126,7 +127,7 @@ public final class JobChangeCommands {
     try {
       bulk(change, ids, invocation);
     } catch (RefusedException e) {
-      // Release 1.0 has no dry run for bulk actions, so only the matches can be counted.
+      // Release 1.0 has no dry run for bulk actions, so the CLI can only count the matching jobs.
       if (!e.detail().contains("dry_run")) {
         throw e;
       }

@@ -114,8 +114,8 @@ final class JobFlags {
     return result.asJsonObject();
   }
 
-  /// Expands a notification rule that is only a URL, so that setting one of its fields keeps the
-  /// URL.
+  /// Converts a notification rule that is written as a plain URL to an object, so that the URL is
+  /// kept when another field of the rule is set.
   private static JsonValue withRuleAsObject(JsonObject job, String pair) {
     for (String rule : List.of("on_failure", "on_success")) {
       if (pair.startsWith(rule + ".") && job.get(rule) instanceof JsonString url) {

@@ -42,7 +42,7 @@ final class JobListing {
         : TimeText.until(now, nextCall(job));
   }
 
-  /// Returns the next scheduled time, or the next retry if that is the next call.
+  /// Returns the time of the job's next call, which is a scheduled time or a retry.
   private static @Nullable Instant nextCall(JsonObject job) {
     Instant due = JsonFields.instant(job, "next_due");
     Instant retry = JsonFields.instant(job, "next_attempt_at");

@@ -22,7 +22,8 @@ final class JobProgress {
   private static final List<String> FINISHED = List.of(COMPLETED, "failed", "timeout", "cancelled");
   private static final List<String> OPEN = List.of("pending", "in_progress", "paused");
 
-  /// The server stops counting here, so this count means "at least this many".
+  /// The server stops counting at this number, so a count with this value means "at least this
+  /// many".
   private static final long MAX_COUNT = 10_000;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);

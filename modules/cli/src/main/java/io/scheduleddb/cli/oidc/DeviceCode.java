@@ -29,7 +29,7 @@ record DeviceCode(
     return new DeviceCode(
         JsonFields.text(response, "device_code"),
         JsonFields.text(response, "user_code"),
-        // Google's name for this field predates the standard.
+        // Google uses another name for this field, which predates the standard.
         JsonFields.text(
             response,
             response.containsKey("verification_uri") ? "verification_uri" : "verification_url"),

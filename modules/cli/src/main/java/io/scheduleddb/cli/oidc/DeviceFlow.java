@@ -18,7 +18,7 @@ public final class DeviceFlow {
   private static final String GRANT = "urn:ietf:params:oauth:grant-type:device_code";
 
   /// The error codes with which providers reject the scope `offline_access`: the standard code, and
-  /// the one that Keycloak returns for users who lack its role of the same name.
+  /// the one that Keycloak returns for users who lack the Keycloak role `offline_access`.
   private static final Set<String> OFFLINE_REFUSED = Set.of("invalid_scope", "not_allowed");
 
   private static final Duration SLOW_DOWN_INCREMENT = Duration.ofSeconds(5);

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 /// Signs a user in through a browser on this machine, using the authorization code flow with a
 /// loopback redirect (RFC 8252). It serves providers without the device flow, such as Cognito.
 public final class LoopbackFlow {
-  /// The port is fixed, because Cognito compares it with that of the registered redirect URI.
+  /// The port is fixed, because Cognito requires it to match the port of the registered redirect
+  /// URI.
   public static final int PORT = 8400;
 
   private static final String PATH = "/callback";
@@ -123,7 +124,8 @@ public final class LoopbackFlow {
     return code;
   }
 
-  /// Ignores requests with another `state`, which any web page can make the browser send.
+  /// Ignores requests with the wrong `state`, because any web page can make the browser send a
+  /// request to this port.
   private void receive(HttpExchange exchange) throws IOException {
     Map<String, String> query = query(exchange.getRequestURI());
     boolean expected = key.challenge().equals(query.get("state"));

@@ -102,7 +102,7 @@ public final class ProviderConnection implements AutoCloseable {
       try {
         post(url, Map.of("token", tokens.refreshToken(), "token_type_hint", "refresh_token"));
       } catch (OauthException e) {
-        // Keycloak rejects a token that is already invalid.
+        // Keycloak returns an error if the token is already invalid, which counts as success.
         if (!e.code().equals("invalid_token")) {
           throw e.explained(registration);
         }

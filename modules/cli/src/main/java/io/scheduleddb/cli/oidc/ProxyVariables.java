@@ -45,8 +45,9 @@ final class ProxyVariables extends ProxySelector {
     this.terminal = terminal;
   }
 
-  /// Returns the proxy for `url`, or null for a direct connection. A variable that names another
-  /// kind of proxy only causes a warning, because it may have been set for other programs.
+  /// Returns the proxy for `url`, or null for a direct connection. A variable that names an
+  /// unsupported kind of proxy only causes a warning, because it may have been set for other
+  /// programs.
   @Nullable HttpProxy proxy(URI url) {
     boolean tls = "https".equals(url.getScheme());
     String name = tls ? "HTTPS_PROXY" : "HTTP_PROXY";

@@ -93,7 +93,7 @@ public final class RefreshingCredentials implements Credentials {
               provider.endpoints().tokens(),
               Map.of("grant_type", "refresh_token", "refresh_token", old.refreshToken()));
       idTokenOmitted = JsonFields.text(response.body(), "id_token").isEmpty();
-      // A new refresh token is stored in any case, so that `logout` can revoke it.
+      // Store a new refresh token even if there is no ID token, so that `logout` can revoke it.
       return idTokenOmitted
           ? old.withRefreshTokenOf(response)
           : TokenSet.of(response, old.client(), clock.instant()).after(old);

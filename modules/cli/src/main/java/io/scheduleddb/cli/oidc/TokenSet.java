@@ -65,8 +65,8 @@ public record TokenSet(
     }
   }
 
-  /// Returns these tokens with the refresh token of `old` if the provider issued no new one, in
-  /// which case the old one remains valid.
+  /// Returns these tokens. If the provider issued no new refresh token, the refresh token of `old`
+  /// remains valid and is kept.
   TokenSet after(TokenSet old) {
     return refreshToken != null
         ? this

@@ -16,7 +16,8 @@ final class CallVariables {
         "SCHEDULED_ATTEMPT", checked(headers, "Scheduled-Attempt", "\\d{1,9}"));
   }
 
-  /// The signature doesn't cover these headers, so a value of any other form is discarded.
+  /// The signature doesn't cover these headers, so a value that doesn't have the expected format is
+  /// discarded.
   private static String checked(Headers headers, String name, String pattern) {
     String value = headers.getFirst(name);
     return value != null && value.matches(pattern) ? value : "";

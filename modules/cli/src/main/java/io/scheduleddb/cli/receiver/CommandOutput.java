@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// Reads a command's output for as long as any process writes to it, and keeps its end.
+/// Reads a command's output for as long as any process writes to it, and keeps the last bytes.
 final class CommandOutput {
   /// The number of bytes of output to keep. The server stores only part of them in the history; the
   /// rest helps someone who calls the receiver by hand.

@@ -13,9 +13,10 @@ import java.util.Map;
 /// @param exitCode 0 on success
 /// @param output the end of its combined standard output and standard error
 record CommandRun(int exitCode, String output) {
-  /// Passes the output on. The JDK closes a process's output when it exits, which would kill a
-  /// background process at its next write, whereas cat reads until the last writer is done. The
-  /// second cat takes over if the receiver stops first.
+  /// A script that relays the command's output to the receiver. The JDK closes a process's output
+  /// when the process exits, which would kill a background process at its next write. In contrast,
+  /// `cat` reads until the last writer is done. If the receiver stops first, the second `cat`
+  /// discards the remaining output.
   private static final String RELAY = "cat; exec cat >/dev/null";
 
   /// The exit code that shells use for a command that cannot be executed.

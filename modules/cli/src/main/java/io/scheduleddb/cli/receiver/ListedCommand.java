@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param run the shell command line
 /// @param input its standard input; may be empty
-/// @param placeholders texts in the input, each with the variable whose value replaces it
+/// @param placeholders maps strings in the input to the variables that replace them
 /// @param directory its working directory, or null for the receiver's; `~` is the home directory
 /// @param timeout the time after which it is killed, or null
 record ListedCommand(
@@ -101,7 +101,7 @@ record ListedCommand(
     String filled = input;
     for (Map.Entry<String, String> each : placeholders.entrySet()) {
       String value = variables.getOrDefault(each.getValue(), "");
-      // EventBridge, whose attributes these replace, writes times without milliseconds.
+      // The placeholders stand for EventBridge attributes, whose times have no milliseconds.
       filled = filled.replace(each.getKey(), value.replaceFirst("\\.000Z$", "Z"));
     }
     return filled;

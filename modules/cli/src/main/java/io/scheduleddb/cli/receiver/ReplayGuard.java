@@ -7,8 +7,8 @@ import java.util.SequencedMap;
 /// cover the path, so an eavesdropper could otherwise replay a call for another command.
 /// Thread-safe.
 final class ReplayGuard {
-  /// The number of calls to remember. Far fewer arrive in the five minutes for which a signature is
-  /// valid.
+  /// The number of calls to remember. A signature is valid for five minutes, and far fewer calls
+  /// arrive in that time.
   private static final int MAX_CALLS = 10_000;
 
   private record Call(String id, String timestamp) {}

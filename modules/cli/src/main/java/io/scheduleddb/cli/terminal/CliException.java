@@ -29,7 +29,8 @@ public final class CliException extends RuntimeException {
   /// The exit code that a shell reports for a command that was killed by SIGPIPE.
   private static final int OUTPUT_CLOSED = 141;
 
-  /// Returns an exception without a message for when standard output is closed, as with `| head`.
+  /// Returns the exception to throw when standard output is closed, as with `| head`. It has no
+  /// message.
   static CliException outputClosed() {
     return new CliException(OUTPUT_CLOSED, "");
   }

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /// Parses JSON that a user wrote. It records line numbers and rejects duplicate keys.
 final class JsonSourceParser {
-  /// The number is formatted with the locale's grouping separator.
+  /// Matches the parser's message, in which the character code may contain the locale's grouping
+  /// separator.
   private static final Pattern UNEXPECTED_CHARACTER =
       Pattern.compile("Unexpected char (\\d\\S*) at");
 

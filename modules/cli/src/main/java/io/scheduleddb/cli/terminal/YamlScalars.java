@@ -17,7 +17,7 @@ final class YamlScalars {
 
   private YamlScalars() {}
 
-  /// Returns the value. A number for which [#isNonJsonNumber] holds is returned as a string.
+  /// Returns the value. If [#isNonJsonNumber] is true for the text, the value is a string.
   static JsonValue value(String text) {
     return switch (text) {
       case "", "~", "null", "Null", "NULL" -> JsonValue.NULL;

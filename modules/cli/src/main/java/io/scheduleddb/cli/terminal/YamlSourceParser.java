@@ -24,7 +24,8 @@ final class YamlSourceParser {
   /// gigabytes.
   private static final long MAX_ALIASED_CHARACTERS = 32L << 20;
 
-  /// Toward that limit, each value counts as this many characters in addition to its text.
+  /// Each value counts toward the alias limit with the length of its text plus this many
+  /// characters.
   private static final int VALUE_OVERHEAD = 8;
 
   /// @param characters the size of the value with its aliases expanded
@@ -105,8 +106,8 @@ final class YamlSourceParser {
     if (text.isEmpty() && tag.isEmpty() && scalar.getAnchor().isPresent()) {
       throw error(scalar, "the anchor has no value. " + YamlHints.quote('&'));
     }
-    // Only a payload is ambiguous. Other fields have a type, from which the server knows whether a
-    // value such as 01234 is a number.
+    // A value such as 01234 is ambiguous only in a payload. Every other field has a type, which
+    // tells the server whether the value is a number or a string.
     if (context.inPayload() && YamlScalars.isNonJsonNumber(text)) {
       throw error(
           scalar,

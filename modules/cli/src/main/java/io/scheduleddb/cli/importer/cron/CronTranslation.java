@@ -46,7 +46,7 @@ public final class CronTranslation {
         unixDay(cron, cron.weekDays));
   }
 
-  /// In the `unix` dialect, a day field that starts with `*` makes both day fields required.
+  /// In the `unix` dialect, a day must match both day fields if one of them starts with `*`.
   private static String unixDay(SourceCron cron, SourceCronField field) {
     if (cron.syntax == CronSyntax.ROBFIG && field.isWildcard()) {
       return "*";
@@ -82,7 +82,7 @@ public final class CronTranslation {
             byWeekDay ? "?" : cron.monthDays.translated(),
             cron.months.translated(),
             byWeekDay ? cron.weekDays.translated() : "?");
-    // The server's years end in 2099, those of EventBridge in 2199.
+    // The server accepts years up to 2099, whereas EventBridge accepts years up to 2199.
     String years = cron.years.translated().replaceAll("-21\\d\\d", "-2099");
     return cron.hasYear ? expression + " " + years : expression;
   }

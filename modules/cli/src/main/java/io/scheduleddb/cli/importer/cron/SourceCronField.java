@@ -159,7 +159,8 @@ final class SourceCronField {
     return text.contains("~");
   }
 
-  /// Returns the field as the server must get it, as close to the original text as possible.
+  /// Returns the field in a form that the server accepts, as close to the original text as
+  /// possible.
   String translated() {
     return String.join(",", items);
   }

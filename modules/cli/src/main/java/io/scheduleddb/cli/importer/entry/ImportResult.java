@@ -11,14 +11,15 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// Collects the results of an import. Each entry becomes a job or is skipped with a reason,
-/// whatever happens to the others.
+/// Collects the results of an import. Each entry either becomes a job or is skipped with a reason.
+/// An error in one entry doesn't affect the others.
 public final class ImportResult {
   private static final int MAX_ENTRIES = 100_000;
 
   private final ImportOptions options;
 
-  /// Includes skipped entries, so that repairing one doesn't change the IDs of the others.
+  /// All entries. Skipped entries also take part in assigning IDs, so that repairing one later
+  /// doesn't change the IDs of the others.
   private final List<ImportedJob> entries = new ArrayList<>();
 
   private final Set<ImportedJob> jobs = new LinkedHashSet<>();
@@ -90,7 +91,8 @@ public final class ImportResult {
     notes.add(note);
   }
 
-  /// Returns the zone for a schedule that names none: `--zone`, or else `assumed`, with a note.
+  /// Returns the zone for a schedule that doesn't specify one. This is the value of `--zone`.
+  /// Without that option, it is `assumed`, and a note reports the assumption.
   ///
   /// @param owner whose time zone the source scheduler uses
   public ZoneId defaultZone(ZoneId assumed, String owner) {

@@ -94,7 +94,8 @@ public record ImportedCall(String method, CallUrl url, Map<String, String> heade
     if (!headers.isEmpty()) {
       job.add("webhook_headers", JsonDocuments.JSON.createObjectBuilder(headers));
     }
-    // Without raw, these methods would send the envelope even if there is no payload.
+    // Without `webhook_body: raw`, a job with one of these methods would send the envelope even if
+    // it has no payload.
     if (!body.isEmpty() || List.of("POST", "PUT", "PATCH").contains(method)) {
       job.add("webhook_body", "raw");
     }

@@ -44,7 +44,7 @@ public final class ImportedIds {
       });
       open.removeIf(job -> !job.id().isEmpty());
     }
-    // Only entries that are the same in every candidate are numbered.
+    // Entries whose candidate IDs are all identical get a numeric suffix.
     Map<String, Integer> counts = new HashMap<>();
     for (ImportedJob job : open) {
       String name = clean(job.names().getLast());

@@ -41,7 +41,8 @@ public final class ImportedJob {
     retry(Retries.NONE);
   }
 
-  /// Proposes IDs, best first. A later one is used if another entry proposes the same earlier one.
+  /// Proposes IDs in order of preference. If another entry proposes the same ID, the next one in
+  /// the list is tried.
   public void name(String... candidates) {
     names.addAll(List.of(candidates));
   }

@@ -34,7 +34,8 @@ public final class ImportedSchedule {
   private @Nullable Instant end;
   private long executionsLeft = Long.MAX_VALUE;
 
-  /// Returns the times after an instant. It is null if they depend on when the source started.
+  /// Computes the source's scheduled times after an instant. Null if those times depend on when the
+  /// source scheduler started.
   private @Nullable Function<Instant, List<Instant>> times;
 
   ImportedSchedule(Instant now) {
@@ -160,7 +161,7 @@ public final class ImportedSchedule {
     if (cron == null) {
       return interval;
     }
-    // The start of daylight saving time takes an hour out of a longer gap.
+    // The start of daylight saving time can shorten a gap of more than an hour by one hour.
     Duration gap = cron.shortestGap();
     Duration shortened = gap.minusHours(1);
     return shortened.isPositive() && !zone.getRules().getTransitionRules().isEmpty()

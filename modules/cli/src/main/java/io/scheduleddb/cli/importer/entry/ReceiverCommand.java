@@ -33,7 +33,7 @@ public final class ReceiverCommand {
     return add("environment", variables);
   }
 
-  /// Sets the placeholders in the input, each with the variable whose value replaces it.
+  /// Sets the map from placeholders in the input to the variables that replace them.
   public ReceiverCommand placeholders(Map<String, String> variables) {
     return add("placeholders", variables);
   }

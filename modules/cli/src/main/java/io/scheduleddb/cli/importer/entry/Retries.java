@@ -17,7 +17,7 @@ public record Retries(
     long attempts, Duration initial, Duration max, List<String> on, @Nullable Duration maxAge) {
   public static final Retries NONE = new Retries(1, Duration.ZERO, Duration.ZERO, List.of(), null);
 
-  /// The failures in which there is no response.
+  /// The failures in which the receiver didn't respond.
   public static final List<String> NO_RESPONSE =
       List.of("timeout", "connection_error", "dns_error", "tls_error", "unknown");
 

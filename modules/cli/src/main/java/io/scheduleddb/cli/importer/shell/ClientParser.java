@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// The command-line syntax that `curl` and `wget` share. An option that a subclass doesn't handle
-/// prevents the conversion, so none is dropped.
+/// The command-line syntax that `curl` and `wget` share. If a subclass doesn't handle an option,
+/// the command isn't converted, so no option is dropped silently.
 abstract class ClientParser {
   private static final Set<String> NO_FILE = Set.of("-", "/dev/null", "/dev/stdout", "/dev/stderr");
 

@@ -108,7 +108,8 @@ public final class CommandNames {
         : Optional.empty();
   }
 
-  /// Rejects words that are numbers, settings or lock files, and those that may hold credentials.
+  /// Returns whether a word can be part of an ID. Numbers, settings, lock files and words that may
+  /// hold credentials can't.
   private static boolean isName(String word, boolean program) {
     String name = fileName(word);
     boolean option = word.startsWith("-");

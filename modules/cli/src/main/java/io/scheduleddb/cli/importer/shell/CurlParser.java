@@ -88,7 +88,7 @@ final class CurlParser extends ClientParser {
     return true;
   }
 
-  /// Applies the options that can be converted only if they refer to no file.
+  /// Applies the options whose value may name a file. If it does, the command can't be converted.
   private boolean conditionalOption(String name, Supplier<String> value) {
     return switch (name) {
       case "header" -> addHeader(value.get());

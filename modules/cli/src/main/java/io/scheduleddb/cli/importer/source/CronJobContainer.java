@@ -27,7 +27,7 @@ final class CronJobContainer {
   private final String image;
   private final boolean usesEntryPoint;
 
-  /// @throws CliException if the container's input isn't entirely in the manifest
+  /// @throws CliException if the container depends on values that aren't in the manifest
   CronJobContainer(SourceFields container) {
     container.ignore(
         "name",

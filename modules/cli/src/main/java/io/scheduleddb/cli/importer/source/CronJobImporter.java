@@ -160,8 +160,9 @@ public final class CronJobImporter {
             + " or it will run twice.");
   }
 
-  /// Returns a script that creates a Job from the CronJob, waits for it, and exits as it did.
-  /// `kubectl wait` can't wait for either of two conditions.
+  /// Returns a script that creates a Job from the CronJob, waits for the Job, and fails if the Job
+  /// fails. The script polls, because `kubectl wait` can't wait until a Job is either complete or
+  /// failed.
   private static String script(String options, String name) {
     return """
     job=%2$s-$(date +%%s)

@@ -83,7 +83,8 @@ public final class EventBridgeImporter {
         || LISTS.stream().anyMatch(document.names()::contains);
   }
 
-  /// Adds targets to the rule that precedes them. Their list doesn't name the rule.
+  /// Adds targets to the rule that precedes them in the input, because a list of targets doesn't
+  /// name its rule.
   private void attachTargets(SourceFields list, List<JsonValue> entries) {
     if (entries.isEmpty()
         || !(entries.getLast() instanceof JsonObject rule)

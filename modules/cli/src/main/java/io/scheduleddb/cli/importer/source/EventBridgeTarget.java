@@ -69,7 +69,7 @@ final class EventBridgeTarget {
         new Retries(
             policy.count("MaximumRetryAttempts", DEFAULT_RETRIES) + 1L,
             Duration.ofSeconds(1),
-            // With this backoff, the attempts that a job allows cover a day.
+            // With this maximum backoff, a job's limit of 100 attempts lasts at least a day.
             Duration.ofMinutes(20),
             url.isEmpty() ? Retries.COMMAND_FAILURES : List.of("default"),
             Duration.ofSeconds(policy.count("MaximumEventAgeInSeconds", DEFAULT_AGE_SECONDS))));

@@ -109,7 +109,8 @@ final class QuartzRows {
               + QUERY);
     }
     if (row.flag(row.has("is_stateful") ? "is_stateful" : "is_nonconcurrent")) {
-      // Quartz holds the trigger back, and then treats it like any other late one.
+      // Quartz delays the trigger until the running job ends, and then applies the trigger's
+      // misfire instruction.
       boolean skips = job.toJson().getString("misfire_policy").equals("skip");
       job.set("overlap_policy", skips ? "skip" : "queue");
       if (jobs.triggerCount(target) > 1) {

@@ -70,7 +70,7 @@ record QuartzSchedules(
   }
 
   void calendarInterval(int count, String unit, Supplier<ZoneId> zone) {
-    // No valid interval needs more, and the products below can't overflow.
+    // No valid interval exceeds this limit, which keeps the calculations below from overflowing.
     int days = Math.min(count, 100_000);
     switch (unit.toUpperCase(Locale.ROOT)) {
       case "SECOND" -> job.schedule().every(Duration.ofSeconds(count), start);

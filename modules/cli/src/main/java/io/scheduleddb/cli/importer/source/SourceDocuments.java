@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /// several JSON values in a row, as a shell loop prints them. A document with a syntax error is
 /// skipped, and the others are read.
 final class SourceDocuments {
-  /// Bounds the work of numbering the lines of broken documents.
+  /// Limits the time spent on finding the line numbers of errors in invalid documents.
   private static final int MAX_ERRORS = 100;
 
   private SourceDocuments() {}
@@ -56,7 +56,8 @@ final class SourceDocuments {
     return CliException.badData(problem + ". Expected " + expected);
   }
 
-  /// Returns the fields of a value for inspection. Reading them consumes nothing for the importer.
+  /// Returns the fields of a value for inspection. Fields that are read through this view aren't
+  /// marked as consumed for the importer.
   static SourceFields view(JsonValue value) {
     return new SourceFields(
         value instanceof JsonObject object ? object : JsonValue.EMPTY_JSON_OBJECT);
@@ -73,7 +74,8 @@ final class SourceDocuments {
         : YamlDocuments.read(part, "the input");
   }
 
-  /// Removes the mark that each file of a concatenation has if PowerShell wrote it.
+  /// Removes a byte order mark. PowerShell writes one at the start of each file, so concatenated
+  /// files can contain several.
   private static String withoutByteOrderMark(String part) {
     return part.replaceFirst("^(\\s*+)\uFEFF", "$1");
   }
