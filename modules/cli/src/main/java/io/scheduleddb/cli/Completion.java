@@ -92,7 +92,7 @@ final class Completion {
     CommandSpec command =
         CommandBuilder.named(HIDDEN, "Print completion candidates.")
             .arguments("WORD...", "the command line so far", 0, Integer.MAX_VALUE)
-            .asks(invocation -> {
+            .runsAgainstServer(invocation -> {
               List<String> words = invocation.arguments();
               complete(root, words, invocation).forEach(invocation.terminal().out()::println);
               return 0;

@@ -38,7 +38,7 @@ public final class ApplyCommand {
         .examples(
             "scheduled-db apply -f jobs/ --dry-run",
             "scheduled-db apply -f jobs/ --set billing --prune")
-        .asks(invocation -> new ApplyCommand(invocation).run());
+        .runsAgainstServer(invocation -> new ApplyCommand(invocation).run());
   }
 
   private int run() {

@@ -32,7 +32,7 @@ final class AuditCommands {
             .option("--limit", "N", "maximum number of results (default: 100)")
             .printing()
             .examples("scheduled-db audit list --subject nightly-report --since 7d")
-            .asks(AuditCommands::list));
+            .runsAgainstServer(AuditCommands::list));
   }
 
   private static int list(Invocation invocation) {

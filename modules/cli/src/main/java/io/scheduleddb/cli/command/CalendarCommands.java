@@ -45,14 +45,14 @@ final class CalendarCommands {
         CommandBuilder.named("list", "List calendars.")
             .ofAllNamespaces()
             .printing()
-            .asks(CalendarCommands::list),
+            .runsAgainstServer(CalendarCommands::list),
         CommandBuilder.named("get", "Show a calendar's exclusion rules.")
             .arguments("NAME", "calendar name", 1, 1)
             .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)")
-            .asks(CalendarCommands::get),
+            .runsAgainstServer(CalendarCommands::get),
         CommandBuilder.named("days", "List the days that a calendar excludes in a year.")
             .arguments("NAME [YEAR]", "calendar name and year (default: the current year)", 1, 2)
-            .asks(CalendarCommands::days),
+            .runsAgainstServer(CalendarCommands::days),
         CommandBuilder.named("set", "Create or replace a calendar.")
             .arguments("NAME", "calendar name", 1, 1)
             .option(
@@ -60,10 +60,10 @@ final class CalendarCommands {
                 "FILE",
                 "iCalendar (.ics), JSON or YAML file (- for JSON or YAML on standard input)")
             .examples("scheduled-db calendars set holidays -f holidays.ics")
-            .asks(CalendarCommands::set),
+            .runsAgainstServer(CalendarCommands::set),
         CommandBuilder.named("delete", "Delete a calendar that no job uses.")
             .arguments("NAME", "calendar name", 1, 1)
-            .asks(DeleteAction.of("calendars", "calendar")));
+            .runsAgainstServer(DeleteAction.of("calendars", "calendar")));
   }
 
   private static String size(JsonObject calendar) {

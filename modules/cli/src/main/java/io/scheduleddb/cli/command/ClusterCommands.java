@@ -25,14 +25,14 @@ final class ClusterCommands {
     return List.of(
         CommandBuilder.named("status", "Show the nodes with their roles and replication lag.")
             .printing()
-            .asks(ClusterCommands::status),
+            .runsAgainstServer(ClusterCommands::status),
         CommandBuilder.named("lead", "Transfer leadership to another node.")
             .arguments("NODE", "ID of the new leader (default: any healthy node)", 0, 1)
-            .asks(ClusterCommands::lead),
+            .runsAgainstServer(ClusterCommands::lead),
         CommandBuilder.named(
                 "remove", "Remove a node permanently. Its process keeps running, idle.")
             .arguments("NODE", "node ID", 1, 1)
-            .asks(ClusterCommands::remove),
+            .runsAgainstServer(ClusterCommands::remove),
         RescheduleCommand.command());
   }
 

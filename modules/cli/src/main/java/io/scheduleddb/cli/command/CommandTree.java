@@ -71,6 +71,6 @@ public final class CommandTree {
         .option("--status", "OUTCOME", "filter by outcomes, such as failed,timeout (default: all)")
         .ofAllNamespaces()
         .printing()
-        .asks(ListWatch::executions);
+        .runsAgainstServer(ListWatch::executions);
   }
 }

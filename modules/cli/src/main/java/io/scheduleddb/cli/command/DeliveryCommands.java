@@ -21,15 +21,15 @@ final class DeliveryCommands {
     return List.of(
         CommandBuilder.named("status", "Show whether deliveries are paused.")
             .printing()
-            .asks(DeliveryCommands::status),
+            .runsAgainstServer(DeliveryCommands::status),
         CommandBuilder.named("pause", "Pause all deliveries, in all namespaces.")
             .option("--reason", "TEXT", "reason, shown to all users")
             .examples("scheduled-db deliveries pause --reason 'database maintenance'")
             .printing()
-            .asks(DeliveryCommands::pause),
+            .runsAgainstServer(DeliveryCommands::pause),
         CommandBuilder.named("resume", "Resume deliveries; misfire policies apply to the backlog.")
             .printing()
-            .asks(invocation -> post("resume", JsonObject.EMPTY_JSON_OBJECT, invocation)));
+            .runsAgainstServer(invocation -> post("resume", JsonObject.EMPTY_JSON_OBJECT, invocation)));
   }
 
   private static int status(Invocation invocation) {

@@ -26,7 +26,7 @@ final class KeyCommands {
 
   static List<CommandSpec> all() {
     return List.of(
-        CommandBuilder.named("list", "List API keys.").printing().asks(KeyCommands::list),
+        CommandBuilder.named("list", "List API keys.").printing().runsAgainstServer(KeyCommands::list),
         CommandBuilder.named(
                 "create", "Create an API key and print it. The key is shown only once.")
             .arguments("NAME", "name that describes the key's purpose", 1, 1)
@@ -44,14 +44,14 @@ final class KeyCommands {
                 "comma-separated namespaces, or '*' for all (default: the current namespace)")
             .option("--expires", "TIME", "expiry time, or a duration from now such as 90d")
             .examples("scheduled-db keys create billing --scope read,write -l team=billing > key")
-            .asks(KeyCommands::create),
+            .runsAgainstServer(KeyCommands::create),
         CommandBuilder.named("rotate", "Replace an API key and print the new key.")
             .arguments("ID", "key ID, as shown by keys list", 1, 1)
             .option("--overlap", "DURATION", "how long the old key remains valid (default: 24h)")
-            .asks(KeyCommands::rotate),
+            .runsAgainstServer(KeyCommands::rotate),
         CommandBuilder.named("delete", "Delete an API key, revoking its access.")
             .arguments("ID", "key ID, as shown by keys list", 1, 1)
-            .asks(DeleteAction.of("keys", "key")));
+            .runsAgainstServer(DeleteAction.of("keys", "key")));
   }
 
   private static Listing keys(Terminal terminal) {

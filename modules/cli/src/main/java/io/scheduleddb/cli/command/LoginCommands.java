@@ -44,12 +44,12 @@ final class LoginCommands {
     return CommandBuilder.named("login", "Sign in with your organization's identity provider.")
         .printing()
         .examples("scheduled-db login", "scheduled-db login --server https://scheduler.example.com")
-        .asks(LoginCommands::login);
+        .runsAgainstServer(LoginCommands::login);
   }
 
   static CommandSpec logout() {
     return CommandBuilder.named("logout", "Sign out and delete your stored tokens.")
-        .asks(LoginCommands::logout);
+        .runsAgainstServer(LoginCommands::logout);
   }
 
   private static int login(Invocation invocation) {

@@ -46,17 +46,17 @@ final class NamespaceCommands {
     CommandSpec all =
         CommandBuilder.named("namespaces", "List and manage namespaces and their quotas.")
             .printing()
-            .asks(NamespaceCommands::list);
+            .runsAgainstServer(NamespaceCommands::list);
     CommandBuilder.below(
         all,
         List.of(
             CommandBuilder.named("list", "List namespaces.")
                 .printing()
-                .asks(NamespaceCommands::list),
+                .runsAgainstServer(NamespaceCommands::list),
             CommandBuilder.named("get", "Show a namespace.")
                 .arguments("NAME", "namespace name", 1, 1)
                 .printing()
-                .asks(NamespaceCommands::get),
+                .runsAgainstServer(NamespaceCommands::get),
             CommandBuilder.named(
                     "set", "Create a namespace or update its quotas. Omitted quotas are kept.")
                 .alias("put")
@@ -71,7 +71,7 @@ final class NamespaceCommands {
                 .option("--concurrency", "N", "maximum number of concurrent calls, or none")
                 .examples(
                     "scheduled-db namespaces set billing --max-jobs 100000 --create-rate 100/1s")
-                .asks(NamespaceCommands::set),
+                .runsAgainstServer(NamespaceCommands::set),
             NamespaceDeletion.command()));
     return all;
   }

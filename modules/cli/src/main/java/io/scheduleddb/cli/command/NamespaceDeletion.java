@@ -28,7 +28,7 @@ final class NamespaceDeletion {
     return CommandBuilder.named("delete", "Delete a namespace and all its contents.")
         .arguments("NAME", "namespace name", 1, 1)
         .flag("--force", "delete the namespace even if it contains jobs")
-        .asks(NamespaceDeletion::run);
+        .runsAgainstServer(NamespaceDeletion::run);
   }
 
   private static int run(Invocation invocation) {

@@ -42,7 +42,7 @@ final class NotificationCommands {
                 "scheduled-db notifications test --job sales-report",
                 "scheduled-db notifications test --format slack --url 'https://hooks.slack.com/services/{secret:slack}'")
             .printing()
-            .asks(NotificationCommands::test));
+            .runsAgainstServer(NotificationCommands::test));
   }
 
   /// Exits with 1 if the notification wasn't delivered.

@@ -34,7 +34,7 @@ final class QueueCommands {
         CommandBuilder.named("list", "List queues with their limits and waiting executions.")
             .ofAllNamespaces()
             .printing()
-            .asks(QueueCommands::list),
+            .runsAgainstServer(QueueCommands::list),
         CommandBuilder.named("set", "Set a queue's limits. Omitted limits are kept.")
             .arguments("NAME", "queue name", 1, 1)
             .option(
@@ -45,17 +45,17 @@ final class QueueCommands {
                 "N",
                 "maximum concurrent calls per concurrency_key (default: 1)")
             .examples("scheduled-db queues set mail --concurrency 10 --rate 600/1m")
-            .asks(QueueCommands::set),
+            .runsAgainstServer(QueueCommands::set),
         CommandBuilder.named("pause", "Pause a queue. No calls start until it is resumed.")
             .arguments("NAME", "queue name", 1, 1)
             .option("--reason", "TEXT", "reason for the pause, shown with the queue")
-            .asks(invocation -> control("pause", "paused", invocation)),
+            .runsAgainstServer(invocation -> control("pause", "paused", invocation)),
         CommandBuilder.named("resume", "Resume a paused queue.")
             .arguments("NAME", "queue name", 1, 1)
-            .asks(invocation -> control("resume", "resumed", invocation)),
+            .runsAgainstServer(invocation -> control("resume", "resumed", invocation)),
         CommandBuilder.named("delete", "Delete a queue's settings. Its jobs remain in the queue.")
             .arguments("NAME", "queue name", 1, 1)
-            .asks(DeleteAction.of("queues", "queue")));
+            .runsAgainstServer(DeleteAction.of("queues", "queue")));
   }
 
   private static int list(Invocation invocation) {

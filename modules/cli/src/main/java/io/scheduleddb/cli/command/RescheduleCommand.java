@@ -48,7 +48,7 @@ final class RescheduleCommand {
         .flag(DRY_RUN, "list the jobs without changing them")
         .flag(FORCE, "reschedule even if this node's data is older than that of a job")
         .printing()
-        .asks(invocation -> new RescheduleCommand(invocation).run());
+        .runsAgainstServer(invocation -> new RescheduleCommand(invocation).run());
   }
 
   private int run() {

@@ -26,15 +26,15 @@ final class SecretCommands {
         CommandBuilder.named("list", "List secrets, without their values.")
             .ofAllNamespaces()
             .printing()
-            .asks(SecretCommands::list),
+            .runsAgainstServer(SecretCommands::list),
         CommandBuilder.named("set", "Create or update a secret.")
             .arguments("NAME", "secret name", 1, 1)
             .option("-f, --file", "FILE", "file that contains the value (default: standard input)")
             .examples("printf 'Bearer 4f9a' | scheduled-db secrets set crm")
-            .asks(SecretCommands::set),
+            .runsAgainstServer(SecretCommands::set),
         CommandBuilder.named("delete", "Delete a secret. Calls that use it will fail.")
             .arguments("NAME", "secret name", 1, 1)
-            .asks(DeleteAction.of("secrets", "secret")));
+            .runsAgainstServer(DeleteAction.of("secrets", "secret")));
   }
 
   private static int list(Invocation invocation) {

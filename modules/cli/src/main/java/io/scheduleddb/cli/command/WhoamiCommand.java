@@ -33,7 +33,7 @@ final class WhoamiCommand {
   static CommandSpec command() {
     return CommandBuilder.named("whoami", "Show your identity and permissions.")
         .printing()
-        .asks(WhoamiCommand::run);
+        .runsAgainstServer(WhoamiCommand::run);
   }
 
   private static int run(Invocation invocation) {

@@ -33,7 +33,7 @@ public final class ImportCommands {
         .examples(
             "crontab -l | scheduled-db import crontab - > jobs.yaml",
             "scheduled-db apply -f jobs.yaml")
-        .asks(invocation -> {
+        .runsAgainstServer(invocation -> {
           String file = invocation.arguments().getFirst();
           boolean system =
               invocation.has("--system") || file.matches("(.*/)?(etc/crontab|cron\\.d/.*)");
@@ -46,7 +46,7 @@ public final class ImportCommands {
     return withReceiver(importer("cronjob", "Kubernetes CronJobs", DOCUMENTS))
         .option("--zone", "ZONE", ZONE.formatted("UTC"))
         .examples("kubectl get cronjobs -o yaml | scheduled-db import cronjob - > jobs.yaml")
-        .asks(invocation ->
+        .runsAgainstServer(invocation ->
             new ImportRun(invocation)
                 .run((text, result) -> new CronJobImporter(result).read(text)));
   }
@@ -55,7 +55,7 @@ public final class ImportCommands {
     return withReceiver(importer("dkron", "Dkron jobs", DOCUMENTS))
         .option("--zone", "ZONE", ZONE.formatted("UTC"))
         .examples("curl -s dkron:8080/v1/jobs | scheduled-db import dkron - > jobs.yaml")
-        .asks(invocation ->
+        .runsAgainstServer(invocation ->
             new ImportRun(invocation).run((text, result) -> new DkronImporter(result).read(text)));
   }
 
@@ -66,7 +66,7 @@ public final class ImportCommands {
         .examples(
             "aws scheduler get-schedule --name report | scheduled-db import eventbridge -"
                 + " \\\n--receiver http://10.0.0.7:9100 --commands commands.yaml > jobs.yaml")
-        .asks(invocation -> {
+        .runsAgainstServer(invocation -> {
           ImportRun run = new ImportRun(invocation);
           return run.run(
               (text, result) -> new EventBridgeImporter(run.url("--url"), result).read(text));
@@ -83,7 +83,7 @@ public final class ImportCommands {
         .option("--zone", "ZONE", ZONE.formatted("your time zone"))
         .examples(
             "scheduled-db import quartz quartz_jobs.xml --url 'http://billing:8080/jobs/{job}' > jobs.yaml")
-        .asks(invocation -> {
+        .runsAgainstServer(invocation -> {
           ImportRun run = new ImportRun(invocation);
           return run.run((text, result) ->
               QuartzImporter.read(
@@ -99,7 +99,7 @@ public final class ImportCommands {
         .examples(
             "printf %s \"$CRON_SECRET\" | scheduled-db secrets set cron-secret",
             "scheduled-db import vercel vercel.json --url http://web:3000 > jobs.yaml")
-        .asks(ImportCommands::vercel);
+        .runsAgainstServer(ImportCommands::vercel);
   }
 
   private static int vercel(Invocation invocation) {

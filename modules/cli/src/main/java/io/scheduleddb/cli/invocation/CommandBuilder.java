@@ -122,7 +122,7 @@ public final class CommandBuilder {
 
   /// Builds a command that contacts a server. The connection options are hidden, because the
   /// top-level help describes them once for all commands.
-  public CommandSpec asks(Action action) {
+  public CommandSpec runsAgainstServer(Action action) {
     hiddenOption("-s, --server", "URL", "server URL (default: http://localhost:8080)");
     hiddenOption("--context", "NAME", "saved context to use (default: the current context)");
     hiddenOption("--key-file", "FILE", "file that contains the API key");

@@ -51,7 +51,7 @@ final class BackfillCommand {
         .option("--reason", "TEXT", "reason to record")
         .flag("--dry-run", "show what would run, without running it")
         .examples("scheduled-db jobs backfill nightly-report --from 2026-06-01 --to 2026-06-08")
-        .asks(invocation -> new BackfillCommand(invocation).run());
+        .runsAgainstServer(invocation -> new BackfillCommand(invocation).run());
   }
 
   /// Repeats the request until the period is covered, because the server limits each one.

@@ -24,7 +24,7 @@ final class ExplainCommand {
             4)
         .printing()
         .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'")
-        .asks(ExplainCommand::run);
+        .runsAgainstServer(ExplainCommand::run);
   }
 
   private static int run(Invocation invocation) {

@@ -23,13 +23,13 @@ public final class FailureCommands {
             .ofAllNamespaces()
             .printing()
             .examples("scheduled-db failures list -l customer=42 --since 7d")
-            .asks(FailureCommands::list),
+            .runsAgainstServer(FailureCommands::list),
         filtered(CommandBuilder.named("redeliver", "Redeliver failed executions."))
             .flag("--all", "redeliver all failed executions; required without a filter")
             .flag("--dry-run", "show how many executions would be redelivered")
             .option("--reason", "TEXT", "reason to record")
             .examples("scheduled-db failures redeliver -l customer=42 --since 7d")
-            .asks(FailureCommands::redeliver));
+            .runsAgainstServer(FailureCommands::redeliver));
   }
 
   private static CommandBuilder filtered(CommandBuilder command) {

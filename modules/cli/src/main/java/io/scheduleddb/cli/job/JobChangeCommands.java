@@ -54,27 +54,27 @@ public final class JobChangeCommands {
   public static List<CommandSpec> all() {
     return List.of(
         command(Change.TRIGGER, "Run jobs now, without changing their schedules.")
-            .asks(invocation -> run(Change.TRIGGER, invocation)),
+            .runsAgainstServer(invocation -> run(Change.TRIGGER, invocation)),
         selecting(Change.RETRY, "Start pending retries now, with the same webhook-id.")
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
-            .asks(invocation -> run(Change.RETRY, invocation)),
+            .runsAgainstServer(invocation -> run(Change.RETRY, invocation)),
         BackfillCommand.command(),
         command(Change.PAUSE, "Pause jobs. They make no calls until they are resumed.")
             .option("--until", "TIME", "resume automatically at this time, or after this duration")
             .examples(
                 "scheduled-db jobs pause nightly-report --until 2h --reason maintenance",
                 "scheduled-db jobs pause -l campaign=spring")
-            .asks(invocation -> run(Change.PAUSE, invocation)),
+            .runsAgainstServer(invocation -> run(Change.PAUSE, invocation)),
         command(Change.RESUME, "Resume paused jobs.")
-            .asks(invocation -> run(Change.RESUME, invocation)),
+            .runsAgainstServer(invocation -> run(Change.RESUME, invocation)),
         command(Change.CANCEL, "Cancel jobs permanently, keeping their history.")
-            .asks(invocation -> run(Change.CANCEL, invocation)),
+            .runsAgainstServer(invocation -> run(Change.CANCEL, invocation)),
         command(Change.MOVE, "Reschedule one-time jobs to an earlier or later time.")
             .option("--by", "DURATION", "how much later to run, or earlier if negative; required")
             .examples("scheduled-db jobs move -l campaign=spring --by 1h")
-            .asks(invocation -> run(Change.MOVE, invocation)),
+            .runsAgainstServer(invocation -> run(Change.MOVE, invocation)),
         command(Change.DELETE, "Delete jobs and their history.")
-            .asks(invocation -> run(Change.DELETE, invocation)));
+            .runsAgainstServer(invocation -> run(Change.DELETE, invocation)));
   }
 
   private static CommandBuilder command(Change change, String description) {

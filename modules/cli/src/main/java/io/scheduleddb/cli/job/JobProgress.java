@@ -37,7 +37,7 @@ final class JobProgress {
         .flag("--wait", "wait until all jobs finish; exit with 1 unless all completed")
         .option("-o, --output", "FORMAT", "output format: json or yaml")
         .examples("scheduled-db jobs progress -l campaign=spring --wait")
-        .asks(JobProgress::run);
+        .runsAgainstServer(JobProgress::run);
   }
 
   private static int run(Invocation invocation) {

@@ -31,26 +31,26 @@ public final class JobReadCommands {
             .examples(
                 "scheduled-db jobs list -l team=billing --status failed",
                 "scheduled-db jobs list -o name | xargs scheduled-db jobs pause")
-            .asks(JobReadCommands::list),
+            .runsAgainstServer(JobReadCommands::list),
         CommandBuilder.named("get", "Show jobs in detail.")
             .arguments("ID...", "job IDs", 1, Integer.MAX_VALUE)
             .printing()
-            .asks(JobReadCommands::get),
+            .runsAgainstServer(JobReadCommands::get),
         CommandBuilder.named(
                 "describe", "Show all settings of jobs, and their recent failed attempts.")
             .arguments("ID...", "job IDs", 1, Integer.MAX_VALUE)
-            .asks(JobReadCommands::describe),
+            .runsAgainstServer(JobReadCommands::describe),
         CommandBuilder.named("next", "Show a job's next scheduled times.")
             .arguments("ID", "job ID", 1, 1)
             .option("-n, --count", "N", "number of scheduled times (default: 10)")
             .printing()
-            .asks(JobReadCommands::next),
+            .runsAgainstServer(JobReadCommands::next),
         ExplainCommand.command(),
         CommandBuilder.named("history", "List a job's executions, newest first.")
             .arguments("ID", "job ID", 1, 1)
             .option("--limit", "N", "maximum number of results (default: 20)")
             .printing()
-            .asks(JobReadCommands::history),
+            .runsAgainstServer(JobReadCommands::history),
         JobProgress.command());
   }
 

@@ -49,10 +49,10 @@ public final class JobWriteCommands {
                     + " \\\n--payload '{\"text\":\"Call Ada\"}'",
                 "scheduled-db jobs create -f mails.jsonl --in 0s --queue mail"
                     + " --label campaign=spring")
-            .asks(JobWriteCommands::create),
+            .runsAgainstServer(JobWriteCommands::create),
         CommandBuilder.named("edit", "Edit a job in your editor ($VISUAL or $EDITOR).")
             .arguments("ID", "job ID", 1, 1)
-            .asks(JobEditor::edit));
+            .runsAgainstServer(JobEditor::edit));
   }
 
   private static int create(Invocation invocation) {

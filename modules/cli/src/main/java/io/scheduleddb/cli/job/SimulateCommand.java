@@ -55,7 +55,7 @@ public final class SimulateCommand {
             "scheduled-db simulate nightly-report --to 30d",
             "scheduled-db simulate --every 1h --url http://example.com/ \\\n"
                 + "--outage 2030-01-01T03:30/2030-01-01T06:10 --from 2030-01-01 --to 2030-01-02")
-        .asks(SimulateCommand::run);
+        .runsAgainstServer(SimulateCommand::run);
   }
 
   private static int run(Invocation invocation) {
