@@ -29,7 +29,8 @@ final class DeliveryCommands {
             .runsAgainstServer(DeliveryCommands::pause),
         CommandBuilder.named("resume", "Resume deliveries; misfire policies apply to the backlog.")
             .printing()
-            .runsAgainstServer(invocation -> post("resume", JsonObject.EMPTY_JSON_OBJECT, invocation)));
+            .runsAgainstServer(
+                invocation -> post("resume", JsonObject.EMPTY_JSON_OBJECT, invocation)));
   }
 
   private static int status(Invocation invocation) {

@@ -26,7 +26,9 @@ final class KeyCommands {
 
   static List<CommandSpec> all() {
     return List.of(
-        CommandBuilder.named("list", "List API keys.").printing().runsAgainstServer(KeyCommands::list),
+        CommandBuilder.named("list", "List API keys.")
+            .printing()
+            .runsAgainstServer(KeyCommands::list),
         CommandBuilder.named(
                 "create", "Create an API key and print it. The key is shown only once.")
             .arguments("NAME", "name that describes the key's purpose", 1, 1)

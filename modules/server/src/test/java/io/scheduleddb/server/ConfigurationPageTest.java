@@ -1,9 +1,13 @@
-package io.scheduleddb.server.config;
+package io.scheduleddb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.DurationParser;
+import io.scheduleddb.server.config.Configuration;
+import io.scheduleddb.server.config.InvalidSettingException;
+import io.scheduleddb.server.config.Setting;
+import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.server.zones.ZoneDataChoice;
 import java.io.IOException;
 import java.nio.file.Files;
