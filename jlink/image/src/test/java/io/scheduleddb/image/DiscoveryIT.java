@@ -87,13 +87,13 @@ class DiscoveryIT {
 
     private static String dns() {
       try (Discovery discovery = open("dns", "n:1", 1, List.of())) {
-        return discovery.peers() + " " + discovery.trouble();
+        return discovery.peers() + " " + discovery.lastError();
       }
     }
 
     private static String kubernetes() {
       try (Discovery discovery = open("kubernetes", "n:1", 1, List.of())) {
-        return "opened: " + discovery.trouble();
+        return "opened: " + discovery.lastError();
       } catch (IllegalArgumentException e) {
         return e.getMessage();
       }

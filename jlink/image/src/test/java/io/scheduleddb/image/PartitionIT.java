@@ -29,7 +29,7 @@ class PartitionIT {
 
   @Test
   void aLeaderThatCannotReceiveNeitherRespondsNorDelivers() throws Exception {
-    keepsItsPromises(NamespaceNetwork::deafen);
+    keepsItsPromises(NamespaceNetwork::dropInbound);
   }
 
   @Test

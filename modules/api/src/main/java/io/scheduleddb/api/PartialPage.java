@@ -15,7 +15,7 @@ public record PartialPage<T, K>(List<T> items, List<K> left) {
   }
 
   /// Creates a page whose items are all loaded.
-  public static <T, K> PartialPage<T, K> whole(List<T> items) {
+  public static <T, K> PartialPage<T, K> complete(List<T> items) {
     return new PartialPage<>(items, List.of());
   }
 

@@ -92,7 +92,7 @@ public final class ClusterFormation {
     while (true) {
       switch (founding.next(store.standing(), observations)) {
         case FormationStep.Wait wait -> {
-          waitingFor = wait.reason() + trouble();
+          waitingFor = wait.reason() + lastError();
           return null;
         }
         case FormationStep.Endorse endorse -> store.update(now -> now.endorsing(endorse.id()));
@@ -109,9 +109,9 @@ public final class ClusterFormation {
     }
   }
 
-  private String trouble() {
-    String trouble = discovery.trouble();
-    return trouble == null ? "" : "; discovery: " + trouble;
+  private String lastError() {
+    String lastError = discovery.lastError();
+    return lastError == null ? "" : "; discovery: " + lastError;
   }
 
   /// Returns a message for the user that explains what the formation is waiting for.

@@ -172,7 +172,7 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
   /// A cluster that was founded for several nodes accepts no client commands while its founder is
   /// the only voter. Otherwise, if the founder lost its disk, acknowledged writes would be lost,
   /// and no node would know that the cluster had existed.
-  public @Nullable String holdsBack() {
+  public @Nullable String notReadyReason() {
     int awaited = store.standing().awaited();
     return awaited > 1
         ? "the cluster was founded for %d nodes and has only one voter so far".formatted(awaited)

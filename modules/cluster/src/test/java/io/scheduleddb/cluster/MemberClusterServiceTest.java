@@ -219,10 +219,10 @@ class MemberClusterServiceTest {
 
   @Test
   void aLoneFounderRejectsWritesUnlessOneNodeIsExpected() {
-    assertNull(service("n1~a", MembershipState.NEW.founding(ID, 1)).holdsBack());
+    assertNull(service("n1~a", MembershipState.NEW.founding(ID, 1)).notReadyReason());
     assertEquals(
         "the cluster was founded for 3 nodes and has only one voter so far",
-        service("n1~a", MembershipState.NEW.founding(ID, 3)).holdsBack());
-    assertNull(service("n1~a", MembershipState.NEW.founding(ID, 3).accompanied()).holdsBack());
+        service("n1~a", MembershipState.NEW.founding(ID, 3)).notReadyReason());
+    assertNull(service("n1~a", MembershipState.NEW.founding(ID, 3).accompanied()).notReadyReason());
   }
 }

@@ -102,7 +102,7 @@ public final class RatisReplicator implements Replicator {
   private final SnapshotInstaller installer;
   private final AddressAnnouncer announcer;
   private final Watchdog watchdog;
-  private final NodeTrouble trouble;
+  private final NodeTrouble nodeTrouble;
   private final ClusterViews views;
   private final LeaderExchange exchange;
   private final VoterCapacity capacity;
@@ -155,7 +155,7 @@ public final class RatisReplicator implements Replicator {
     open();
     EntryCodec.Content newest = raft.newest();
     if (newest != null) {
-      stamper.saw(newest);
+      stamper.observe(newest);
     }
 
     handover = new LeadershipTransfer(lease);
@@ -165,10 +165,10 @@ public final class RatisReplicator implements Replicator {
             new LeaderProbe(options.cluster(), raft.division(), routes, link),
             options.timing(),
             System::nanoTime);
-    trouble = new NodeTrouble(fatalErrors, removal, committed, installer, options.clock());
+    nodeTrouble = new NodeTrouble(fatalErrors, removal, committed, installer, options.clock());
     views =
         new ClusterViews(
-            options, raft, applier, committed, trouble, removal, replicaCheck, contact);
+            options, raft, applier, committed, nodeTrouble, removal, replicaCheck, contact);
     exchange = new LeaderExchange(options, routes, link, lease, this::others);
     announcer = new AddressAnnouncer(options, raft, routes, link, names);
     members =
@@ -205,7 +205,7 @@ public final class RatisReplicator implements Replicator {
             options.limits(),
             stateMachine,
             stamper,
-            new CommandAdmission(formats, capacity, builder.holdsBack),
+            new CommandAdmission(formats, capacity, builder.notReadyReason),
             fatalErrors,
             raft::append);
     forwarder =
@@ -404,7 +404,7 @@ public final class RatisReplicator implements Replicator {
 
   /// Adds a health check, which returns why this node can't work, or null if it can.
   public void troubleWhen(Supplier<@Nullable String> reason) {
-    trouble.also(reason);
+    nodeTrouble.also(reason);
   }
 
   /// Returns whether a log message is about a member that was recently shut down gracefully.

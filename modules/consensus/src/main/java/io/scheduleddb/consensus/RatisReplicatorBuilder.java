@@ -30,7 +30,7 @@ public final class RatisReplicatorBuilder {
   Tracing tracing = Tracing.NONE;
   Capacity capacity = Capacity.UNLIMITED;
   Consumer<NoRoomForCopyException> noRoom = _ -> {};
-  Supplier<@Nullable String> holdsBack = () -> null;
+  Supplier<@Nullable String> notReadyReason = () -> null;
   Runnable removed = () -> {};
 
   /// @param link the client for requests to other nodes
@@ -60,8 +60,8 @@ public final class RatisReplicatorBuilder {
 
   /// Sets a check that can block client commands even though this node is the leader. The check
   /// returns the reason why commands must wait, or null if they can proceed.
-  public RatisReplicatorBuilder holdsBack(Supplier<@Nullable String> reason) {
-    holdsBack = reason;
+  public RatisReplicatorBuilder notReadyReason(Supplier<@Nullable String> reason) {
+    notReadyReason = reason;
     return this;
   }
 

@@ -108,7 +108,7 @@ public record CourierOptions(
   }
 
   /// Returns a copy with this total limit on idle connections.
-  public CourierOptions keeping(int maxIdle) {
+  public CourierOptions withMaxIdle(int maxIdle) {
     return reusing(new Reuse(reuse.idleLimit, reuse.ageLimit, maxIdle, reuse.maxIdlePerOrigin));
   }
 

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// work. This check is only a convenience. The rules are enforced separately, on the actual address
 /// of each call.
 final class TargetCheck {
-  /// How long the result of a check is cached. The check resolves host names only if the operator
-  /// has restricted egress, because a slow name server would delay every new job.
+  /// How long the result of a check is cached.
   private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
   /// How long a new job waits for an unresponsive name server.
@@ -60,6 +59,9 @@ final class TargetCheck {
   }
 
   private Result result(Origin origin, long now) {
+    // Host names are resolved only if the operator has restricted egress, because a slow name
+    // server
+    // would delay every new job.
     if (!Resolver.isLiteral(origin.host()) && !rules.isRestricted()) {
       return new Result(null, now);
     }

@@ -37,7 +37,7 @@ final class EndpointWatch implements Runnable {
   private final CountDownLatch firstAttemptDone = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile Set<String> peers = Set.of();
-  private volatile @Nullable String trouble;
+  private volatile @Nullable String lastError;
   private @Nullable String version;
   private int failures;
 
@@ -52,7 +52,7 @@ final class EndpointWatch implements Runnable {
   Set<String> peers(Duration timeout) {
     try {
       if (!firstAttemptDone.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        trouble = "no response from the API server yet";
+        lastError = "no response from the API server yet";
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -60,8 +60,8 @@ final class EndpointWatch implements Runnable {
     return peers;
   }
 
-  @Nullable String trouble() {
-    return trouble;
+  @Nullable String lastError() {
+    return lastError;
   }
 
   void stop() {
@@ -90,15 +90,15 @@ final class EndpointWatch implements Runnable {
         list();
         firstAttemptDone.countDown();
       }
-      api.watch(watchPath(), () -> trouble = null, this::apply);
+      api.watch(watchPath(), () -> lastError = null, this::apply);
     } catch (ApiServerException e) {
       version = null;
-      trouble = e.isGone() ? trouble : "EndpointSlices can't be read: " + e.getMessage();
+      lastError = e.isGone() ? lastError : "EndpointSlices can't be read: " + e.getMessage();
     } catch (IOException e) {
-      trouble = "the API server can't be reached: " + e.getMessage();
+      lastError = "the API server can't be reached: " + e.getMessage();
     } catch (RuntimeException e) {
       version = null;
-      trouble = "cannot parse the API server's response: " + e;
+      lastError = "cannot parse the API server's response: " + e;
     }
   }
 

@@ -22,7 +22,7 @@ final class GossipPeers implements Discovery {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread refresher;
   private volatile @Nullable GossipGroup group;
-  private volatile @Nullable String trouble;
+  private volatile @Nullable String lastError;
 
   GossipPeers(
       String cluster,
@@ -53,10 +53,10 @@ final class GossipPeers implements Discovery {
   }
 
   @Override
-  public @Nullable String trouble() {
+  public @Nullable String lastError() {
     GossipGroup joined = group;
     if (joined == null || joined.members().size() > 1 || seeds.size() == 1) {
-      return trouble;
+      return lastError;
     }
     return "no other member of the group responds at "
         + seeds
@@ -86,15 +86,15 @@ final class GossipPeers implements Discovery {
       GossipGroup joined = group;
       if (joined == null) {
         group = new GossipGroup(cluster, http, port, seeds, encryption);
-        trouble = null;
+        lastError = null;
       } else {
         int unresolved = joined.seed(seeds);
-        trouble = unresolved == seeds.size() ? "none of " + seeds + " can be resolved" : null;
+        lastError = unresolved == seeds.size() ? "none of " + seeds + " can be resolved" : null;
       }
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      trouble = "GOSSIP_PORT " + port + " can't be used: " + e.getMessage();
+      lastError = "GOSSIP_PORT " + port + " can't be used: " + e.getMessage();
     }
   }
 

@@ -24,9 +24,9 @@ record HostPort(String host, int port) {
     boolean bracketed = matcher.group(1) != null;
     String host = bracketed ? matcher.group(1) : matcher.group(2);
     int port = Integer.parseInt(matcher.group(3));
-    boolean good =
+    boolean isValid =
         (bracketed ? IPV6 : NAME).matcher(host).matches() && port >= 1 && port <= MAX_PORT;
-    return good ? Optional.of(new HostPort(host, port)) : Optional.empty();
+    return isValid ? Optional.of(new HostPort(host, port)) : Optional.empty();
   }
 
   /// Parses `host:port`.

@@ -54,8 +54,8 @@ final class KubernetesPeers implements Discovery {
   }
 
   @Override
-  public @Nullable String trouble() {
-    String watchError = watch.trouble();
+  public @Nullable String lastError() {
+    String watchError = watch.lastError();
     return watchError == null ? statefulSetError : watchError;
   }
 

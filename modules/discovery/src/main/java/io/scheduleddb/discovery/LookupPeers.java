@@ -25,7 +25,7 @@ final class LookupPeers implements Discovery {
   private final Callable<Set<String>> lookup;
   private final Duration timeout;
   private @Nullable Future<Set<String>> running;
-  private volatile @Nullable String trouble;
+  private volatile @Nullable String lastError;
 
   LookupPeers(String name, Callable<Set<String>> lookup) {
     this(name, lookup, TIMEOUT);
@@ -44,13 +44,13 @@ final class LookupPeers implements Discovery {
     try {
       Set<String> found = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       running = null;
-      trouble = found.isEmpty() ? name + " has no records" : null;
+      lastError = found.isEmpty() ? name + " has no records" : null;
       return found;
     } catch (TimeoutException e) {
-      trouble = "no DNS response for " + name + " within " + timeout.toMillis() + " ms";
+      lastError = "no DNS response for " + name + " within " + timeout.toMillis() + " ms";
     } catch (ExecutionException e) {
       running = null;
-      trouble = name + " can't be resolved: " + e.getCause();
+      lastError = name + " can't be resolved: " + e.getCause();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -64,8 +64,8 @@ final class LookupPeers implements Discovery {
   }
 
   @Override
-  public @Nullable String trouble() {
-    return trouble;
+  public @Nullable String lastError() {
+    return lastError;
   }
 
   @Override

@@ -31,7 +31,7 @@ class DnsDiscoveryTest {
       Set<String> peers = discovery.peers();
       assertTrue(peers.contains("127.0.0.1:8080") || peers.contains("[0:0:0:0:0:0:0:1]:8080"));
       assertTrue(peers.stream().allMatch(p -> HostPort.parse(p).isPresent()), peers::toString);
-      assertNull(discovery.trouble());
+      assertNull(discovery.lastError());
     }
   }
 
@@ -50,7 +50,7 @@ class DnsDiscoveryTest {
   void reportsANameThatDoesNotExist() {
     try (Discovery discovery = new DnsDiscovery().open(Setups.dns("nobody.invalid"))) {
       assertEquals(Set.of(), assertTimeout(Duration.ofSeconds(4), discovery::peers));
-      assertTrue(String.valueOf(discovery.trouble()).contains("nobody.invalid"));
+      assertTrue(String.valueOf(discovery.lastError()).contains("nobody.invalid"));
     }
   }
 
@@ -61,7 +61,7 @@ class DnsDiscoveryTest {
     try (NameServer server = new NameServer(NameServer.NO_ERROR, first, second);
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of("n1.db.example:8080", "n2.db.example:9090"), discovery.peers());
-      assertNull(discovery.trouble());
+      assertNull(discovery.lastError());
     }
   }
 
@@ -70,7 +70,7 @@ class DnsDiscoveryTest {
     try (NameServer server = new NameServer(NameServer.NO_ERROR, new Target("", 0));
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of(), discovery.peers());
-      assertEquals(SRV + " has no records", discovery.trouble());
+      assertEquals(SRV + " has no records", discovery.lastError());
     }
   }
 
@@ -80,7 +80,7 @@ class DnsDiscoveryTest {
     try (NameServer server = new NameServer(code);
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of(), discovery.peers());
-      assertTrue(String.valueOf(discovery.trouble()).contains(SRV), discovery.trouble());
+      assertTrue(String.valueOf(discovery.lastError()).contains(SRV), discovery.lastError());
     }
   }
 
@@ -89,7 +89,7 @@ class DnsDiscoveryTest {
     try (NameServer server = new NameServer(NameServer.SILENT);
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of(), assertTimeout(Duration.ofSeconds(4), discovery::peers));
-      assertTrue(String.valueOf(discovery.trouble()).contains(SRV), discovery.trouble());
+      assertTrue(String.valueOf(discovery.lastError()).contains(SRV), discovery.lastError());
       assertEquals(2, server.questions.get());
     }
   }
@@ -109,7 +109,7 @@ class DnsDiscoveryTest {
             },
             Duration.ofMillis(20))) {
       assertEquals(Set.of(), discovery.peers());
-      assertEquals("no DNS response for slow.example within 20 ms", discovery.trouble());
+      assertEquals("no DNS response for slow.example within 20 ms", discovery.lastError());
       assertEquals(Set.of(), discovery.peers());
       hanging.countDown();
       Set<String> late = discovery.peers();
@@ -118,7 +118,7 @@ class DnsDiscoveryTest {
       }
       assertEquals(Set.of("n1:1"), late);
       assertEquals(1, lookups.get());
-      assertNull(discovery.trouble());
+      assertNull(discovery.lastError());
     }
   }
 

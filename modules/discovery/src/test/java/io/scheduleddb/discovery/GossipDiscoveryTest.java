@@ -36,8 +36,8 @@ class GossipDiscoveryTest {
       try (Discovery b = open(B, ports[1], "secret", seed)) {
         Eventually.until(Set.of(A, B), a::peers);
         Eventually.until(Set.of(A, B), b::peers);
-        assertNull(a.trouble());
-        assertNull(b.trouble());
+        assertNull(a.lastError());
+        assertNull(b.lastError());
       }
       Eventually.until(Set.of(A), a::peers);
     }
@@ -49,7 +49,7 @@ class GossipDiscoveryTest {
     try (Discovery a = open(A, port, null, "n1.invalid", "n2.invalid:7000")) {
       assertTimeout(SECONDS, a::peers);
       Eventually.until(Set.of(A), a::peers);
-      assertTrue(String.valueOf(a.trouble()).contains("n2.invalid:7000"), a.trouble());
+      assertTrue(String.valueOf(a.lastError()).contains("n2.invalid:7000"), a.lastError());
     }
   }
 
@@ -59,7 +59,7 @@ class GossipDiscoveryTest {
     String[] seeds = {"localhost:" + ports[0], "localhost:" + ports[1]};
     try (Discovery a = open(A, ports[0], "secret", seeds);
         Discovery b = open(B, ports[1], "another", seeds)) {
-      Eventually.until(true, () -> String.valueOf(a.trouble()).contains("CLUSTER_TOKEN"));
+      Eventually.until(true, () -> String.valueOf(a.lastError()).contains("CLUSTER_TOKEN"));
       assertEquals(Set.of(A), a.peers());
       Eventually.until(Set.of(B), b::peers);
     }
@@ -72,10 +72,10 @@ class GossipDiscoveryTest {
     try (Discovery a = open(A, port, null, "localhost:" + port)) {
       assertEquals(Set.of(), assertTimeout(SECONDS, a::peers));
       Eventually.until(
-          true, () -> String.valueOf(a.trouble()).startsWith("GOSSIP_PORT " + port + " can't"));
+          true, () -> String.valueOf(a.lastError()).startsWith("GOSSIP_PORT " + port + " can't"));
       taken.close();
       Eventually.until(Set.of(A), a::peers);
-      assertNull(a.trouble());
+      assertNull(a.lastError());
     }
   }
 

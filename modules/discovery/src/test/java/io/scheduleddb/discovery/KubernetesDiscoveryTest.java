@@ -96,13 +96,13 @@ class KubernetesDiscoveryTest {
   }
 
   private void awaitTrouble(String part) {
-    Eventually.until(true, () -> String.valueOf(discovery.trouble()).contains(part));
+    Eventually.until(true, () -> String.valueOf(discovery.lastError()).contains(part));
   }
 
   @Test
   void findsEndpointsByNameWhetherTheyAreReadyOrNot() {
     openWithBoth();
-    assertNull(discovery.trouble());
+    assertNull(discovery.lastError());
     assertTrue(api.requests.get(0).endsWith("?labelSelector=kubernetes.io%2Fservice-name%3Ddb"));
   }
 
@@ -171,7 +171,7 @@ class KubernetesDiscoveryTest {
     api.put("db-abc", endpoints);
     assertEquals(Set.of(), open().peers());
     Eventually.until(1, api::watching);
-    assertNull(discovery.trouble());
+    assertNull(discovery.lastError());
   }
 
   @Test
@@ -195,7 +195,7 @@ class KubernetesDiscoveryTest {
     api.reportsExpiryInTheStream = inTheStream;
     api.endWatches();
     Eventually.until(Set.of(FIRST), discovery::peers);
-    Eventually.until(null, discovery::trouble);
+    Eventually.until(null, discovery::lastError);
   }
 
   @Test
@@ -209,7 +209,7 @@ class KubernetesDiscoveryTest {
     api.put("db-abc", "[" + READY + "]");
     api.oldest = api.skipVersions();
     Eventually.until(Set.of(FIRST), discovery::peers);
-    Eventually.until(null, discovery::trouble);
+    Eventually.until(null, discovery::lastError);
   }
 
   @Test
@@ -219,7 +219,7 @@ class KubernetesDiscoveryTest {
     api.endWatches();
     awaitTrouble("401");
     Files.writeString(account.resolve("token"), "two");
-    Eventually.until(null, discovery::trouble);
+    Eventually.until(null, discovery::lastError);
     assertEquals(Set.of(FIRST, SECOND), discovery.peers());
   }
 
@@ -260,7 +260,7 @@ class KubernetesDiscoveryTest {
     api.refusal = 403;
     api.refusedPath = KubernetesApi.SLICES;
     assertEquals(Set.of(), assertTimeout(SECONDS, () -> open().peers()));
-    Eventually.until("EndpointSlices can't be read: 403 no permission here", discovery::trouble);
+    Eventually.until("EndpointSlices can't be read: 403 no permission here", discovery::lastError);
   }
 
   @Test
@@ -281,7 +281,7 @@ class KubernetesDiscoveryTest {
     Eventually.until(2, api::watching);
     api.say("no json");
     Eventually.until(3, api::watching);
-    Eventually.until(null, discovery::trouble);
+    Eventually.until(null, discovery::lastError);
     assertEquals(Set.of(FIRST, SECOND), discovery.peers());
   }
 

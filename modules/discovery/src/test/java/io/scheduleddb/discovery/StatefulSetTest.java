@@ -114,10 +114,10 @@ class StatefulSetTest {
     assertEquals(Set.of(), discovery.gone(FIVE));
     Eventually.until(1, api::watching);
     assertEquals(
-        "StatefulSet db can't be read: " + status + " no permission here", discovery.trouble());
+        "StatefulSet db can't be read: " + status + " no permission here", discovery.lastError());
     api.refusedPath = "";
     Eventually.until(Set.of("db-1", "db-2", "db-3", "db-4"), () -> discovery.gone(FIVE));
-    assertNull(discovery.trouble());
+    assertNull(discovery.lastError());
   }
 
   @ParameterizedTest
@@ -125,7 +125,7 @@ class StatefulSetTest {
   void noNodeIsGoneAfterAMalformedResponse(String response) {
     api.statefulSet = response;
     assertEquals(Set.of(), discovery.gone(FIVE));
-    assertTrue(String.valueOf(discovery.trouble()).contains("StatefulSet db"));
+    assertTrue(String.valueOf(discovery.lastError()).contains("StatefulSet db"));
   }
 
   @ParameterizedTest

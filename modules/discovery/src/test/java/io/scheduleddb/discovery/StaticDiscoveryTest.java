@@ -21,7 +21,7 @@ class StaticDiscoveryTest {
   void returnsNamesUnresolved() {
     try (Discovery discovery = open("localhost:8080", "[::1]:8081", "10.0.0.7:8082")) {
       assertEquals(Set.of("localhost:8080", "[::1]:8081", "10.0.0.7:8082"), discovery.peers());
-      assertNull(discovery.trouble());
+      assertNull(discovery.lastError());
     }
   }
 

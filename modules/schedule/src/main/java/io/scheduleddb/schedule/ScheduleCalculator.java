@@ -145,9 +145,9 @@ public final class ScheduleCalculator {
   /// (exclusive).
   ///
   /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
-  public static List<LocalDateTime> beginnings(
+  public static List<LocalDateTime> startTimes(
       Exclusions.Rule input, LocalDateTime from, LocalDateTime to, int limit) {
     ZoneId zone = input.zone() == null ? ZoneOffset.UTC : ZoneId.of(input.zone());
-    return new RecurringSpans(RecurringSpans.normal(input)).beginnings(from, to, limit, zone);
+    return new RecurringSpans(RecurringSpans.normal(input)).startTimes(from, to, limit, zone);
   }
 }

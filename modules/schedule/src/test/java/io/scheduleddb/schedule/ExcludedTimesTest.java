@@ -92,9 +92,9 @@ class ExcludedTimesTest {
     LocalDateTime second = LocalDateTime.parse("2026-01-02T22:00");
     LocalDateTime last = second.plusDays(2);
     assertEquals(
-        List.of(second, last), ScheduleCalculator.beginnings(rule, second, last.plusDays(9), 9));
-    assertEquals(List.of(second), ScheduleCalculator.beginnings(rule, second, last, 9));
-    assertEquals(List.of(second), ScheduleCalculator.beginnings(rule, second, last.plusDays(9), 1));
+        List.of(second, last), ScheduleCalculator.startTimes(rule, second, last.plusDays(9), 9));
+    assertEquals(List.of(second), ScheduleCalculator.startTimes(rule, second, last, 9));
+    assertEquals(List.of(second), ScheduleCalculator.startTimes(rule, second, last.plusDays(9), 1));
   }
 
   @Test

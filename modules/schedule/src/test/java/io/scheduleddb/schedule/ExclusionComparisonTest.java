@@ -130,7 +130,7 @@ class ExclusionComparisonTest {
       Rule rule = new Rule(rules.rule() + end, start, length, zone, null, new TreeSet<>());
       try {
         TreeSet<LocalDateTime> except =
-            new TreeSet<>(ScheduleCalculator.beginnings(rule, START, START.plusYears(1), 12));
+            new TreeSet<>(ScheduleCalculator.startTimes(rule, START, START.plusYears(1), 12));
         except.removeIf(_ -> random.nextBoolean());
         return ScheduleCalculator.rule(new Rule(rule.rrule(), start, length, zone, null, except));
       } catch (IllegalArgumentException neverDueOrTooFrequent) {

@@ -102,7 +102,7 @@ public final class RestoreForecast {
 
   private void scan(long firstSlot, Instant until) {
     SlotEntry after = new SlotEntry(firstSlot, Instant.EPOCH, 0, Instant.EPOCH, 1);
-    List<DueJob> page = reader.coming(after, PAGE, PAGE_BYTES);
+    List<DueJob> page = reader.upcomingEntries(after, PAGE, PAGE_BYTES);
     while (!page.isEmpty()) {
       for (DueJob due : page) {
         if (due.entry().at().isAfter(until)) {
@@ -110,7 +110,7 @@ public final class RestoreForecast {
         }
         classify(due.entry(), due.job());
       }
-      page = reader.coming(page.getLast().entry(), PAGE, PAGE_BYTES);
+      page = reader.upcomingEntries(page.getLast().entry(), PAGE, PAGE_BYTES);
     }
   }
 
@@ -131,8 +131,7 @@ public final class RestoreForecast {
     } else {
       Policies policies = job.spec().policies();
       Duration late = lateness(job, entry.due());
-      boolean skipped =
-          policies.misfire() == Policies.Misfire.SKIP && MisfireRules.isLeftBehind(late);
+      boolean skipped = policies.misfire() == Policies.Misfire.SKIP && MisfireRules.isBacklog(late);
       boolean missed = (skipped && !entry.isInLine()) || MisfireRules.isTooOld(policies, late);
       add(missed ? Kind.MISSED : Kind.ONE_TIME, job, 1);
     }
@@ -140,7 +139,7 @@ public final class RestoreForecast {
 
   private void recurring(Job job, Instant first) {
     Policies policies = job.spec().policies();
-    if (!MisfireRules.isLeftBehind(lateness(job, first))) {
+    if (!MisfireRules.isBacklog(lateness(job, first))) {
       add(Kind.OPEN, job, 1);
     } else if (policies.misfire() == Policies.Misfire.SKIP) {
       add(Kind.MISSED, job, 1);

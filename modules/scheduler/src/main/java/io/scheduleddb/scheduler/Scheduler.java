@@ -332,7 +332,7 @@ public final class Scheduler {
     /// uncertain. Call this before transferring leadership, so that the successor doesn't have to
     /// wait. Returns the same future as `stop`. Calls that end while this node is still the leader
     /// are recorded, and the successor repeats the others.
-    public CompletableFuture<Void> giveBack() {
+    public CompletableFuture<Void> releaseGrants() {
       inbox.put(new Inbox.Message.GiveBack());
       return dispatcher.stopped();
     }

@@ -62,7 +62,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private @Nullable ClockMove move;
 
   /// The earliest stored attempt that starts after `now`, or null if there is none.
-  private @Nullable DueJob coming;
+  private @Nullable DueJob nextAttempt;
 
   /// The dependencies of a scheduler.
   ///
@@ -182,8 +182,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   /// Advances the internal clock to the start time of the next attempt, if that attempt is already
   /// due according to the visible clock. Returns whether the clock was advanced.
   private boolean advanceInternalClock() {
-    coming = coming();
-    DueJob next = coming;
+    nextAttempt = upcomingEntries();
+    DueJob next = nextAttempt;
     if (next == null || !isDue(next) || next.entry().at().isAfter(visible.plus(AHEAD))) {
       return false;
     }
@@ -198,16 +198,16 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
         && (!scheduled || (!entry.due().isAfter(visible) && next.job().spec().jitter() == null));
   }
 
-  private @Nullable DueJob coming() {
+  private @Nullable DueJob upcomingEntries() {
     SlotEntry last =
         new SlotEntry(slots.of(now), now, Long.MAX_VALUE, FarFuture.PARKED, Integer.MAX_VALUE);
-    List<DueJob> coming = store.reader().coming(last, 1, 1);
-    return coming.isEmpty() ? null : coming.getFirst();
+    List<DueJob> nextAttempt = store.reader().upcomingEntries(last, 1, 1);
+    return nextAttempt.isEmpty() ? null : nextAttempt.getFirst();
   }
 
   /// Returns the next instant that has work.
   private Instant next() {
-    Instant due = coming == null ? ClockMove.LATEST : coming.entry().at();
+    Instant due = nextAttempt == null ? ClockMove.LATEST : nextAttempt.entry().at();
     Instant next = earlier(due, earlier(scheduler.next(), calls.next()));
     return next.isAfter(now) ? next : now.plusMillis(1);
   }

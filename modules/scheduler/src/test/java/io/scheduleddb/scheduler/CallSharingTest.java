@@ -61,7 +61,7 @@ class CallSharingTest {
 
   @BeforeEach
   void begin() {
-    cluster.trouble().end();
+    cluster.randomFaults().end();
     cluster.receiver = this::receive;
     cluster.advance(Duration.ofSeconds(1));
   }
@@ -173,7 +173,7 @@ class CallSharingTest {
     called();
     SimulatedNode leader = cluster.nodes().getFirst();
     CompletableFuture<Void> stopped = leader.scheduler().stop();
-    var _ = leader.scheduler().giveBack();
+    var _ = leader.scheduler().releaseGrants();
     cluster.advance(Duration.ofMillis(100));
     assertFalse(stopped.isDone());
     cluster.advance(Duration.ofSeconds(3));

@@ -150,7 +150,7 @@ class FenceTest {
     var stopped = simulation.scheduler().stop();
     simulation.advance(Duration.ofSeconds(2));
     assertFalse(stopped.isDone());
-    var _ = simulation.scheduler().giveBack();
+    var _ = simulation.scheduler().releaseGrants();
     simulation.advance(Duration.ofMillis(100));
     assertTrue(stopped.isDone());
     simulation.crash();

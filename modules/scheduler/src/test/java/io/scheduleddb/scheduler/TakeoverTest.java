@@ -67,7 +67,7 @@ class TakeoverTest {
                 this::store,
                 new TestSchedulers(),
                 false));
-    made.trouble().end();
+    made.randomFaults().end();
     made.receiver = this::receive;
     made.advance(SECOND);
     cluster = made;
@@ -214,7 +214,7 @@ class TakeoverTest {
     var stopped = first.scheduler().stop();
     three.advance(Duration.ofSeconds(2));
     assertTrue(!stopped.isDone());
-    var _ = first.scheduler().giveBack();
+    var _ = first.scheduler().releaseGrants();
     three.advance(Duration.ofMillis(50));
     assertTrue(stopped.isDone());
     three.elect(three.nodes().get(1));

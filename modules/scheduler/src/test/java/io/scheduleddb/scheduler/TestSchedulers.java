@@ -92,8 +92,8 @@ public final class TestSchedulers implements SchedulerFactory {
     }
 
     @Override
-    public CompletableFuture<Void> giveBack() {
-      return scheduler.giveBack();
+    public CompletableFuture<Void> releaseGrants() {
+      return scheduler.releaseGrants();
     }
   }
 }

@@ -80,7 +80,7 @@ final class ClusterMember implements AutoCloseable {
     CompletableFuture<Void> stopped = scheduler.stop();
     if (replicator.view().leads() && hasSuccessor()) {
       await(stopped, timeout.compareTo(WAIT_BEFORE_HANDOVER) < 0 ? timeout : WAIT_BEFORE_HANDOVER);
-      await(scheduler.giveBack(), RECORDING_TIMEOUT);
+      await(scheduler.releaseGrants(), RECORDING_TIMEOUT);
       handOver();
     }
     courier.drain(timeout);

@@ -274,7 +274,7 @@ final class Node implements AutoCloseable {
             new TemporarySqliteStores(directory.scratch()));
     RatisReplicator replicator = startLog(whole.stateMachine(), state, isFull(hint));
     if (knownNodes != null) {
-      knownNodes.follow(() -> replicator.view().members(), link::self);
+      knownNodes.trackMembers(() -> replicator.view().members(), link::self);
     }
     directory.standing().markLogStarted();
     HttpCourier courier = new HttpCourier(options.courier(clock));
@@ -318,7 +318,7 @@ final class Node implements AutoCloseable {
         .tracing(tracing)
         .capacity(disk)
         .onNoRoom(this::makeRoom)
-        .holdsBack(clusterService::holdsBack)
+        .notReadyReason(clusterService::notReadyReason)
         .onRemoved(this::logRemoval)
         .start();
   }

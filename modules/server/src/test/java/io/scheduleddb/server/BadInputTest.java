@@ -99,7 +99,7 @@ class BadInputTest {
   private static HttpResponse<String> send(HttpRequest request)
       throws IOException, InterruptedException {
     HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-    assertEquals(List.of(), contract.objections(request, response));
+    assertEquals(List.of(), contract.violations(request, response));
     return response;
   }
 

@@ -65,7 +65,7 @@ class SimulationTableTest {
                 .POST(BodyPublishers.ofString(body(row[2].replace("`", ""))))
                 .build();
         var response = client.send(request, BodyHandlers.ofString());
-        assertEquals(List.of(), contract.objections(request, response));
+        assertEquals(List.of(), contract.violations(request, response));
         assertEquals(row[3], describeResult(response.body()), row[1]);
       }
     }

@@ -41,7 +41,7 @@ record CalendarReader(SqliteJobStore store) implements CalendarStore.Reader {
   }
 
   @Override
-  public List<Long> behind(int limit) {
-    return read(table -> table.behind(limit));
+  public List<Long> jobsToReschedule(int limit) {
+    return read(table -> table.jobsToReschedule(limit));
   }
 }

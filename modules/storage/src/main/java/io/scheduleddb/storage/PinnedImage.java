@@ -26,8 +26,8 @@ import java.util.function.Function;
 final class PinnedImage implements StoreImage {
   private static final int CHUNK_BYTES = 64 << 10;
 
-  /// A transfer is aborted when the free disk space falls below this size. If 1/[#MIN_FREE_PART] of
-  /// the disk is smaller, that is the threshold instead.
+  /// A transfer is aborted when the free disk space falls below the smaller of this size and the
+  /// disk's total size divided by [#MIN_FREE_PART].
   private static final long MIN_FREE_BYTES = 32 << 20;
 
   private static final int MIN_FREE_PART = 32;

@@ -68,8 +68,9 @@ final class QueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public boolean hasUp(String queue, int many) {
-    return read(session -> new QueueTicketTable(session).count(queue, Stage.UP, many) >= many);
+  public boolean hasAdmitted(String queue, int minCount) {
+    return read(
+        session -> new QueueTicketTable(session).count(queue, Stage.UP, minCount) >= minCount);
   }
 
   @Override

@@ -210,8 +210,8 @@ final class SqliteReader implements JobStore.Reader {
   }
 
   @Override
-  public List<JobStore.DueJob> coming(SlotEntry after, int limit, long maxBytes) {
-    return ask(session -> new SlotTable(session).coming(after, limit, maxBytes));
+  public List<JobStore.DueJob> upcomingEntries(SlotEntry after, int limit, long maxBytes) {
+    return ask(session -> new SlotTable(session).upcomingEntries(after, limit, maxBytes));
   }
 
   @Override

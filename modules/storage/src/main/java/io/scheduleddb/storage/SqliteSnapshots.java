@@ -222,7 +222,7 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  private void giveBack(SharedImage made) {
+  private void releaseImage(SharedImage made) {
     if (isLastUser(made)) {
       made.image.close();
     }
@@ -292,7 +292,7 @@ public final class SqliteSnapshots implements Snapshots {
       if (!closed) {
         closed = true;
         try {
-          giveBack(made);
+          releaseImage(made);
         } finally {
           permits.release();
         }

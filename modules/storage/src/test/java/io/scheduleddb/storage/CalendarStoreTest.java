@@ -81,14 +81,14 @@ class CalendarStoreTest extends StoreContract {
     CalendarStore.Reader reader = store.reader().calendars();
     assertEquals(List.of(), reader.changes("", 9));
     writeCalendars(calendars -> {
-      calendars.follow(new Change("b", 7, 0));
-      calendars.follow(new Change("a", 8, 0));
-      calendars.follow(new Change("a", 8, 5));
+      calendars.saveReschedulingProgress(new Change("b", 7, 0));
+      calendars.saveReschedulingProgress(new Change("a", 8, 0));
+      calendars.saveReschedulingProgress(new Change("a", 8, 5));
       assertEquals(new Change("b", 7, 0), calendars.change("b"));
     });
     assertEquals(List.of(new Change("a", 8, 5)), reader.changes("", 1));
     assertEquals(List.of(new Change("b", 7, 0)), reader.changes("a", 9));
-    writeCalendars(calendars -> calendars.followed("a"));
+    writeCalendars(calendars -> calendars.finishRescheduling("a"));
     assertEquals(List.of(new Change("b", 7, 0)), reader.changes("", 9));
     writeCalendars(calendars -> calendars.remove("b"));
     assertEquals(List.of(), reader.changes("", 9));
@@ -99,19 +99,19 @@ class CalendarStoreTest extends StoreContract {
     Job first = using("a");
     Job second = using("a");
     writeCalendars(calendars -> {
-      calendars.behind(second.number(), true);
-      calendars.behind(first.number(), true);
-      calendars.behind(first.number(), true);
+      calendars.setNeedsRescheduling(second.number(), true);
+      calendars.setNeedsRescheduling(first.number(), true);
+      calendars.setNeedsRescheduling(first.number(), true);
     });
     CalendarStore.Reader reader = store.reader().calendars();
-    assertEquals(List.of(first.number(), second.number()), reader.behind(5));
-    assertEquals(List.of(first.number()), reader.behind(1));
-    writeCalendars(calendars -> calendars.behind(first.number(), false));
+    assertEquals(List.of(first.number(), second.number()), reader.jobsToReschedule(5));
+    assertEquals(List.of(first.number()), reader.jobsToReschedule(1));
+    writeCalendars(calendars -> calendars.setNeedsRescheduling(first.number(), false));
     store.write(writer -> {
       writer.delete(second);
       return true;
     });
-    assertFalse(reader.behind(5).contains(first.number()));
-    assertEquals(List.of(), reader.behind(5));
+    assertFalse(reader.jobsToReschedule(5).contains(first.number()));
+    assertEquals(List.of(), reader.jobsToReschedule(5));
   }
 }

@@ -104,8 +104,8 @@ class CopyTest {
       writer.put(new Grant(100, 3, List.of("n1"), 17, at(9)));
       writer.delete(Objects.requireNonNull(writer.job(number)));
       writer.calendars().put(new Calendar("closed", StoreSamples.EXCLUSIONS, "d", 7, at(1), at(2)));
-      writer.calendars().follow(new CalendarStore.Change("closed", 7, 1));
-      writer.calendars().behind(number, true);
+      writer.calendars().saveReschedulingProgress(new CalendarStore.Change("closed", 7, 1));
+      writer.calendars().setNeedsRescheduling(number, true);
       writer.put(new DeliveryState.Paused(at(1), "why", 3, at(2)));
       Notice.Place place = new Notice.Place("http://a", true, 7, number, at(1));
       writer.notices().add(new Notice(place, Notice.Kind.MISSED, Outcome.MISSED, 2, at(2)));

@@ -244,13 +244,13 @@ class QueueStoreTest extends StoreContract {
     assertEquals(
         new QueueStore.Standing(Queue.unlimited("mail"), ticket.at(Stage.UP), false, null),
         standing);
-    assertTrue(reader().hasUp("mail", 1));
-    assertFalse(reader().hasUp("mail", 2));
+    assertTrue(reader().hasAdmitted("mail", 1));
+    assertFalse(reader().hasAdmitted("mail", 2));
     writeQueues(queues -> {
       queues.remove(ticket);
     });
     assertNull(reader().standing(ticket.placement(), 1, at(60)).ticket());
-    assertFalse(reader().hasUp("mail", 1));
+    assertFalse(reader().hasAdmitted("mail", 1));
   }
 
   @Test

@@ -41,9 +41,9 @@ public final class InMemoryCalendars implements CalendarService {
   }
 
   @Override
-  public List<LocalDateTime> beginnings(
+  public List<LocalDateTime> startTimes(
       Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int most) {
-    return ScheduleCalculator.beginnings(rule, from, to, most);
+    return ScheduleCalculator.startTimes(rule, from, to, most);
   }
 
   @Override

@@ -224,8 +224,8 @@ public final class RunningServer implements AutoCloseable {
     try {
       HttpRequest request = builder.build();
       HttpResponse<String> response = client.send(request, RunningServer::withoutLastLineBreak);
-      assertEquals(List.of(), CONTRACT.objections(request, response));
-      assertEquals(List.of(), surprises(request, response));
+      assertEquals(List.of(), CONTRACT.violations(request, response));
+      assertEquals(List.of(), clientIncompatibilities(request, response));
       return response;
     } catch (IOException e) {
       throw new IllegalStateException("no answer", e);
@@ -235,8 +235,9 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /// Jobs without a URL were added later, and only clients that create one see them.
-  private static List<String> surprises(HttpRequest request, HttpResponse<String> response) {
-    return RELEASED.surprises(request, response).stream()
+  private static List<String> clientIncompatibilities(
+      HttpRequest request, HttpResponse<String> response) {
+    return RELEASED.clientIncompatibilities(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
         .toList();
   }

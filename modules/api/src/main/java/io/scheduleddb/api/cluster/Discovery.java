@@ -23,7 +23,7 @@ public interface Discovery extends AutoCloseable {
   }
 
   /// Returns a sentence that describes why the last lookup failed, or null if it succeeded.
-  default @Nullable String trouble() {
+  default @Nullable String lastError() {
     return null;
   }
 

@@ -190,8 +190,8 @@ public final class ProtoWriter {
 
   private static long millis(Instant value) {
     long millis = value.toEpochMilli();
-    boolean whole = Instant.ofEpochMilli(millis).equals(value);
-    Invariant.check(whole, "instant not in whole milliseconds", value);
+    boolean isWholeMillis = Instant.ofEpochMilli(millis).equals(value);
+    Invariant.check(isWholeMillis, "instant not in whole milliseconds", value);
     return millis;
   }
 

@@ -79,7 +79,7 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
   public record Page(PartialPage<LedgerEntry, LedgerEntry> page, @Nullable Place next) {
     /// Creates a fully loaded page.
     public Page(List<LedgerEntry> items, @Nullable Place next) {
-      this(PartialPage.whole(items), next);
+      this(PartialPage.complete(items), next);
     }
   }
 

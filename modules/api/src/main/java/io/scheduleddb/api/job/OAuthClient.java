@@ -31,7 +31,7 @@ public record OAuthClient(
     String origin) {
   private static final int FIELDS = 8;
 
-  /// How the client ID and secret are sent. The names are stored.
+  /// How the client ID and secret are sent. The constant names are persisted, so don't rename them.
   public enum Authentication {
     /// In the `Authorization` header.
     BASIC,

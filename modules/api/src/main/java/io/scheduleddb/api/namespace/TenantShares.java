@@ -37,7 +37,7 @@ public final class TenantShares {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      unuse(tenant, acquired ? 1 - permits : 1);
+      decrementUses(tenant, acquired ? 1 - permits : 1);
     }
     return acquired;
   }
@@ -50,7 +50,7 @@ public final class TenantShares {
   /// Releases one or more permits that the tenant holds.
   public void release(String tenant, int permits) {
     Objects.requireNonNull(accounts.get(tenant)).left.release(permits);
-    unuse(tenant, permits);
+    decrementUses(tenant, permits);
   }
 
   private Account use(String tenant, long uses) {
@@ -60,7 +60,7 @@ public final class TenantShares {
         (before, _) -> new Account(before.left, before.uses + uses));
   }
 
-  private void unuse(String tenant, long uses) {
+  private void decrementUses(String tenant, long uses) {
     accounts.computeIfPresent(
         tenant,
         (_, before) -> before.uses == uses ? null : new Account(before.left, before.uses - uses));

@@ -26,7 +26,7 @@ public interface CalendarService {
   /// they can store it.
   ///
   /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
-  List<LocalDateTime> beginnings(
+  List<LocalDateTime> startTimes(
       Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit);
 
   /// Deletes a calendar. Fails if any job uses it.

@@ -25,8 +25,8 @@ public interface NamespaceService {
 
   /// Deletes a namespace. Returns false if the deletion of a large namespace is still in progress.
   ///
-  /// @param whole whether to delete it even if it has jobs
-  boolean delete(NamespaceName name, boolean whole);
+  /// @param force whether to delete it even if it has jobs
+  boolean delete(NamespaceName name, boolean force);
 
   Details namespace(NamespaceName name, Consistency consistency);
 

@@ -25,7 +25,7 @@ public interface CalendarStore {
     /// Like [#calendars(String, int)], but loads only as many calendars as fit in `maxBytes` and
     /// returns the names of the rest. See [JobStore.Reader#jobs].
     default PartialPage<Calendar, String> calendars(String after, int limit, long maxBytes) {
-      return PartialPage.whole(calendars(after, limit));
+      return PartialPage.complete(calendars(after, limit));
     }
 
     /// Returns the numbers of the jobs after `after` that use a calendar, in order.
@@ -35,7 +35,7 @@ public interface CalendarStore {
     List<Change> changes(String after, int limit);
 
     /// Returns the numbers of the jobs that are individually marked for rescheduling, in order.
-    List<Long> behind(int limit);
+    List<Long> jobsToReschedule(int limit);
   }
 
   /// Write operations.
@@ -60,12 +60,12 @@ public interface CalendarStore {
     @Nullable Change change(String calendar);
 
     /// Stores the progress of a change, replacing the calendar's previous pending change.
-    void follow(Change change);
+    void saveReschedulingProgress(Change change);
 
     /// Records that all jobs of a calendar have been rescheduled.
-    void followed(String calendar);
+    void finishRescheduling(String calendar);
 
     /// Marks or unmarks a job for rescheduling. Deleting the job removes the mark.
-    void behind(long job, boolean behind);
+    void setNeedsRescheduling(long job, boolean needsRescheduling);
   }
 }

@@ -197,12 +197,12 @@ public interface JobStore extends AutoCloseable {
     /// Like [#jobs(JobFilter, long, int)], but loads only as many jobs as fit in about `maxBytes`
     /// (at least one) and returns the numbers of the rest. An in-memory store loads all of them.
     default PartialPage<Job, Long> jobs(JobFilter filter, long after, int limit, long maxBytes) {
-      return PartialPage.whole(jobs(filter, after, limit));
+      return PartialPage.complete(jobs(filter, after, limit));
     }
 
     /// Returns the existing jobs with the given numbers, loading only as many as fit in `maxBytes`.
     default PartialPage<Job, Long> jobs(List<Long> numbers, long maxBytes) {
-      return PartialPage.whole(
+      return PartialPage.complete(
           numbers.stream().map(this::job).filter(Objects::nonNull).map(Job.class::cast).toList());
     }
 
@@ -211,7 +211,7 @@ public interface JobStore extends AutoCloseable {
 
     /// Returns up to `limit` entries after `after`, across all slots, in order and with their jobs.
     /// If the jobs' request data would exceed `maxBytes`, returns fewer entries, but at least one.
-    List<DueJob> coming(SlotEntry after, int limit, long maxBytes);
+    List<DueJob> upcomingEntries(SlotEntry after, int limit, long maxBytes);
 
     /// Returns up to `limit` unfinished jobs with a time zone other than UTC, with numbers from
     /// `after` (exclusive) to `last`, in order. To save memory, the jobs are returned as
@@ -229,7 +229,7 @@ public interface JobStore extends AutoCloseable {
     /// `maxBytes` and returns the scheduled times of the rest.
     default PartialPage<Execution, Instant> executions(
         long job, @Nullable Instant before, int limit, long maxBytes) {
-      return PartialPage.whole(executions(job, before, limit));
+      return PartialPage.complete(executions(job, before, limit));
     }
 
     /// Returns the ledger's record of an occurrence, or null.

@@ -78,7 +78,7 @@ public interface QueueStore {
     Load load(String queue);
 
     /// Returns whether at least `count` occurrences in a queue are admitted.
-    boolean hasUp(String queue, int count);
+    boolean hasAdmitted(String queue, int count);
 
     /// Returns the queues that have occurrences waiting for the queue's limits, not for a key.
     List<String> waiting();

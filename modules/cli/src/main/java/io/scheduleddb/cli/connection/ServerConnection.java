@@ -86,7 +86,7 @@ public final class ServerConnection implements AutoCloseable {
       return new ServerResponse(
           response.status(), revision, ResponseDate.of(response.headers()), received);
     } catch (JsonException e) {
-      throw strange();
+      throw unexpectedResponse();
     } catch (IOException e) {
       throw transport.lost(e);
     }
@@ -97,7 +97,7 @@ public final class ServerConnection implements AutoCloseable {
       if (JsonDocuments.value(parser, parser.next()) instanceof JsonObject object) {
         return object;
       }
-      throw strange();
+      throw unexpectedResponse();
     }
   }
 
@@ -151,7 +151,7 @@ public final class ServerConnection implements AutoCloseable {
         | IllegalStateException
         | NoSuchElementException
         | ClassCastException e) {
-      throw e.getCause() instanceof IOException lost ? transport.lost(lost) : strange();
+      throw e.getCause() instanceof IOException lost ? transport.lost(lost) : unexpectedResponse();
     } catch (IOException e) {
       throw transport.lost(e);
     }
@@ -175,7 +175,7 @@ public final class ServerConnection implements AutoCloseable {
     return credentials.advice();
   }
 
-  private CliException strange() {
+  private CliException unexpectedResponse() {
     return new CliException(
         CliException.UNAVAILABLE, settings.url() + " returned a response that is not valid JSON");
   }

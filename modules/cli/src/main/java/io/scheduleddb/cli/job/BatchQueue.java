@@ -48,7 +48,7 @@ final class BatchQueue {
   ///
   /// @param sent the size of the batch
   /// @return whether to continue
-  boolean putBack(List<Item> throttled, int sent) {
+  boolean requeue(List<Item> throttled, int sent) {
     throttled.reversed().forEach(remaining::addFirst);
     int accepted = sent - throttled.size();
     size =

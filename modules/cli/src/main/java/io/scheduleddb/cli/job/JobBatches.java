@@ -70,7 +70,7 @@ final class JobBatches {
       List<BatchQueue.Item> batch = queue.next();
       List<BatchQueue.Item> throttled = new ArrayList<>();
       String limit = send(batch, accepted, throttled);
-      boolean canContinue = queue.putBack(throttled, batch.size());
+      boolean canContinue = queue.requeue(throttled, batch.size());
       if (throttled.isEmpty()) {
         continue;
       }

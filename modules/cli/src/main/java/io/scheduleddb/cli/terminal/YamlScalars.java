@@ -32,11 +32,11 @@ final class YamlScalars {
 
   /// JSON needs a digit on both sides of the decimal point.
   private static JsonValue number(Matcher number) {
-    String whole = number.group(2) == null ? "0" : number.group(2);
+    String integerPart = number.group(2) == null ? "0" : number.group(2);
     String fraction = number.group(3) == null ? "" : number.group(3);
     String exponent = number.group(4) == null ? "" : number.group(4);
     return ExactNumber.of(
-        number.group(1) + whole + (fraction.equals(".") ? ".0" : fraction) + exponent);
+        number.group(1) + integerPart + (fraction.equals(".") ? ".0" : fraction) + exponent);
   }
 
   /// Returns whether YAML reads the text as a number that JSON can't spell, such as `01234`,

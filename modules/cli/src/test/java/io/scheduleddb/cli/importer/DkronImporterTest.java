@@ -106,7 +106,7 @@ class DkronImporterTest {
             read(
                 "schedule: '@daily', executor: shell, executor_config: {command: 'rm \"a b\" * $HOME; ls'}"));
     assertEquals("rm 'a b' '*' '$HOME'", job.command().getString("run"));
-    assertMentions("ignored everything from ;", job.notes());
+    assertMentions("ignored the operator \";\" and everything after it", job.notes());
   }
 
   @Test

@@ -114,7 +114,7 @@ final class FormationView {
 
   /// Returns the preferred node among those that endorse themselves.
   @Nullable FounderCandidate standing() {
-    return first(FounderCandidate::stands);
+    return first(FounderCandidate::endorsesSelf);
   }
 
   /// Returns the preferred node among those that have not endorsed a founder.

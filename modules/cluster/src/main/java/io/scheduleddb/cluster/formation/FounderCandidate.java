@@ -18,13 +18,13 @@ record FounderCandidate(String id, @Nullable String endorses)
   }
 
   /// Returns whether this node endorses itself, which allows other nodes to endorse it.
-  boolean stands() {
+  boolean endorsesSelf() {
     return id.equals(endorses);
   }
 
   /// Returns whether this node endorses another node, and therefore can never be the founder.
-  boolean withdrew() {
-    return endorses != null && !stands();
+  boolean endorsesOther() {
+    return endorses != null && !endorsesSelf();
   }
 
   boolean endorses(String founder) {

@@ -109,7 +109,7 @@ public class FoundingRules {
   private FormationStep follow(FormationView view, String endorsed) {
     FounderCandidate founder = view.candidate(endorsed);
     FounderCandidate first = view.standing();
-    return founder != null && founder.withdrew() && first != null && first.precedes(endorsed)
+    return founder != null && founder.endorsesOther() && first != null && first.precedes(endorsed)
         ? new FormationStep.Endorse(first.id())
         : new FormationStep.Wait(FormationMessages.notFounded(self, view, endorsed));
   }

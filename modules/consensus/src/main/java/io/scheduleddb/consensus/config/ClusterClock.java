@@ -77,7 +77,7 @@ public final class ClusterClock implements InstantSource {
     Instant systemTime = wall.instant().minus(from.ignored);
     Duration step = Duration.between(kept, systemTime);
     if (isWithinTolerance(step)) {
-      follow(from, systemTime, now);
+      advanceBase(from, systemTime, now);
       return systemTime;
     }
     return jumped(from).time;
@@ -89,7 +89,7 @@ public final class ClusterClock implements InstantSource {
   }
 
   /// Advances the base periodically, so that slow drift doesn't add up to a jump.
-  private void follow(Base from, Instant systemTime, long now) {
+  private void advanceBase(Base from, Instant systemTime, long now) {
     if (now - from.nanos > TOLERANCE.toNanos()) {
       replace(from, new Base(systemTime, now, from.ignored));
     }

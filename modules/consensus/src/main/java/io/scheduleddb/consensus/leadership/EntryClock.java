@@ -20,7 +20,7 @@ public final class EntryClock {
   }
 
   /// Records the timestamp of an existing entry, so that no later entry gets an earlier one.
-  public void saw(Instant time) {
+  public void observe(Instant time) {
     newest.accumulateAndGet(time.toEpochMilli(), Math::max);
   }
 

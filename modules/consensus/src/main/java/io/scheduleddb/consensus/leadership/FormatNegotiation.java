@@ -41,7 +41,7 @@ public final class FormatNegotiation {
   }
 
   /// Records that the log, or one of its entries, uses this format.
-  public synchronized void saw(int format) {
+  public synchronized void observe(int format) {
     used = Math.max(used, format);
   }
 
@@ -118,10 +118,10 @@ public final class FormatNegotiation {
 
   private Problem rejectionReason(int needed) {
     Collection<String> members = others.get();
-    List<String> behind =
+    List<String> outdatedNodes =
         members.stream().filter(each -> reported.getOrDefault(each, needed) < needed).toList();
-    if (!behind.isEmpty()) {
-      return behind(names(behind), needed);
+    if (!outdatedNodes.isEmpty()) {
+      return notUpgraded(names(outdatedNodes), needed);
     }
     List<String> silent = members.stream().filter(each -> !reported.containsKey(each)).toList();
     return silent.isEmpty() || System.nanoTime() - termStartNanos < FIRST_RESPONSE_TIMEOUT.toNanos()
@@ -143,11 +143,11 @@ public final class FormatNegotiation {
       return null;
     }
     return known.term == term
-        ? behind(node, needed)
+        ? notUpgraded(node, needed)
         : Problem.of(Problem.Kind.UNAVAILABLE, "the leader has not reported its version yet");
   }
 
-  private static Problem behind(String nodes, int needed) {
+  private static Problem notUpgraded(String nodes, int needed) {
     return Problem.of(
         Problem.Kind.NOT_UPGRADED,
         "%s runs a version that doesn't support this request (log format %d); upgrade it, then retry"

@@ -9,7 +9,7 @@ public final class KnownCommitIndex {
   private final AtomicLong newest = new AtomicLong(-1);
   private volatile boolean reported;
 
-  public void saw(long index) {
+  public void observe(long index) {
     newest.accumulateAndGet(index, Math::max);
     reported = true;
   }

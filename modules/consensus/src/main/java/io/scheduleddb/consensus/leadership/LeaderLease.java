@@ -44,9 +44,9 @@ public final class LeaderLease {
     return new Moment(wall.instant(), nanos.getAsLong());
   }
 
-  /// Extends the lease after a majority confirmed `term` in a poll that was sent at `asked`.
-  public synchronized void confirmed(long term, Moment asked) {
-    Moment until = asked.plus(window);
+  /// Extends the lease after a majority confirmed `term` in a poll that was sent at `sentAt`.
+  public synchronized void confirmed(long term, Moment sentAt) {
+    Moment until = sentAt.plus(window);
     if (lease.term != term || until.nanos - lease.until.nanos > 0) {
       lease = new Lease(term, until);
     }

@@ -57,14 +57,14 @@ public final class MemberPoll {
 
   /// Checks whether this node is still the leader, and if so extends the lease. Thread-safe.
   public CompletableFuture<Boolean> confirmed(long term) {
-    LeaderLease.Moment asked = lease.now();
+    LeaderLease.Moment sentAt = lease.now();
     return quorum
         .ask(term)
         .thenApply(yes -> {
           if (yes && leadership.term() == term) {
             evaluate(term);
             if (clocks.isTrusted(term)) {
-              lease.confirmed(term, asked);
+              lease.confirmed(term, sentAt);
             }
           }
           return yes;

@@ -43,7 +43,7 @@ public final class PollQuestion {
   /// node's own [KnownCommitIndex].
   byte[] write(long term) {
     long index = division.getRaftLog().getLastCommittedIndex();
-    committed.saw(index);
+    committed.observe(index);
     return PeerMessages.write(
         new PeerMessages.Pulse(
             options.cluster().toString(),

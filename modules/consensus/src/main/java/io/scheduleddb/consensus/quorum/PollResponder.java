@@ -62,10 +62,10 @@ public final class PollResponder {
     replicaCheck.agreed(question.agreed());
     // A node that has installed a snapshot hasn't seen the newest entry's timestamp, so take it
     // from the poll.
-    stamps.saw(question.stamp());
-    committed.saw(question.committed());
+    stamps.observe(question.stamp());
+    committed.observe(question.committed());
     formats.leads(question.term(), question.formats().reads());
-    formats.saw(question.formats().used());
+    formats.observe(question.formats().used());
     if (!question.time().equals(Instant.EPOCH)) {
       options.clock().adoptLeaderTime(question.time());
     }

@@ -26,7 +26,7 @@ public final class ClusterViews {
   private final String node;
   private final RaftNode raft;
   private final LogApplier applier;
-  private final NodeTrouble trouble;
+  private final NodeTrouble nodeTrouble;
   private final RemovalNotice removal;
   private final KnownCommitIndex committed;
   private final ReplicaCheck replicaCheck;
@@ -37,7 +37,7 @@ public final class ClusterViews {
       RaftNode raft,
       LogApplier applier,
       KnownCommitIndex committed,
-      NodeTrouble trouble,
+      NodeTrouble nodeTrouble,
       RemovalNotice removal,
       ReplicaCheck replicaCheck,
       LeaderContact contact) {
@@ -46,7 +46,7 @@ public final class ClusterViews {
     this.raft = raft;
     this.applier = applier;
     this.committed = committed;
-    this.trouble = trouble;
+    this.nodeTrouble = nodeTrouble;
     this.removal = removal;
     this.replicaCheck = replicaCheck;
   }
@@ -74,7 +74,7 @@ public final class ClusterViews {
         applier.applied().index(),
         members(division, info),
         content(),
-        trouble.find(info, noContact),
+        nodeTrouble.find(info, noContact),
         noContact == null);
   }
 

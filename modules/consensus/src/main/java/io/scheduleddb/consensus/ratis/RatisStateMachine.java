@@ -128,7 +128,7 @@ public final class RatisStateMachine extends BaseStateMachine {
         transaction.getStateMachineContext() instanceof ProposalBatch batch ? batch : null;
     EntryCodec.Content read = own != null ? own.content() : EntryCodec.read(data);
     EntryCodec.Content content = read.in(logged.getTerm());
-    stamper.saw(content);
+    stamper.observe(content);
     LogPosition position = new LogPosition(logged.getTerm(), logged.getIndex());
     LogEntry entry = new LogEntry(position, content.time(), content.commands(), content.format());
     return new Step.Entry(entry, content.origins(), own, data.size(), done, true);

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 public final class CommandAdmission {
   private final FormatNegotiation formats;
   private final Capacity capacity;
-  private final Supplier<@Nullable String> holdsBack;
+  private final Supplier<@Nullable String> notReadyReason;
 
   /// @param capacity the capacity of all voters, since new data must not fill any voter's disk
-  /// @param holdsBack returns why client commands must wait even though this node is the leader, or
-  ///   null if they can proceed
+  /// @param notReadyReason returns why client commands must wait even though this node is the
+  ///   leader, or null if they can proceed
   public CommandAdmission(
-      FormatNegotiation formats, Capacity capacity, Supplier<@Nullable String> holdsBack) {
+      FormatNegotiation formats, Capacity capacity, Supplier<@Nullable String> notReadyReason) {
     this.formats = formats;
     this.capacity = capacity;
-    this.holdsBack = holdsBack;
+    this.notReadyReason = notReadyReason;
   }
 
   /// Returns why the command is rejected, or null if it is accepted.
@@ -37,7 +37,7 @@ public final class CommandAdmission {
     if (shortage != null && machine.grows(command)) {
       return Problem.of(Problem.Kind.CAPACITY, shortage);
     }
-    String held = command.isFromClient() ? holdsBack.get() : null;
+    String held = command.isFromClient() ? notReadyReason.get() : null;
     return held == null ? null : Problem.of(Problem.Kind.UNAVAILABLE, held);
   }
 

@@ -310,7 +310,7 @@ public final class CommandForwarder implements AutoCloseable {
     }
 
     @Override
-    public void turnedAway(String why) {
+    public void onRetryableRejection(String why) {
       if (term == Leadership.NONE || request.unsent(term)) {
         if (request.isFromClient() && !closed) {
           retryLater(request, why);

@@ -32,9 +32,9 @@ public final class EntryStamper {
   }
 
   /// Records an entry from any leader, so that no later entry gets an earlier time or older format.
-  public void saw(EntryCodec.Content entry) {
-    clock.saw(entry.time());
-    formats.saw(entry.format());
+  public void observe(EntryCodec.Content entry) {
+    clock.observe(entry.time());
+    formats.observe(entry.format());
   }
 
   /// Returns the newest timestamp that was issued or seen.

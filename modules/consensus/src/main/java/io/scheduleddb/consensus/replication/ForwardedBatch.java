@@ -69,7 +69,7 @@ public final class ForwardedBatch {
     }
 
     @Override
-    public void turnedAway(String why) {
+    public void onRetryableRejection(String why) {
       note(new PeerMessages.Turned(number, null, why));
       ForwardedBatch.this.ended();
     }

@@ -22,7 +22,7 @@ record Proposal(
 
     /// Called if the command is definitely not in the log but can be retried, with this leader or
     /// another.
-    void turnedAway(String why);
+    void onRetryableRejection(String why);
 
     /// Called when the command is applied, or when its outcome is unknown.
     void ended();

@@ -74,10 +74,10 @@ public final class ProposalBatch implements Message {
   }
 
   /// Abandons the batch because it was definitely not appended.
-  void turnAway(StateMachine stateMachine, String why) {
+  void rejectAsRetryable(StateMachine stateMachine, String why) {
     if (settled.compareAndSet(false, true)) {
       content.commands().forEach(stateMachine::abandoned);
-      proposals.forEach(proposal -> proposal.listener().turnedAway(why));
+      proposals.forEach(proposal -> proposal.listener().onRetryableRejection(why));
     }
   }
 

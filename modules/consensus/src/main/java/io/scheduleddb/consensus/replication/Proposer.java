@@ -62,7 +62,7 @@ public final class Proposer implements AutoCloseable {
   /// Queues a command. Its callback may be invoked with a rejection before this method returns.
   void offer(Proposal proposal) {
     if (closed) {
-      proposal.listener().turnedAway("this node is shutting down");
+      proposal.listener().onRetryableRejection("this node is shutting down");
     } else if (proposal.command().isFromClient() && !reserve(proposal.weight())) {
       proposal.listener().refused(unavailable("too many requests are waiting to be written"));
     } else {
@@ -95,7 +95,7 @@ public final class Proposer implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       for (Proposal left; (left = queue.poll()) != null; ) {
-        left.listener().turnedAway("this node is shutting down");
+        left.listener().onRetryableRejection("this node is shutting down");
       }
     } catch (RuntimeException | Error e) {
       failure.fail("cannot propose commands", e);
@@ -119,7 +119,7 @@ public final class Proposer implements AutoCloseable {
   private void add(ProposalBatch.Builder batch, Proposal next) {
     long term = batch.term();
     if (term == Leadership.NONE || (next.term() != Proposal.ANY && next.term() != term)) {
-      next.listener().turnedAway("this node is not the leader");
+      next.listener().onRetryableRejection("this node is not the leader");
       return;
     }
     Problem rejectionReason =
@@ -144,7 +144,7 @@ public final class Proposer implements AutoCloseable {
   /// Rejects a proposal. A temporary problem is reported as retryable.
   private static void refuse(Proposal proposal, Problem rejectionReason) {
     if (rejectionReason.kind() == Problem.Kind.UNAVAILABLE) {
-      proposal.listener().turnedAway(rejectionReason.detail());
+      proposal.listener().onRetryableRejection(rejectionReason.detail());
     } else {
       proposal.listener().refused(rejectionReason);
     }
@@ -171,7 +171,7 @@ public final class Proposer implements AutoCloseable {
     Throwable cause =
         why instanceof CompletionException && why.getCause() != null ? why.getCause() : why;
     if (cause instanceof NotAppendedException) {
-      batch.turnAway(stateMachine, String.valueOf(cause.getMessage()));
+      batch.rejectAsRetryable(stateMachine, String.valueOf(cause.getMessage()));
     } else if (cause != null) {
       batch.abandon(stateMachine);
     }

@@ -61,7 +61,7 @@ class LeadershipTest {
   void timestampsDoNotAdvanceWhileTheClockIsBehind() {
     EntryClock clock = new EntryClock(() -> Instant.ofEpochMilli(1_000));
     assertEquals(1_000, clock.stamp().toEpochMilli());
-    clock.saw(Instant.ofEpochMilli(5_000));
+    clock.observe(Instant.ofEpochMilli(5_000));
     assertEquals(5_000, clock.stamp().toEpochMilli());
   }
 }

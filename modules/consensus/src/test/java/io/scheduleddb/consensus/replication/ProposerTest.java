@@ -127,7 +127,7 @@ class ProposerTest {
     public void refused(Problem problem) {}
 
     @Override
-    public void turnedAway(String why) {}
+    public void onRetryableRejection(String why) {}
 
     @Override
     public void ended() {}

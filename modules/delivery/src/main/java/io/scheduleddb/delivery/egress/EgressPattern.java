@@ -108,10 +108,11 @@ final class EgressPattern {
   }
 
   private boolean isWithin(byte[] other) {
-    int whole = prefix / Byte.SIZE;
+    int fullBytes = prefix / Byte.SIZE;
     int rest = prefix % Byte.SIZE;
-    return Arrays.equals(network, 0, whole, other, 0, whole)
-        && (rest == 0 || ((network[whole] ^ other[whole]) & 0xFF) >>> (Byte.SIZE - rest) == 0);
+    return Arrays.equals(network, 0, fullBytes, other, 0, fullBytes)
+        && (rest == 0
+            || ((network[fullBytes] ^ other[fullBytes]) & 0xFF) >>> (Byte.SIZE - rest) == 0);
   }
 
   /// Returns the pattern as configured.

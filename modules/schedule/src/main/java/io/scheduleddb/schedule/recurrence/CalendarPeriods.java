@@ -63,8 +63,8 @@ final class CalendarPeriods implements Periods {
 
   /// Returns the first period that the rule uses and that doesn't end before `date`.
   private LocalDate periodFor(LocalDate date) {
-    long away = unit().between(origin, begin(date));
-    return origin.plus(Math.ceilDiv(away, interval) * interval, unit());
+    long unitsFromOrigin = unit().between(origin, begin(date));
+    return origin.plus(Math.ceilDiv(unitsFromOrigin, interval) * interval, unit());
   }
 
   @Override

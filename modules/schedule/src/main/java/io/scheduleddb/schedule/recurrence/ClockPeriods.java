@@ -58,8 +58,8 @@ final class ClockPeriods implements Periods {
 
   /// Returns the first period that the rule uses and that begins at or after `second`.
   private long periodFrom(long second) {
-    long away = Math.ceilDiv(second, unit) - origin;
-    return origin + Math.ceilDiv(away, interval) * interval;
+    long unitsFromOrigin = Math.ceilDiv(second, unit) - origin;
+    return origin + Math.ceilDiv(unitsFromOrigin, interval) * interval;
   }
 
   @Override

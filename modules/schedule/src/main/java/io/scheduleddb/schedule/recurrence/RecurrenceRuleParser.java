@@ -98,8 +98,8 @@ public final class RecurrenceRuleParser {
     RecurrenceRule rule =
         new RecurrenceRule(
             frequency(),
-            whole("INTERVAL", 1, MAX_INTERVAL),
-            whole("COUNT", 0, MAX_COUNT),
+            integerPart("INTERVAL", 1, MAX_INTERVAL),
+            integerPart("COUNT", 0, MAX_COUNT),
             until == null ? null : until(until),
             weekStart == null ? DayOfWeek.MONDAY : day("WKST", weekStart),
             weekdays(),
@@ -120,7 +120,7 @@ public final class RecurrenceRuleParser {
             () -> bad("FREQ=%s is not one of %s", name, Arrays.toString(Frequency.values())));
   }
 
-  private int whole(String name, int otherwise, int max) {
+  private int integerPart(String name, int otherwise, int max) {
     String text = parts.get(name);
     if (text == null) {
       return otherwise;

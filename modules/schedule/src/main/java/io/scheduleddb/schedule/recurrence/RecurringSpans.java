@@ -101,7 +101,7 @@ public final class RecurringSpans {
   }
 
   /// Returns up to `max` start times, in order, from `from` (inclusive) to `to` (exclusive).
-  public List<LocalDateTime> beginnings(
+  public List<LocalDateTime> startTimes(
       LocalDateTime from, LocalDateTime to, int max, ZoneId zone) {
     List<LocalDateTime> all = new ArrayList<>();
     LocalDateTime begin = from.minusSeconds(1);

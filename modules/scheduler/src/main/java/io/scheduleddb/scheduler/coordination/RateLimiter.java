@@ -54,11 +54,11 @@ public final class RateLimiter {
   private static final class CallWindow {
     private final Queue.Rate rate;
 
-    /// The maximum number of calls in one period. At least the duration `apart` must pass between a
-    /// call and the call that is `maxCalls` positions before it.
+    /// The maximum number of calls in one period. At least the duration `spacing` must pass between
+    /// a call and the call that is `maxCalls` positions before it.
     private final int maxCalls;
 
-    private final Duration apart;
+    private final Duration spacing;
     private final List<Start> newest = new ArrayList<>();
     private int waiting;
 
@@ -67,7 +67,7 @@ public final class RateLimiter {
       Duration period = rate.period().dividedBy(parts);
       this.rate = rate;
       this.maxCalls = rate.starts() / parts;
-      this.apart = period.plus(margin(period).dividedBy(2));
+      this.spacing = period.plus(margin(period).dividedBy(2));
     }
 
     private void add(Start start) {
@@ -80,11 +80,11 @@ public final class RateLimiter {
     /// Returns when a call may start if `before` other calls are waiting ahead of it.
     private Instant start(int before, Instant now) {
       int behind = newest.size() + before - maxCalls;
-      return behind < 0 ? now : newest.get(Math.min(behind, newest.size() - 1)).at.plus(apart);
+      return behind < 0 ? now : newest.get(Math.min(behind, newest.size() - 1)).at.plus(spacing);
     }
 
     private boolean isQuiet(Instant now) {
-      return newest.reversed().stream().allMatch(start -> start.at.plus(apart).isBefore(now));
+      return newest.reversed().stream().allMatch(start -> start.at.plus(spacing).isBefore(now));
     }
   }
 

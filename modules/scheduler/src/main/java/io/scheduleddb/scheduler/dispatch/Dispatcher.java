@@ -65,7 +65,7 @@ public final class Dispatcher {
   private boolean leading;
   private boolean granting;
   private boolean stopping;
-  private boolean givingBack;
+  private boolean releasingGrants;
   private boolean releasing;
   private final FailureReporter failures = new FailureReporter();
   private Instant purgeAt = Instant.MIN;
@@ -205,7 +205,7 @@ public final class Dispatcher {
   private void receive(Inbox.Message message, Instant now) {
     switch (message) {
       case Inbox.Message.Leading leads -> lead(leads, now);
-      case Inbox.Message.Following _ -> follow();
+      case Inbox.Message.Following _ -> becomeFollower();
       case Inbox.Message.Granted(Grant grant) -> granter.granted(grant);
       case Inbox.Message.Added added -> added(added, now);
       case Inbox.Message.Removed(SlotEntry entry) -> processor.settled(entry);
@@ -234,12 +234,12 @@ public final class Dispatcher {
       case Inbox.Message.Lost(InFlightAttempt flight) -> lost(flight, now);
       case Inbox.Message.GrantsReleased _ -> stopped.complete(null);
       case Inbox.Message.Stop _ -> stop();
-      case Inbox.Message.GiveBack _ -> givingBack = true;
+      case Inbox.Message.GiveBack _ -> releasingGrants = true;
     }
   }
 
   private void lead(Inbox.Message.Leading leads, Instant now) {
-    follow();
+    becomeFollower();
     leading = true;
     commandSender.begin(leads.term());
     sharing.lead(leads.term());
@@ -253,13 +253,13 @@ public final class Dispatcher {
     takeover.begin(leads.term(), granter.grants(), sharing.stillStarting(), now);
   }
 
-  private void follow() {
+  private void becomeFollower() {
     leading = false;
     granting = false;
     releasing = false;
-    sharing.follow();
+    sharing.becomeFollower();
     commandSender.forget();
-    granter.follow();
+    granter.becomeFollower();
     processor.clear();
   }
 
@@ -369,7 +369,7 @@ public final class Dispatcher {
       if (sharing.isDone()) {
         stopped.complete(null);
       }
-    } else if ((givingBack && !sharing.isStarting()) || processor.calls().allSettled()) {
+    } else if ((releasingGrants && !sharing.isStarting()) || processor.calls().allSettled()) {
       releasing = true;
       commandSender.send(new Command.ReleaseGrants(granter.epoch(), processor.calls().inFlight()));
     }

@@ -284,8 +284,8 @@ public final class DueEntryProcessor {
     boolean delivers =
         decision instanceof DispatchDecision.Deliver
             || decision instanceof DispatchDecision.CatchUp;
-    if (delivers && standing != null && !QueueGate.isUp(standing, job, now)) {
-      lineUp(entry, job, grant, index);
+    if (delivers && standing != null && !QueueGate.isAdmitted(standing, job, now)) {
+      enqueue(entry, job, grant, index);
     } else if (delivers && !job.spec().target().isCalled()) {
       complete(entry, job, grant, index);
     } else if (delivers
@@ -317,7 +317,7 @@ public final class DueEntryProcessor {
     return null;
   }
 
-  private void lineUp(SlotEntry entry, Job job, Grant grant, long index) {
+  private void enqueue(SlotEntry entry, Job job, Grant grant, long index) {
     if (jobLocks.isHeld(job.id())) {
       // Wait for the pending command, which may be a trigger. The overlap policy must take the
       // trigger into account now, because the policy isn't checked again later.

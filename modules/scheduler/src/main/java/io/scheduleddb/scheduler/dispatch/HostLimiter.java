@@ -73,7 +73,9 @@ final class HostLimiter {
   /// Returns a host that has waiting entries and a free permit, or null if the next
   /// [#MAX_HOSTS_CHECKED] waiting hosts have no free permit.
   @Nullable String next(int free) {
-    for (int looks = Math.min(MAX_HOSTS_CHECKED, waitingHosts.size()); looks > 0; looks--) {
+    for (int checksLeft = Math.min(MAX_HOSTS_CHECKED, waitingHosts.size());
+        checksLeft > 0;
+        checksLeft--) {
       String host = waitingHosts.removeFirst();
       waitingHosts.addLast(host);
       if (hasRoom(host, Objects.requireNonNull(hosts.get(host)), free)) {

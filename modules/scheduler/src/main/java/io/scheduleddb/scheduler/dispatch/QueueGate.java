@@ -28,7 +28,7 @@ final class QueueGate {
   }
 
   /// Returns whether it is the occurrence's turn.
-  static boolean isUp(Standing standing, Job job, Instant now) {
+  static boolean isAdmitted(Standing standing, Job job, Instant now) {
     if (standing.isHeld(now)) {
       return false;
     }

@@ -51,8 +51,8 @@ public record SecretCourier(
     if (signedBy == null && !hasSecrets(target)) {
       return courier.deliver(delivery, caller);
     }
-    NamespaceName in = delivery.job().namespace();
-    CallSecrets secrets = new CallSecrets(name -> values(in.qualify(name)).getFirst());
+    NamespaceName namespace = delivery.job().namespace();
+    CallSecrets secrets = new CallSecrets(name -> values(namespace.qualify(name)).getFirst());
     try {
       Target filled = filled(target, secrets::take);
       List<String> keys = signedBy == null ? List.of() : values(signedBy);

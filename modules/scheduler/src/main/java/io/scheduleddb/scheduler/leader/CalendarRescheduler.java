@@ -153,7 +153,7 @@ public final class CalendarRescheduler {
     }
     singlesAt = null;
     int limit = Math.min(MAX_SINGLES, singles.size() + PAGE_JOBS);
-    for (long job : reader.calendars().behind(limit)) {
+    for (long job : reader.calendars().jobsToReschedule(limit)) {
       singlesReadAt = now;
       if (singles.size() < MAX_SINGLES && singles.add(job)) {
         ready.add(new Check(job, null));

@@ -73,8 +73,8 @@ public final class EarlyPurger {
 
   /// Does a bounded amount of work; returns when to call again.
   public Instant step(Instant now) {
-    boolean clockWentBack = now.plus(IDLE).isBefore(stepAt);
-    if (now.isBefore(stepAt) && !clockWentBack) {
+    boolean clockMovedBackward = now.plus(IDLE).isBefore(stepAt);
+    if (now.isBefore(stepAt) && !clockMovedBackward) {
       return stepAt;
     }
     if (replicator.mayDeliver()) {

@@ -53,10 +53,11 @@ public final class QueueReleaser {
   /// receiver would reject the queue's other calls, too.
   public void ended(JobSpec spec, Attempt.Result result) {
     String queue = spec.placement().isNamed() ? spec.placement().queue() : null;
-    Duration asked = result.retryAfter();
-    boolean asks = result.httpStatus() == TOO_MANY_REQUESTS || result.httpStatus() == UNAVAILABLE;
-    if (queue != null && asked != null && asked.isPositive() && asks) {
-      Duration hold = asked.compareTo(LONGEST_HOLD) < 0 ? asked : LONGEST_HOLD;
+    Duration requestedDelay = result.retryAfter();
+    boolean isThrottled =
+        result.httpStatus() == TOO_MANY_REQUESTS || result.httpStatus() == UNAVAILABLE;
+    if (queue != null && requestedDelay != null && requestedDelay.isPositive() && isThrottled) {
+      Duration hold = requestedDelay.compareTo(LONGEST_HOLD) < 0 ? requestedDelay : LONGEST_HOLD;
       // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
       // only this attempt's retry.
       commandSender.sendOnce(new Command.HoldQueue(queue, result.endedAt().plus(hold)));
@@ -77,7 +78,7 @@ public final class QueueReleaser {
       String queue = waiting.getKey();
       if (!at.isAfter(now)
           && !crowded.getAsBoolean()
-          && !reader.queues().hasUp(queue, MAX_WAITING + inFlight)) {
+          && !reader.queues().hasAdmitted(queue, MAX_WAITING + inFlight)) {
         commandSender.send(new Command.Proceed(queue));
         it.remove();
       } else {

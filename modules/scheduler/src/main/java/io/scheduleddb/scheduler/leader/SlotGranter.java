@@ -34,12 +34,12 @@ public final class SlotGranter {
   private final SlotReader slotReader;
   private final CommandSender commandSender;
   private final Tracing tracing;
-  private final Map<Long, Tracing.Granting> asked = new HashMap<>();
-  private final TreeSet<Long> behind = new TreeSet<>();
+  private final Map<Long, Tracing.Granting> pendingGrants = new HashMap<>();
+  private final TreeSet<Long> pastSlots = new TreeSet<>();
   private long epoch;
   private long reached;
-  private long readBehindUpTo;
-  private boolean moreBehind;
+  private long pastSlotsLoadedUpTo;
+  private boolean hasMorePastSlots;
 
   /// @param owners the names of the nodes that may make calls, starting with this node
   public SlotGranter(
@@ -60,17 +60,17 @@ public final class SlotGranter {
   /// Starts a new epoch, in which earlier grants don't count.
   public void lead(long epoch) {
     this.epoch = epoch;
-    asked.clear();
-    behind.clear();
+    pendingGrants.clear();
+    pastSlots.clear();
   }
 
   /// Starts granting slots in this epoch.
   public void begin(Instant now) {
-    reader.grants().forEach(grant -> behind.add(grant.slot()));
-    readBehindUpTo = Long.MIN_VALUE;
-    moreBehind = true;
+    reader.grants().forEach(grant -> pastSlots.add(grant.slot()));
+    pastSlotsLoadedUpTo = Long.MIN_VALUE;
+    hasMorePastSlots = true;
     reached = slots.of(now);
-    readBehind(now);
+    loadPastSlots(now);
   }
 
   /// Requests the slots that earlier leaders still hold, and no others. This is called during a
@@ -107,14 +107,14 @@ public final class SlotGranter {
   }
 
   /// Forgets the open slots because this node is no longer the leader.
-  public void follow() {
+  public void becomeFollower() {
     slotReader.clear();
   }
 
   /// Opens a slot that the log has granted.
   public void granted(Grant grant) {
     if (grant.epoch() == epoch) {
-      Tracing.Granting granting = asked.remove(grant.slot());
+      Tracing.Granting granting = pendingGrants.remove(grant.slot());
       if (granting != null) {
         granting.granted(grant);
       }
@@ -142,11 +142,11 @@ public final class SlotGranter {
         ask(slot);
       }
     }
-    if (behind.isEmpty() && moreBehind) {
-      readBehind(now);
+    if (pastSlots.isEmpty() && hasMorePastSlots) {
+      loadPastSlots(now);
     }
-    while (!behind.isEmpty() && slotReader.size() + asked.size() < MAX_OPEN) {
-      long slot = behind.removeFirst();
+    while (!pastSlots.isEmpty() && slotReader.size() + pendingGrants.size() < MAX_OPEN) {
+      long slot = pastSlots.removeFirst();
       if (slotReader.grant(slot) == null) {
         ask(slot);
       }
@@ -161,22 +161,23 @@ public final class SlotGranter {
 
   /// Rescans for slots that were never requested because the process stalled or the clock jumped.
   private void jumped() {
-    readBehindUpTo = moreBehind ? Math.min(readBehindUpTo, reached + 1) : reached + 1;
-    moreBehind = true;
+    pastSlotsLoadedUpTo =
+        hasMorePastSlots ? Math.min(pastSlotsLoadedUpTo, reached + 1) : reached + 1;
+    hasMorePastSlots = true;
   }
 
-  private void readBehind(Instant now) {
-    List<JobStore.SlotLoad> loads = reader.slots(readBehindUpTo, slots.of(now), MAX_OPEN);
-    loads.forEach(load -> behind.add(load.slot()));
-    moreBehind = loads.size() == MAX_OPEN;
-    if (moreBehind) {
-      readBehindUpTo = loads.getLast().slot() + 1;
+  private void loadPastSlots(Instant now) {
+    List<JobStore.SlotLoad> loads = reader.slots(pastSlotsLoadedUpTo, slots.of(now), MAX_OPEN);
+    loads.forEach(load -> pastSlots.add(load.slot()));
+    hasMorePastSlots = loads.size() == MAX_OPEN;
+    if (hasMorePastSlots) {
+      pastSlotsLoadedUpTo = loads.getLast().slot() + 1;
     }
   }
 
   private void ask(long slot) {
-    if (!asked.containsKey(slot)) {
-      asked.put(slot, tracing.granting(slot, epoch));
+    if (!pendingGrants.containsKey(slot)) {
+      pendingGrants.put(slot, tracing.granting(slot, epoch));
       commandSender.send(new Command.GrantSlot(slot, epoch, owners.get()));
     }
   }

@@ -20,8 +20,8 @@ public record NoticeOrigin(String cluster, @Nullable String publicUrl) {
   }
 
   /// Returns the URL of a page of the dashboard, or null if it is unknown.
-  @Nullable String link(NamespaceName in, String page) {
-    String query = in.isDefault() ? "" : "?namespace=" + in;
+  @Nullable String link(NamespaceName namespace, String page) {
+    String query = namespace.isDefault() ? "" : "?namespace=" + namespace;
     return publicUrl == null ? null : publicUrl + "/ui" + query + "#/" + page;
   }
 }

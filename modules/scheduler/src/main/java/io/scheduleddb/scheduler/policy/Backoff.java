@@ -34,12 +34,12 @@ public final class Backoff {
   /// Returns the delay after the given attempt, extended to the receiver's `Retry-After`.
   Duration after(RetryPolicy policy, int attempt, Attempt.Result result) {
     long millis = jittered(policy, millis(policy, attempt));
-    Duration asked = result.retryAfter();
-    if (asked == null) {
+    Duration requestedDelay = result.retryAfter();
+    if (requestedDelay == null) {
       return Duration.ofMillis(millis);
     }
     long max = Math.max(MAX_RETRY_AFTER.toMillis(), policy.maxBackoff().toMillis());
-    return Duration.ofMillis(Math.max(millis, Math.min(asked.toMillis(), max)));
+    return Duration.ofMillis(Math.max(millis, Math.min(requestedDelay.toMillis(), max)));
   }
 
   /// Applies jitter. A long-running policy ([RetryPolicy#isLongRunning]) keeps at least half of

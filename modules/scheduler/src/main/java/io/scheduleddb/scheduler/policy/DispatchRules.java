@@ -94,14 +94,14 @@ public final class DispatchRules {
       decision = oneTimeOverlaps.withoutOverlap(decision, entry, job, now);
     }
     return decision instanceof DispatchDecision.CatchUp
-        ? new DispatchDecision.CatchUp(ticket != null || isLeftBehind(entry, job))
+        ? new DispatchDecision.CatchUp(ticket != null || isBacklog(entry, job))
         : decision;
   }
 
   /// Returns whether an occurrence is late for a reason other than a burst: it was already a
   /// misfire when this epoch began making calls, it was due while its job was paused, or it is a
   /// backfill or redelivery.
-  private boolean isLeftBehind(SlotEntry entry, Job job) {
+  private boolean isBacklog(SlotEntry entry, Job job) {
     return entry.at().isBefore(begun.minus(MisfireRules.GRACE))
         || entry.cause().origin().isRepair()
         || job.missedAt(entry.due()) != null;
@@ -109,12 +109,12 @@ public final class DispatchRules {
 
   private DispatchDecision decide(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
-    boolean isUp = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
+    boolean isAdmitted = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
     boolean uncertain = isUncertain(entry, job, grant);
     // A job without a URL makes no call, so its occurrence is normally safe to repeat.
     if (uncertain && (job.spec().target().isCalled() || mayBeCalledTwice(job))) {
-      boolean hasKey = isUp && job.spec().placement().key() != null;
-      Instant over = hasKey ? callIsOver(entry, job) : now;
+      boolean hasKey = isAdmitted && job.spec().placement().key() != null;
+      Instant over = hasKey ? callDeadline(entry, job) : now;
       if (now.isBefore(over)) {
         return new DispatchDecision.Later(over);
       }
@@ -137,7 +137,7 @@ public final class DispatchRules {
     if (exclusion != null) {
       return skip(job, entry, Outcome.SKIPPED, exclusion + " excludes it since it was planned");
     }
-    if (isUp && entry.isFirst()) {
+    if (isAdmitted && entry.isFirst()) {
       return waited(entry, job, now);
     }
     DispatchDecision decision =
@@ -154,7 +154,7 @@ public final class DispatchRules {
           : new DispatchDecision.Wait();
     }
     boolean behind =
-        MisfireRules.isLeftBehind(Duration.between(entry.at(), now))
+        MisfireRules.isBacklog(Duration.between(entry.at(), now))
             || (entry.isFirst() && entry.cause().origin().isRepair());
     return decision instanceof DispatchDecision.Deliver && behind
         ? new DispatchDecision.CatchUp()
@@ -185,7 +185,7 @@ public final class DispatchRules {
 
   /// Returns the time by which any earlier call for this entry must have timed out. The entry's
   /// concurrency key must not pass to another occurrence before then.
-  private Instant callIsOver(SlotEntry entry, Job job) {
+  private Instant callDeadline(SlotEntry entry, Job job) {
     return lost.getOrDefault(entry, begun)
         .plus(job.spec().target().timeout())
         .plus(DeliveryFence.CLOCKS_APART);
@@ -205,7 +205,7 @@ public final class DispatchRules {
       return new DispatchDecision.Wait();
     }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
-    boolean behind = entry.cause().origin() == Origin.SCHEDULED && MisfireRules.isLeftBehind(late);
+    boolean behind = entry.cause().origin() == Origin.SCHEDULED && MisfireRules.isBacklog(late);
     return behind ? new DispatchDecision.CatchUp() : new DispatchDecision.Deliver();
   }
 
@@ -226,7 +226,7 @@ public final class DispatchRules {
     DispatchDecision decision =
         paused != null
             ? misfires.afterPause(entry, job, paused)
-            : scheduled && !isTakenUp && MisfireRules.isLeftBehind(late)
+            : scheduled && !isTakenUp && MisfireRules.isBacklog(late)
                 ? misfires.evaluate(entry, job, nominal)
                 : new DispatchDecision.Deliver();
     if (decision instanceof DispatchDecision.Skip) {

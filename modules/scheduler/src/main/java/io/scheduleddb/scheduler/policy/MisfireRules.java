@@ -22,14 +22,14 @@ public record MisfireRules(DueTimes dueTimes) {
 
   public static final String LEFT_BEHIND = "left behind by an outage";
 
-  public static boolean isLeftBehind(Duration late) {
+  public static boolean isBacklog(Duration late) {
     return late.compareTo(GRACE) > 0;
   }
 
   /// Returns whether an occurrence exceeds `misfire_max_age`, so that no policy delivers it.
   public static boolean isTooOld(Policies policies, Duration late) {
     Duration max = policies.misfireMaxAge();
-    return max != null && isLeftBehind(late) && late.compareTo(max) > 0;
+    return max != null && isBacklog(late) && late.compareTo(max) > 0;
   }
 
   /// Decides on the first attempt of a misfired occurrence.
@@ -158,7 +158,7 @@ public record MisfireRules(DueTimes dueTimes) {
 
   /// Returns how many of the instants in `all` the policies drop, starting with the oldest.
   private static int dropped(Policies policies, List<Instant> all, Instant now) {
-    if (!isLeftBehind(Duration.between(all.getFirst(), now))) {
+    if (!isBacklog(Duration.between(all.getFirst(), now))) {
       return 0;
     }
     return switch (policies.misfire()) {

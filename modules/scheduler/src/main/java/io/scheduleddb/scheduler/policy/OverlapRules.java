@@ -87,7 +87,7 @@ public final class OverlapRules {
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
-    if (waits || paused || (all && isBehind(overlap, late))) {
+    if (waits || paused || (all && isLate(overlap, late))) {
       return new DispatchDecision.Wait();
     }
     return switch (overlap) {
@@ -133,9 +133,9 @@ public final class OverlapRules {
         .orElse("was still open");
   }
 
-  private static boolean isBehind(Overlap policy, Duration late) {
+  private static boolean isLate(Overlap policy, Duration late) {
     return policy == Overlap.REPLACE
-        ? MisfireRules.isLeftBehind(late)
+        ? MisfireRules.isBacklog(late)
         : late.compareTo(ON_TIME_TOLERANCE) > 0;
   }
 
@@ -157,7 +157,7 @@ public final class OverlapRules {
         && entry.due().isBefore(newest)
         && job.missedAt(newest) == null
         && !newest.isAfter(nominal)
-        && (inLongBackoff || !MisfireRules.isLeftBehind(Duration.between(newest, nominal)));
+        && (inLongBackoff || !MisfireRules.isBacklog(Duration.between(newest, nominal)));
   }
 
   static String replacedBy(Instant due) {

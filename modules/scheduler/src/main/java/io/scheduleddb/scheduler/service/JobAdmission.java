@@ -236,7 +236,7 @@ public final class JobAdmission {
   Instant firstDue(JobSpec spec, Instant now) {
     if (spec.schedule() instanceof Schedule.Once once) {
       Duration late = Duration.between(once.due(), now);
-      if (MisfireRules.isLeftBehind(late) && spec.policies().misfire() == Misfire.SKIP) {
+      if (MisfireRules.isBacklog(late) && spec.policies().misfire() == Misfire.SKIP) {
         throw bad(
             "/timestamp", once.due() + " is in the past, and misfire_policy skip would drop it");
       }

@@ -67,9 +67,10 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
     }
     JobSpec same = spec.with(stored.spec().schedule());
     Instant start = start(same.schedule());
-    Schedule asked = start == null ? spec.schedule() : new ScheduleParser(draft, start).schedule();
+    Schedule requested =
+        start == null ? spec.schedule() : new ScheduleParser(draft, start).schedule();
     boolean alike =
-        withoutDstRules(asked).equals(withoutDstRules(same.schedule()))
+        withoutDstRules(requested).equals(withoutDstRules(same.schedule()))
             && Objects.equals(ScheduleCalculator.dst(spec), ScheduleCalculator.dst(same));
     return alike ? same : spec;
   }

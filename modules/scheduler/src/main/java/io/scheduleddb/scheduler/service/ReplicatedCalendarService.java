@@ -41,9 +41,9 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
   }
 
   @Override
-  public List<LocalDateTime> beginnings(
+  public List<LocalDateTime> startTimes(
       Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit) {
-    return ScheduleCalculator.beginnings(rule, from, to, limit);
+    return ScheduleCalculator.startTimes(rule, from, to, limit);
   }
 
   @Override

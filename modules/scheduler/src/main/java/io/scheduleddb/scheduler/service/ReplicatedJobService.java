@@ -334,7 +334,7 @@ public final class ReplicatedJobService implements JobService {
     List<Execution> found =
         reader.executions(job, end, times.size(), PageBuilder.PART_BYTES).items();
     if (found.isEmpty()) {
-      return PartialPage.whole(found);
+      return PartialPage.complete(found);
     }
     Set<Instant> wanted = Set.copyOf(times);
     Instant last = found.getLast().due();

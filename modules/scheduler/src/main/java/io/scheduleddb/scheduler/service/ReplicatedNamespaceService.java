@@ -29,8 +29,8 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
   }
 
   @Override
-  public boolean delete(NamespaceName name, boolean whole) {
-    Reply reply = commandClient.submit(new Command.DeleteNamespace(name, whole));
+  public boolean delete(NamespaceName name, boolean force) {
+    Reply reply = commandClient.submit(new Command.DeleteNamespace(name, force));
     return reply instanceof Reply.Done(int left) && left == 0;
   }
 

@@ -68,7 +68,7 @@ public final class ReplicatedOverviewService implements OverviewService {
     long room = PageBuilder.FIRST_READ_BYTES;
     for (int seen = 0; seen < MAX_SCANNED; seen += BATCH) {
       List<JobStore.DueJob> batch =
-          commandClient.reader().coming(entry(place), BATCH, PageBuilder.PART_BYTES);
+          commandClient.reader().upcomingEntries(entry(place), BATCH, PageBuilder.PART_BYTES);
       for (JobStore.DueJob each : batch) {
         SlotEntry entry = each.entry();
         Job job = each.job();

@@ -60,11 +60,11 @@ public record ReplicatedRedeliveryService(
       Consistency consistency) {
     LedgerEntry.Page found =
         settled(filter, after, limit, PageBuilder.FIRST_READ_BYTES, consistency);
-    boolean whole = found.page().left().isEmpty();
+    boolean isComplete = found.page().left().isEmpty();
     PageBuilder<LedgerEntry, LedgerEntry> pages =
         PageBuilder.single(it -> it, it -> reread(it, filter));
     return new ResultPage<>(
-        pages.items(found.page().items(), found.page().left()), whole, found.next());
+        pages.items(found.page().items(), found.page().left()), isComplete, found.next());
   }
 
   /// Rereads an occurrence; returns null if it no longer matches the filter.

@@ -42,10 +42,10 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
     while (more && found.size() < limit && clock.instant().isBefore(now.plus(TIME_LIMIT))) {
       long last = reached + WINDOW;
       List<ZonedJob> page = commandClient.reader().zoned(reached, last, PAGE);
-      boolean whole = page.size() < PAGE;
+      boolean isLastPage = page.size() < PAGE;
       for (ZonedJob each : page) {
         if (found.size() == limit) {
-          whole = false;
+          isLastPage = false;
           break;
         }
         reached = each.job().number();
@@ -54,7 +54,7 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
           found.add(affected);
         }
       }
-      reached = whole ? last : reached;
+      reached = isLastPage ? last : reached;
       List<Job> next = commandClient.reader().jobs(JobFilter.ALL, reached, 1);
       more = !next.isEmpty();
       if (more) {

@@ -149,7 +149,8 @@ final class CallPool {
         return CompletableFuture.failedFuture(notLeading());
       }
       long now = exchange.nanos();
-      DelegateNode delegate = delegates.of(ask, epoch, now, before -> dismiss(before, next));
+      DelegateNode delegate =
+          delegates.of(ask, epoch, now, before -> failPendingPoll(before, next));
       if (!delegate.heard(ask, now)) {
         return CompletableFuture.failedFuture(
             new ProblemException(Problem.Kind.CONFLICT, "the request belongs to an earlier round"));
@@ -197,7 +198,7 @@ final class CallPool {
   /// Takes back the calls that were assigned to a delegate but aren't in `kept`, the list of calls
   /// that it has received. The response that contained those calls was lost.
   private static void withdrawMissingCalls(DelegateNode delegate, Set<Long> kept, FollowUps next) {
-    dismiss(delegate, next);
+    failPendingPoll(delegate, next);
     List<SharedCall> missing =
         delegate.calls.values().stream().filter(call -> !kept.contains(call.number())).toList();
     for (SharedCall call : missing) {
@@ -208,7 +209,7 @@ final class CallPool {
 
   /// Fails the delegate's pending long poll, if it has one. The delegate is no longer waiting for
   /// that response.
-  private static void dismiss(DelegateNode delegate, FollowUps next) {
+  private static void failPendingPoll(DelegateNode delegate, FollowUps next) {
     CompletableFuture<byte[]> held = delegate.release();
     if (held != null) {
       next.add(() ->
@@ -288,7 +289,7 @@ final class CallPool {
   }
 
   private static void lose(DelegateNode delegate, FollowUps next) {
-    dismiss(delegate, next);
+    failPendingPoll(delegate, next);
     delegate.calls.values().forEach(call -> next.add(() -> call.caller().lost(delegate.node)));
     delegate.calls.clear();
   }

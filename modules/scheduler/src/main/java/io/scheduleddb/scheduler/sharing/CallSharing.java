@@ -75,7 +75,7 @@ public final class CallSharing {
     pool.lead(epoch);
   }
 
-  public void follow() {
+  public void becomeFollower() {
     leads = false;
     pool.end();
   }
@@ -106,7 +106,7 @@ public final class CallSharing {
   public Instant step(Instant now) {
     long idleNanos;
     if (leads) {
-      pool.step().forEach(courier::takeBack);
+      pool.step().forEach(courier::runLocally);
       idleNanos = pool.idleNanos();
     } else {
       runner.step();

@@ -34,7 +34,7 @@ final class DelegateNode {
   private List<Long> aborted = new ArrayList<>();
   private long round;
   private int capacity;
-  private long heard;
+  private long lastContact;
 
   /// The end of the delegate's lease.
   private long leased;
@@ -58,13 +58,13 @@ final class DelegateNode {
     }
     round = ask.round();
     capacity = ask.capacity();
-    heard = now;
+    lastContact = now;
     return true;
   }
 
   /// Returns how many more calls the delegate can take.
   int free(long now) {
-    return held != null || now - heard < SILENCE ? capacity - calls.size() : 0;
+    return held != null || now - lastContact < SILENCE ? capacity - calls.size() : 0;
   }
 
   /// Extends the delegate's lease. Called when a response is sent.
@@ -89,7 +89,7 @@ final class DelegateNode {
 
   /// Returns whether the delegate's lease has expired and it has been silent for too long.
   boolean isGone(long now) {
-    return held == null && now - leased >= 0 && now - heard >= GONE;
+    return held == null && now - leased >= 0 && now - lastContact >= GONE;
   }
 
   void hold(CompletableFuture<byte[]> response, long now) {

@@ -25,8 +25,8 @@ final class DelegateNodes {
 
   /// Returns the delegate that sent a request.
   ///
-  /// @param dismiss fails the pending request of another process of the same node
-  DelegateNode of(Ask ask, long epoch, long now, Consumer<DelegateNode> dismiss) {
+  /// @param failPendingPoll fails the pending request of another process of the same node
+  DelegateNode of(Ask ask, long epoch, long now, Consumer<DelegateNode> failPendingPoll) {
     DelegateNode known = asking.get(ask.node());
     if (known != null && known.is(ask)) {
       return known;
@@ -40,7 +40,7 @@ final class DelegateNodes {
                     ask.node(), ask.process(), new DelegationSession(epoch, ++sessions), now));
     replaced.remove(delegate);
     if (known != null) {
-      dismiss.accept(known);
+      failPendingPoll.accept(known);
       replaced.add(known);
     }
     asking.put(ask.node(), delegate);

@@ -33,7 +33,7 @@ final class SharedCourier implements Courier {
   }
 
   /// Makes a call that no delegate has taken.
-  void takeBack(SharedCall call) {
+  void runLocally(SharedCall call) {
     call.here().begun(make(call.delivery(), call.caller()));
   }
 

@@ -49,7 +49,7 @@ public final class CalendarTransitions {
             context.now());
     calendars.put(after);
     if (before != null) {
-      calendars.follow(new Change(put.name(), after.revision(), 0));
+      calendars.saveReschedulingProgress(new Change(put.name(), after.revision(), 0));
     }
     context.effects().add(new Inbox.Message.CalendarsChanged(put.name()));
     return new Reply.CalendarStored(after, before == null);
@@ -87,7 +87,7 @@ public final class CalendarTransitions {
 
   /// Records the progress of rescheduling a calendar's jobs. The command is stale if the calendar
   /// has changed again, or if this progress is already recorded.
-  static Reply follow(Command.FollowCalendar follow, ApplyContext context) {
+  static Reply recordProgress(Command.FollowCalendar follow, ApplyContext context) {
     CalendarStore.Writer calendars = context.writer().calendars();
     Change change = calendars.change(follow.calendar());
     Long through = follow.through();
@@ -97,9 +97,9 @@ public final class CalendarTransitions {
       return new Reply.Stale();
     }
     if (through == null) {
-      calendars.followed(follow.calendar());
+      calendars.finishRescheduling(follow.calendar());
     } else {
-      calendars.follow(new Change(follow.calendar(), follow.revision(), through));
+      calendars.saveReschedulingProgress(new Change(follow.calendar(), follow.revision(), through));
     }
     return new Reply.Done(0);
   }
@@ -121,13 +121,13 @@ public final class CalendarTransitions {
     }
     Reply reply = apply.apply(checked.command(), context);
     if (context.writer().calendars().newest() > checked.index()) {
-      jobs(checked.command(), reply, context).forEach(job -> behind(job, context));
+      jobs(checked.command(), reply, context).forEach(job -> markIfUsesCalendars(job, context));
     }
     return reply;
   }
 
   /// Marks a job for rescheduling if it uses calendars.
-  static void behind(@Nullable Job job, ApplyContext context) {
+  static void markIfUsesCalendars(@Nullable Job job, ApplyContext context) {
     if (job != null && !job.spec().exclude().calendars().isEmpty()) {
       markForRescheduling(job, context);
     }
@@ -135,7 +135,7 @@ public final class CalendarTransitions {
 
   /// Marks a job so that the leader recomputes its next due instant.
   static void markForRescheduling(Job job, ApplyContext context) {
-    context.writer().calendars().behind(job.number(), true);
+    context.writer().calendars().setNeedsRescheduling(job.number(), true);
     context.effects().add(new Inbox.Message.JobsBehind());
   }
 

@@ -120,9 +120,9 @@ final class NoticeTransitions {
     String name = job.spec().placement().queue();
     Queue queue = name == null ? null : context.writer().queues().queue(name);
     JobNotices all = context.writer().notices().defaults();
-    NamespaceName in = job.id().namespace();
-    Namespace namespace = context.writer().namespaces().namespace(in);
-    return NoticeRules.of(in, job.spec().notices(), queue, namespace, all);
+    NamespaceName namespaceName = job.id().namespace();
+    Namespace namespace = context.writer().namespaces().namespace(namespaceName);
+    return NoticeRules.of(namespaceName, job.spec().notices(), queue, namespace, all);
   }
 
   /// An event that may cause a notice.

@@ -157,7 +157,7 @@ final class OccurrenceTransitions {
       skip.others()
           .forEach(due -> context.settle(job.number(), due, skip.outcome(), skip.reason()));
     } else if (uncounted && context.isSince(15) && hasAdvancedPast(entry, job)) {
-      moved = uncount(job, context);
+      moved = decrementCount(job, context);
     }
     end(moved, entry, skip.outcome(), skip.reason(), context);
     return new Reply.Done(0);
@@ -172,7 +172,7 @@ final class OccurrenceTransitions {
   /// Removes a missed occurrence from the job's count after the job has already advanced past it.
   /// If that occurrence was the last one that `max_occurrences` allowed, the job may now get
   /// another one.
-  static Job uncount(Job job, ApplyContext context) {
+  static Job decrementCount(Job job, ApplyContext context) {
     if (!job.spec().schedule().recurring()) {
       return job;
     }

@@ -101,7 +101,7 @@ final class PauseTransitions {
     RedeliveryTransitions.fill(after, context);
     // The job's calendars may have changed during the pause, which can move or remove its next
     // occurrence.
-    CalendarTransitions.behind(after, context);
+    CalendarTransitions.markIfUsesCalendars(after, context);
     return new Reply.Changed(after);
   }
 

@@ -31,7 +31,8 @@ public final class QueuePromoter {
   /// How far ahead a rate limit assigns start times, so that an entry reaches its slot in time.
   public static final Duration AHEAD = Duration.ofMillis(500);
 
-  /// The maximum number of earlier occurrences with the same key that [#isBehind] checks.
+  /// The maximum number of earlier occurrences with the same key that [#hasEarlierOccurrence]
+  /// checks.
   private static final int MAX_EARLIER_CHECKED = 16;
 
   /// The maximum number of keys whose occurrences are promoted when a queue's settings change. For
@@ -80,7 +81,7 @@ public final class QueuePromoter {
     int moved = 0;
     while (moved < room) {
       QueueTicket next = first(queue, key);
-      if (next == null || isBehind(next, key)) {
+      if (next == null || hasEarlierOccurrence(next, key)) {
         break;
       }
       queues.put(next.at(Stage.QUEUE));
@@ -105,7 +106,7 @@ public final class QueuePromoter {
   /// Returns whether another job has an occurrence with the same key that was due earlier and isn't
   /// queued yet. That happens after an outage, when on-time entries are processed first. An
   /// occurrence that waits for an earlier one of its own job is ignored, to avoid a deadlock.
-  private boolean isBehind(QueueTicket ticket, String key) {
+  private boolean hasEarlierOccurrence(QueueTicket ticket, String key) {
     for (QueueTicket other :
         queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED)) {
       if (!other.since().isBefore(ticket.since())) {
@@ -184,7 +185,7 @@ public final class QueuePromoter {
               + job.spec().policies().misfireMaxAge()
               + " after waiting for "
               + ticket.reason();
-      Job after = context.isSince(10) ? OccurrenceTransitions.uncount(job, context) : job;
+      Job after = context.isSince(10) ? OccurrenceTransitions.decrementCount(job, context) : job;
       OccurrenceTransitions.end(after, entry, Outcome.MISSED, reason, context);
       return;
     }

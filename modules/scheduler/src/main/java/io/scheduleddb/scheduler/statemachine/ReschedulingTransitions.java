@@ -32,13 +32,13 @@ final class ReschedulingTransitions {
     Instant next = command.nextDue();
     boolean moves = !Objects.equals(job.nextDue(), next) && canMove(job, next, context);
     if (moves && !(isAhead(job, command, context) && isFree(job, next, context))) {
-      CalendarTransitions.behind(job, context);
+      CalendarTransitions.markIfUsesCalendars(job, context);
       return new Reply.Stale();
     }
     if (moves) {
       move(job, next, context);
     }
-    context.writer().calendars().behind(job.number(), false);
+    context.writer().calendars().setNeedsRescheduling(job.number(), false);
     return new Reply.Done(moves ? 1 : 0);
   }
 

@@ -188,7 +188,7 @@ public final class SchedulerStateMachine implements StateMachine {
           ReschedulingTransitions.reschedule(reschedule, context);
       case Command.PutCalendar put -> CalendarTransitions.put(put, context);
       case Command.DeleteCalendar delete -> CalendarTransitions.delete(delete, context);
-      case Command.FollowCalendar follow -> CalendarTransitions.follow(follow, context);
+      case Command.FollowCalendar follow -> CalendarTransitions.recordProgress(follow, context);
       case Command.CalendarChecked checked ->
           CalendarTransitions.applyChecked(checked, context, this::apply);
       case Command.RecordAttempt attempt -> OccurrenceTransitions.attempt(attempt, context);

@@ -45,10 +45,10 @@ class PageBuilderTest {
   void theCursorIsTheLastItemOfThePage() {
     assertEquals(2, pages.page(new PartialPage<>(List.of(1, 2), List.of(3)), 2).next());
     assertNull(pages.page(new PartialPage<>(List.of(1, 2), List.of(3)), 3).next());
-    ResultPage<Integer, Integer> whole = pages.page(PartialPage.whole(List.of(1, 2, 4)), 2);
+    ResultPage<Integer, Integer> whole = pages.page(PartialPage.complete(List.of(1, 2, 4)), 2);
     assertTrue(whole.read());
     assertEquals(2, whole.next());
     assertEquals(List.of(1, 2), all(whole));
-    assertNull(pages.page(PartialPage.whole(List.of(1, 2)), 2).next());
+    assertNull(pages.page(PartialPage.complete(List.of(1, 2)), 2).next());
   }
 }

@@ -35,19 +35,19 @@ public record CommandArguments(
       String word = words.get(i);
       int equals = word.indexOf('=');
       String name = equals < 0 ? word : word.substring(0, equals);
-      boolean followed = equals < 0 && i + 1 < words.size();
+      boolean hasNextWord = equals < 0 && i + 1 < words.size();
       if (!word.startsWith("--")) {
         read.objects.add(word);
       } else if (plain.contains(word)) {
         read.put(name, "");
       } else if (valued.contains(name)) {
-        if (equals < 0 && !followed) {
+        if (equals < 0 && !hasNextWord) {
           throw new InvalidSettingException(name + " has no value");
         }
         read.put(name, equals < 0 ? words.get(++i) : word.substring(equals + 1));
       } else {
         read.settings.add(word);
-        if (followed) {
+        if (hasNextWord) {
           read.settings.add(words.get(++i));
         }
       }

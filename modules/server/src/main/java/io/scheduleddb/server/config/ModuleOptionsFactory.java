@@ -115,7 +115,8 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
   }
 
   public CourierOptions courier(InstantSource clock) {
-    CourierOptions standard = CourierOptions.defaults(version, clock).keeping(files().idleCalls());
+    CourierOptions standard =
+        CourierOptions.defaults(version, clock).withMaxIdle(files().idleCalls());
     EgressSettings egress = configuration.egress();
     CourierOptions.Network network =
         standard.network().ruledBy(egress.rules()).by(egress.proxies());

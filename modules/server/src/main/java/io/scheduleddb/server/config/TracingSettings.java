@@ -135,9 +135,11 @@ final class TracingSettings {
   }
 
   private @Nullable URI endpoint() {
-    URI whole = url(Setting.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT);
-    URI base = whole == null ? url(Setting.OTEL_EXPORTER_OTLP_ENDPOINT) : null;
-    return base == null ? whole : URI.create(base.toString().replaceFirst("/+$", "") + PATH);
+    URI tracesEndpoint = url(Setting.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT);
+    URI base = tracesEndpoint == null ? url(Setting.OTEL_EXPORTER_OTLP_ENDPOINT) : null;
+    return base == null
+        ? tracesEndpoint
+        : URI.create(base.toString().replaceFirst("/+$", "") + PATH);
   }
 
   private @Nullable URI url(Setting setting) {

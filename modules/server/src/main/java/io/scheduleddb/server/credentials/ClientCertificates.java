@@ -39,8 +39,10 @@ final class ClientCertificates extends X509ExtendedKeyManager {
 
   private static boolean covers(String pattern, String host) {
     String wanted = pattern.toLowerCase(Locale.ROOT);
-    String asked = host.toLowerCase(Locale.ROOT);
-    return wanted.startsWith("*.") ? asked.endsWith(wanted.substring(1)) : asked.equals(wanted);
+    String lowercaseHost = host.toLowerCase(Locale.ROOT);
+    return wanted.startsWith("*.")
+        ? lowercaseHost.endsWith(wanted.substring(1))
+        : lowercaseHost.equals(wanted);
   }
 
   @Override

@@ -62,8 +62,8 @@ public final class KnownNodes {
       }
 
       @Override
-      public @Nullable String trouble() {
-        return discovery.trouble();
+      public @Nullable String lastError() {
+        return discovery.lastError();
       }
 
       @Override
@@ -77,7 +77,7 @@ public final class KnownNodes {
   ///
   /// @param current supplies the members without blocking
   /// @param ask returns the status of the node at an address, after verifying its certificate
-  public void follow(Supplier<List<Member>> current, Function<String, PeerStatus> ask) {
+  public void trackMembers(Supplier<List<Member>> current, Function<String, PeerStatus> ask) {
     members = current;
     status = ask;
   }

@@ -81,7 +81,7 @@ public record Quarantine(Path directory) {
   /// `cluster`. The node can then never start a new cluster of its own, regardless of its settings.
   ///
   /// @param source the HTTP address of that cluster's leader
-  public void moveAside(String source, UUID cluster) throws IOException {
+  public void quarantineAndRejoin(String source, UUID cluster) throws IOException {
     begin(Map.of(SOURCE, source, CLUSTER, cluster.toString()));
     finishMove();
   }

@@ -165,7 +165,8 @@ public final class ReplicaStartup {
               .formatted(directory.path().resolve("state")));
     }
     switch (search(directory)) {
-      case Result.Source source -> quarantine.moveAside(source.address(), source.cluster());
+      case Result.Source source ->
+          quarantine.quarantineAndRejoin(source.address(), source.cluster());
       case Result.None none ->
           throw refusal(
               finding,

@@ -45,7 +45,7 @@ class PeerCertificatesTest {
 
   /// Returns a verifier whose known nodes all report the member `n4.test` and the leader `n5.test`.
   private PeerCertificates peers(String... peerNames) {
-    known.follow(
+    known.trackMembers(
         () -> members,
         address -> {
           asked.add(address);

@@ -52,7 +52,7 @@ class QuarantineTest {
 
   @Test
   void aRebuiltNodeCanOnlyJoinTheCluster() throws IOException {
-    quarantine.moveAside("n2:8080", CLUSTER);
+    quarantine.quarantineAndRejoin("n2:8080", CLUSTER);
     assertKept();
     String standing = Files.readString(directory.resolve("standing.properties"));
     assertTrue(standing.contains("cluster=" + CLUSTER) && standing.contains("founder=false"));

@@ -60,7 +60,7 @@ public final class ReaderPool implements AutoCloseable {
         throw e;
       } finally {
         session.leave();
-        giveBack(session);
+        returnToPool(session);
       }
     } finally {
       free.release();
@@ -79,7 +79,7 @@ public final class ReaderPool implements AutoCloseable {
     }
   }
 
-  private synchronized void giveBack(Session session) {
+  private synchronized void returnToPool(Session session) {
     idle.push(session);
   }
 

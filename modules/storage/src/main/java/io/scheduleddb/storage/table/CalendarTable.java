@@ -87,7 +87,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
           return room.addAndGet(-calendar.exclusions().length()) > 0;
         });
     return room.get() > 0 || found.size() == limit
-        ? PartialPage.whole(found)
+        ? PartialPage.complete(found)
         : new PartialPage<>(found, names(found.getLast().name(), limit - found.size()));
   }
 
@@ -137,7 +137,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
     Invariant.check(users(name, 0, 1).isEmpty(), "removal of a calendar in use", name);
     resize(name, 0);
     session.sql(REMOVE).text(name).run();
-    followed(name);
+    finishRescheduling(name);
   }
 
   /// Records the calendars that a newly stored job uses.
@@ -154,7 +154,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
       session.sql(USE_NO_MORE).text(name).number(job.number()).run();
     }
     if (!names.isEmpty()) {
-      behind(job.number(), false);
+      setNeedsRescheduling(job.number(), false);
     }
   }
 
@@ -178,7 +178,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   }
 
   @Override
-  public void follow(Change change) {
+  public void saveReschedulingProgress(Change change) {
     session
         .sql(FOLLOW)
         .text(change.calendar())
@@ -188,18 +188,18 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   }
 
   @Override
-  public void followed(String calendar) {
+  public void finishRescheduling(String calendar) {
     session.sql(FOLLOWED).text(calendar).run();
   }
 
   @Override
-  public List<Long> behind(int limit) {
+  public List<Long> jobsToReschedule(int limit) {
     return session.sql(ALL_BEHIND).number(limit).all(Row::number);
   }
 
   @Override
-  public void behind(long job, boolean behind) {
-    session.sql(behind ? BEHIND : NOT_BEHIND).number(job).run();
+  public void setNeedsRescheduling(long job, boolean needsRescheduling) {
+    session.sql(needsRescheduling ? BEHIND : NOT_BEHIND).number(job).run();
   }
 
   /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set

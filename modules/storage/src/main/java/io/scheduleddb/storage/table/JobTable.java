@@ -129,7 +129,7 @@ public final class JobTable {
           return room.addAndGet(-job.spec().length()) > 0;
         });
     return room.get() > 0 || found.size() == limit
-        ? PartialPage.whole(found)
+        ? PartialPage.complete(found)
         : new PartialPage<>(
             found, numbers(found.getLast().number(), to, limit - found.size(), down));
   }

@@ -120,7 +120,7 @@ public final class LedgerTable {
             .number(limit)
             .all(LedgerTable::readExecution);
     if (found.isEmpty()) {
-      return PartialPage.whole(found);
+      return PartialPage.complete(found);
     }
     AttemptCollector tries = tries(job, found.getLast().due(), found.getFirst().due(), maxBytes);
     List<Execution> whole = new ArrayList<>();

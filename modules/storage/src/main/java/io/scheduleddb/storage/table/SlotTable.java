@@ -160,8 +160,8 @@ public final class SlotTable {
     return page.found;
   }
 
-  /// Implements [io.scheduleddb.api.store.JobStore.Reader#coming].
-  public List<DueJob> coming(SlotEntry after, int limit, long maxBytes) {
+  /// Implements [io.scheduleddb.api.store.JobStore.Reader#upcomingEntries].
+  public List<DueJob> upcomingEntries(SlotEntry after, int limit, long maxBytes) {
     DuePage page = new DuePage(maxBytes);
     session
         .sql(COMING)

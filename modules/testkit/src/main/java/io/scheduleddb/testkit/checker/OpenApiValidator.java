@@ -66,7 +66,7 @@ public final class OpenApiValidator {
 
   /// Returns the ways in which a request and its response violate the file. A request that the
   /// server accepts must be valid; a rejected one can be valid or invalid.
-  public List<String> objections(HttpRequest request, HttpResponse<String> response) {
+  public List<String> violations(HttpRequest request, HttpResponse<String> response) {
     String method = request.method().toLowerCase(Locale.ROOT);
     String path = path(local(request), method);
     String operation = "/paths/" + escaped(path == null ? "" : path) + "/" + method;
@@ -152,7 +152,7 @@ public final class OpenApiValidator {
   }
 
   /// Returns the ways in which a response would break a client generated from this file.
-  public List<String> surprises(HttpRequest request, HttpResponse<String> response) {
+  public List<String> clientIncompatibilities(HttpRequest request, HttpResponse<String> response) {
     String method = request.method().toLowerCase(Locale.ROOT);
     String path = path(local(request), method);
     String mediaType = type(response.headers().firstValue("Content-Type").orElse(""));

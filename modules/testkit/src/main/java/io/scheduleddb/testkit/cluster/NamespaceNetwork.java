@@ -164,7 +164,7 @@ public final class NamespaceNetwork implements Network {
   }
 
   /// Drops the traffic from a node's peers to the node.
-  public void deafen(String node) {
+  public void dropInbound(String node) {
     filter(node, drop("input", "saddr"));
   }
 
@@ -181,14 +181,14 @@ public final class NamespaceNetwork implements Network {
   /// Returns an nftables chain that drops traffic with every address in the subnet except the test
   /// process's. The node can still reach itself through `lo`.
   private String drop(String hook, String side) {
-    String way = hook.equals("input") ? "iifname" : "oifname";
+    String interfaceMatch = hook.equals("input") ? "iifname" : "oifname";
     return """
     chain %s {
       type filter hook %s priority 0; policy accept;
       %s "eth0" ip %s %s-%s drop
     }
     """
-        .formatted(hook, hook, way, side, address(1), address(HERE - 1));
+        .formatted(hook, hook, interfaceMatch, side, address(1), address(HERE - 1));
   }
 
   /// Atomically replaces a node's filter.

@@ -42,7 +42,7 @@ final class DeliveryActions {
 
   private boolean isRetrying(JobHistory history) {
     SimulatedNode leader = cluster.leader();
-    Job job = leader == null || !leader.isUp() ? null : leader.reader().job(history.id());
+    Job job = leader == null || !leader.isRunning() ? null : leader.reader().job(history.id());
     return leader != null && job != null && leader.reader().nextRetry(job.number()) != null;
   }
 

@@ -95,7 +95,7 @@ final class DiskPressureHistory implements AutoCloseable {
       act();
       faults.step();
     }
-    cluster.trouble().end();
+    cluster.randomFaults().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.diskPressure = true;
     cluster.advance(Duration.ofSeconds(60));
@@ -105,7 +105,7 @@ final class DiskPressureHistory implements AutoCloseable {
 
   private void observe() {
     SimulatedNode leader = cluster.leader();
-    if (leader != null && leader.isUp()) {
+    if (leader != null && leader.isRunning()) {
       promise.observe(leader.reader(), ids, cluster.now());
     }
   }
@@ -157,7 +157,7 @@ final class DiskPressureHistory implements AutoCloseable {
 
   private void ask(String what, @Nullable Object subject, Function<Services, Object> request) {
     SimulatedNode node = cluster.someNode();
-    if (node.isUp() && !node.isFrozen()) {
+    if (node.isRunning() && !node.isFrozen()) {
       trace.note(cluster.now(), what, String.valueOf(subject), node);
       node.ask(request);
     }

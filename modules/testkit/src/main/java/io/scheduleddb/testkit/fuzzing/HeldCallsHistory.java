@@ -123,7 +123,7 @@ final class HeldCallsHistory implements AutoCloseable {
       cluster.advance(Duration.ofMillis(random.nextInt(3_000)));
     }
     cluster.nodes().forEach(node -> node.cipher().setHasKey(!heldByMissingKey));
-    cluster.trouble().end();
+    cluster.randomFaults().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(DRAIN_TIME);
     promise.checkOtherNamespaces(leader().reader());
@@ -161,7 +161,7 @@ final class HeldCallsHistory implements AutoCloseable {
     job.set(JobSchema.SIGNING_SECRET, namespace.equals(HELD) ? SECRET : null);
     JobDraft draft = new JobDraft(job, null, null, namespace);
     SimulatedNode node = cluster.someNode();
-    if (node.isUp() && !node.isFrozen()) {
+    if (node.isRunning() && !node.isFrozen()) {
       trace.note(cluster.now(), "create", String.valueOf(draft.id()), node);
       node.ask(services -> services.jobs().create(draft));
     }

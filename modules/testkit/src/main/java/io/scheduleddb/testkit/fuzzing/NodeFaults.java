@@ -52,14 +52,14 @@ final class NodeFaults {
   }
 
   private void crash(SimulatedNode node) {
-    if (node.isUp()) {
+    if (node.isRunning()) {
       node.crash();
       bootAfter(node, downtime());
     }
   }
 
   private void cutPower(SimulatedNode node) {
-    if (node.isUp()) {
+    if (node.isRunning()) {
       node.cutPower();
       bootAfter(node, downtime());
     }
@@ -111,7 +111,7 @@ final class NodeFaults {
   /// Shuts a node down gracefully, like the server: waits two seconds for calls in flight, releases
   /// the grants and transfers leadership.
   private void stop(SimulatedNode node) {
-    if (!node.isUp()) {
+    if (!node.isRunning()) {
       return;
     }
     SchedulerFactory.Running process = node.scheduler();
@@ -121,7 +121,7 @@ final class NodeFaults {
         Duration.ofMillis(2_000),
         () -> {
           if (!stopped.isDone()) {
-            var _ = process.giveBack();
+            var _ = process.releaseGrants();
           }
         });
     cluster.after(Duration.ofMillis(2_100), () -> during(process, node, () -> handOver(node)));
@@ -136,7 +136,7 @@ final class NodeFaults {
 
   private static void during(
       SchedulerFactory.Running process, SimulatedNode node, Runnable action) {
-    if (node.isUp() && node.scheduler().equals(process)) {
+    if (node.isRunning() && node.scheduler().equals(process)) {
       action.run();
     }
   }

@@ -114,7 +114,7 @@ final class QuotaHistory implements AutoCloseable {
       faults.step();
       cluster.advance(Duration.ofMillis(random.nextInt(3_000)));
     }
-    cluster.trouble().end();
+    cluster.randomFaults().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(Duration.ofSeconds(40));
     // Leave the quotas in place, to check that they delay notifications but don't block them.
@@ -195,7 +195,7 @@ final class QuotaHistory implements AutoCloseable {
 
   private void submit(Command command) {
     SimulatedNode node = cluster.someNode();
-    if (node.isUp() && !node.isFrozen()) {
+    if (node.isRunning() && !node.isFrozen()) {
       var _ = node.submit(command);
     }
   }

@@ -109,7 +109,7 @@ public final class RandomHistory implements AutoCloseable {
   }
 
   private void runQuietPeriod() {
-    cluster.trouble().end();
+    cluster.randomFaults().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(Duration.ofSeconds(20));
     users.removePausesAndRates(awaitLeader());

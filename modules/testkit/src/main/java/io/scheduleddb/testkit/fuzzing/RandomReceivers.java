@@ -19,7 +19,7 @@ final class RandomReceivers {
   private final EventRecorder recorder;
 
   /// The time until which each receiver hangs, by URL.
-  private final Map<String, Instant> hanging = new HashMap<>();
+  private final Map<String, Instant> hangsUntil = new HashMap<>();
 
   RandomReceivers(SimulatedCluster cluster, EventRecorder recorder) {
     this.cluster = cluster;
@@ -28,7 +28,7 @@ final class RandomReceivers {
 
   Response receive(SimulatedNode node, Delivery delivery) {
     Response response =
-        cluster.trouble().isOn()
+        cluster.randomFaults().isOn()
             ? draw(delivery.target().url(), delivery.target().proof().oauth() != null)
             : new Response(200, millis(3));
     Duration timeout = delivery.target().timeout();
@@ -40,7 +40,7 @@ final class RandomReceivers {
       return response;
     }
     if (response.status() == 410) {
-      recorder.history(delivery).requests().disturb();
+      recorder.history(delivery).requests().markScheduleAffected();
     }
     recorder.arrived(node, delivery, response.status(), response.after());
     return response;
@@ -49,9 +49,9 @@ final class RandomReceivers {
   private Response draw(String url, boolean hasToken) {
     Random random = cluster.random();
     if (random.nextInt(60) == 0) {
-      hanging.put(url, cluster.now().plusMillis(random.nextInt(30_000)));
+      hangsUntil.put(url, cluster.now().plusMillis(random.nextInt(30_000)));
     }
-    Instant recovery = hanging.getOrDefault(url, Instant.MIN);
+    Instant recovery = hangsUntil.getOrDefault(url, Instant.MIN);
     if (recovery.isAfter(cluster.now())) {
       return new Response(200, Duration.between(cluster.now(), recovery));
     }

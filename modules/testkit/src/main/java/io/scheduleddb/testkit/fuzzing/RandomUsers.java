@@ -209,7 +209,7 @@ final class RandomUsers {
 
   private @Nullable SimulatedNode someNode() {
     SimulatedNode node = cluster.someNode();
-    return node.isUp() && !node.isFrozen() ? node : null;
+    return node.isRunning() && !node.isFrozen() ? node : null;
   }
 
   /// Sends a request for a job to a random node, if that node is running.

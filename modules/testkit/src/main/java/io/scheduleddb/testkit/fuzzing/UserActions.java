@@ -126,7 +126,7 @@ final class UserActions {
   }
 
   private void pause(JobHistory history) {
-    history.requests().disturb();
+    history.requests().markScheduleAffected();
     Instant until =
         users.random().nextBoolean()
             ? users.now().plusMillis(1_000 + users.random().nextInt(15_000))

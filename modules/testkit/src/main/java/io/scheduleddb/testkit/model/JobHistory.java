@@ -31,7 +31,7 @@ public final class JobHistory {
   private @Nullable Job created;
   private final List<SpecPhase> phases = new ArrayList<>();
   private boolean waits;
-  private boolean uncalled;
+  private boolean hasNoTarget;
   private final ScheduleDeviations deviations = new ScheduleDeviations();
 
   public JobHistory(JobId id, NaiveCalendars calendars) {
@@ -58,7 +58,7 @@ public final class JobHistory {
   public void store(Job job, Instant horizon) {
     created = job;
     waits = job.spec().placement().waits();
-    uncalled = !job.spec().target().isCalled();
+    hasNoTarget = !job.spec().target().isCalled();
     phases.add(SpecPhase.of(job, Instant.MIN, horizon));
   }
 
@@ -66,7 +66,7 @@ public final class JobHistory {
   /// to `from`.
   public void replace(Job job, Instant from, Instant horizon) {
     waits |= job.spec().placement().waits();
-    uncalled |= !job.spec().target().isCalled();
+    hasNoTarget |= !job.spec().target().isCalled();
     if (!spec().isDueAs(job.spec())) {
       phases.add(SpecPhase.of(job, from, horizon));
       pauses.replace(Objects.requireNonNull(job.nextDue()));
@@ -132,7 +132,7 @@ public final class JobHistory {
   /// Returns whether any version of the job had no URL. The occurrences of such a job complete
   /// without a call.
   public boolean mayBeUncalled() {
-    return uncalled;
+    return hasNoTarget;
   }
 
   public NaiveDues dues() {
@@ -158,7 +158,7 @@ public final class JobHistory {
     if (logged.command() instanceof Command.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       if (mayPause(logged)) {
-        requests.disturb();
+        requests.markScheduleAffected();
         // After a replacement, the recorded due time may belong to the old schedule, so it doesn't
         // show where the pause begins in the new schedule.
         pauses.begin(requests.replaced() ? Instant.MIN : record.entry().due().plusMillis(1));
@@ -181,7 +181,7 @@ public final class JobHistory {
     } else if (logged.reply() instanceof Reply.Changed(Job job)) {
       Instant next = job.nextDue() == null ? Instant.MAX : job.nextDue();
       if (job.status() == JobStatus.PAUSED) {
-        requests.disturb();
+        requests.markScheduleAffected();
         pauses.begin(next);
       } else {
         pauses.end(next);

@@ -68,7 +68,7 @@ public final class RequestHistory {
 
   /// Records that a user request or a 410 response may interfere with the job's schedule from now
   /// on. Checkers accept more outcomes for such a job.
-  public void disturb() {
+  public void markScheduleAffected() {
     disturbed = true;
   }
 

@@ -282,10 +282,10 @@ public final class EventRecorder implements SimulationObserver {
   }
 
   @Override
-  public void setBack(SimulatedNode node) {
+  public void onStateReset(SimulatedNode node) {
     happened(node, "is set back");
     recovering.add(node.id());
-    all(promise -> promise.setBack(node));
+    all(promise -> promise.onStateReset(node));
   }
 
   @Override

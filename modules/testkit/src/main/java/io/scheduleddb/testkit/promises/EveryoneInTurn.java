@@ -34,8 +34,8 @@ final class EveryoneInTurn extends Promise {
 
   private static final long MILLIS_PER_PRIORITY = 10_000;
 
-  private final Map<Occurrence, Instant> linedUp = new HashMap<>();
-  private final Map<Turn, Instant> firstLinedUp = new HashMap<>();
+  private final Map<Occurrence, Instant> enqueuedAt = new HashMap<>();
+  private final Map<Turn, Instant> firstEnqueuedAt = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
 
   private record Occurrence(long job, Instant due) {}
@@ -50,8 +50,8 @@ final class EveryoneInTurn extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof Command.LineUp lineUp && logged.reply() instanceof Reply.Done) {
-      linedUp.put(new Occurrence(lineUp.entry().job(), lineUp.entry().due()), logged.time());
-      firstLinedUp.putIfAbsent(new Turn(lineUp.entry()), logged.time());
+      enqueuedAt.put(new Occurrence(lineUp.entry().job(), lineUp.entry().due()), logged.time());
+      firstEnqueuedAt.putIfAbsent(new Turn(lineUp.entry()), logged.time());
       histories.add(history);
     }
   }
@@ -91,11 +91,11 @@ final class EveryoneInTurn extends Promise {
   private void checkBefore(
       JobStore.Reader reader, Job waiting, QueueTicket starts, SlotEntry started) {
     Instant releasedAt = started.at().minus(AHEAD);
-    Instant hasKeySince = firstLinedUp.getOrDefault(new Turn(started), Instant.MAX);
+    Instant hasKeySince = firstEnqueuedAt.getOrDefault(new Turn(started), Instant.MAX);
     for (SlotEntry entry : reader.entries(waiting.number())) {
       @Nullable QueueTicket other = entry.isInLine() ? ticket(reader, waiting, entry.due()) : null;
       Instant since =
-          linedUp.getOrDefault(new Occurrence(waiting.number(), entry.due()), Instant.MAX);
+          enqueuedAt.getOrDefault(new Occurrence(waiting.number(), entry.due()), Instant.MAX);
       boolean hadItsKey =
           other != null && other.stage() == Stage.KEY && !since.isBefore(hasKeySince);
       if (other != null && !hadItsKey && since.isBefore(releasedAt)) {

@@ -21,7 +21,7 @@ final class OverlapsByPolicyOnly extends Promise {
     if (known && (policy == Overlap.SKIP || policy == Overlap.QUEUE)) {
       for (SeenCall other : history.calls().busy(call.now())) {
         check(
-            isApart(other, call, history),
+            mayOverlap(other, call, history),
             "two occurrences ran concurrently",
             other,
             call,
@@ -30,7 +30,7 @@ final class OverlapsByPolicyOnly extends Promise {
     }
   }
 
-  private static boolean isApart(SeenCall other, SeenCall call, JobHistory history) {
+  private static boolean mayOverlap(SeenCall other, SeenCall call, JobHistory history) {
     // A triggered occurrence can start before a scheduled one that is due earlier, and the two
     // calls can arrive in either order. A trigger can also abort the earlier call, which the
     // simulated receiver doesn't notice.

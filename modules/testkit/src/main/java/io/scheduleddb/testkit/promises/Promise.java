@@ -54,7 +54,7 @@ abstract class Promise {
   void recovered(SimulatedNode node, List<JobHistory> histories) {}
 
   /// Called when a node has lost its newest transactions or installed a snapshot.
-  void setBack(SimulatedNode node) {}
+  void onStateReset(SimulatedNode node) {}
 
   /// Called after the quiet period, when all work in flight has ended.
   void ended(FinalJobState ending, JobHistory history) {}

@@ -65,7 +65,7 @@ public final class QuotaRecorder implements SimulationObserver {
       Command command = entry.commands().get(i);
       Reply reply = replies.get(i);
       trace.note(cluster.now(), node, entry.position(), command, reply);
-      stored.follow(command, reply, entry.time());
+      stored.observe(command, reply, entry.time());
       followPurging(node, command, reply);
       deleted |= command instanceof Command.DeleteNamespace;
     }

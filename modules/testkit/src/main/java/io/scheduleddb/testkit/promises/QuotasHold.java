@@ -38,7 +38,7 @@ final class QuotasHold extends Promise {
     this.name = name;
   }
 
-  void follow(Command command, Reply reply, Instant time) {
+  void observe(Command command, Reply reply, Instant time) {
     switch (command) {
       case Command.PutNamespace put when reply instanceof Reply.NamespaceStored -> {
         if (!Objects.equals(quota.createRate(), put.quota().createRate())) {

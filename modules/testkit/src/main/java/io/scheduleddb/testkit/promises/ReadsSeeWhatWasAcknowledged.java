@@ -39,7 +39,7 @@ final class ReadsSeeWhatWasAcknowledged extends Promise {
   }
 
   @Override
-  void setBack(SimulatedNode node) {
+  void onStateReset(SimulatedNode node) {
     shown.remove(node.id());
   }
 }

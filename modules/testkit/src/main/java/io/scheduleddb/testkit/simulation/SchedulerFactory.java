@@ -63,6 +63,6 @@ public interface SchedulerFactory {
     CompletableFuture<Void> stop();
 
     /// Releases this node's grants to deliver time slots, even if calls are in flight.
-    CompletableFuture<Void> giveBack();
+    CompletableFuture<Void> releaseGrants();
   }
 }

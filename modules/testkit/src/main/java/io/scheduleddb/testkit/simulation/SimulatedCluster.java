@@ -32,7 +32,7 @@ public final class SimulatedCluster implements AutoCloseable {
   private final Random random;
   private final SchedulerFactory schedulers;
   private final boolean sharing;
-  private final RandomFaults trouble;
+  private final RandomFaults randomFaults;
   private final EventQueue events;
   private final SharedLog log = new SharedLog();
   private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class SimulatedCluster implements AutoCloseable {
     random = setting.random();
     schedulers = setting.schedulers();
     sharing = setting.sharing();
-    trouble = new RandomFaults(random);
+    randomFaults = new RandomFaults(random);
     events = new EventQueue(setting.start());
     for (Duration ahead : setting.ahead()) {
       String name = "n" + (nodes.size() + 1);
@@ -84,8 +84,8 @@ public final class SimulatedCluster implements AutoCloseable {
     return random;
   }
 
-  public RandomFaults trouble() {
-    return trouble;
+  public RandomFaults randomFaults() {
+    return randomFaults;
   }
 
   public List<SimulatedNode> nodes() {
@@ -136,7 +136,7 @@ public final class SimulatedCluster implements AutoCloseable {
   /// entry is never committed.
   SharedLog.Appended append(
       SimulatedNode node, List<Command> commands, List<WaitingCommand> batch) {
-    Instant at = now().plus(trouble.committing());
+    Instant at = now().plus(randomFaults.committing());
     return leads(node)
         ? log.append(node.clock(), commands, batch, at)
         : log.appendAsDeposed(node.clock(), commands, batch);
@@ -161,9 +161,9 @@ public final class SimulatedCluster implements AutoCloseable {
     leader = null;
     log.elect(random.nextInt(log.uncommitted() + 1), now());
     long won = log.term();
-    after(trouble.beginning(), () -> begin(elected, won));
+    after(randomFaults.beginning(), () -> begin(elected, won));
     if (deposed != null) {
-      after(trouble.millis(3_000), () -> learn(deposed));
+      after(randomFaults.millis(3_000), () -> learn(deposed));
     }
   }
 

@@ -31,7 +31,7 @@ final class SimulatedExchange implements CallExchange {
     long current = now == null ? NOBODY : cluster.log().term();
     if (current != known) {
       known = current;
-      learnsAt = cluster.now().plus(cluster.trouble().learning());
+      learnsAt = cluster.now().plus(cluster.randomFaults().learning());
     }
     if (known != NOBODY && !cluster.now().isBefore(learnsAt) && node.isReachable()) {
       leader = now;
@@ -48,7 +48,7 @@ final class SimulatedExchange implements CallExchange {
     int process = node.process();
     cluster.after(timeout, () -> fail(response, process));
     if (asked != null) {
-      cluster.after(cluster.trouble().hop(), () -> arrive(asked, message, response, process));
+      cluster.after(cluster.randomFaults().hop(), () -> arrive(asked, message, response, process));
     }
     return response;
   }
@@ -62,12 +62,12 @@ final class SimulatedExchange implements CallExchange {
               .respondToDelegate(message)
               .whenComplete((bytes, failure) ->
                   cluster.after(
-                      cluster.trouble().hop(), () -> back(asked, bytes, response, process)));
+                      cluster.randomFaults().hop(), () -> back(asked, bytes, response, process)));
     }
   }
 
   private boolean reaches(SimulatedNode other) {
-    return node.isReachable() && other.isReachable() && !cluster.trouble().losesMessage();
+    return node.isReachable() && other.isReachable() && !cluster.randomFaults().losesMessage();
   }
 
   private void back(
@@ -84,7 +84,7 @@ final class SimulatedExchange implements CallExchange {
   }
 
   private void fail(CompletableFuture<byte[]> response, int process) {
-    if (node.isUp() && node.process() == process) {
+    if (node.isRunning() && node.process() == process) {
       response.completeExceptionally(new PeerLinkException("no answer", true));
     }
   }

@@ -34,7 +34,7 @@ public final class SimulatedNode implements AutoCloseable {
   private boolean isolated;
   private Instant frozenUntil = Instant.MIN;
   private Instant wakeAt = Instant.MIN;
-  private boolean woken;
+  private boolean wakeRequested;
   private int process;
 
   SimulatedNode(
@@ -49,8 +49,8 @@ public final class SimulatedNode implements AutoCloseable {
             new SimulatedCourier.World(
                 cluster::now,
                 this::clock,
-                cluster.trouble()::connecting,
-                cluster.trouble()::connection,
+                cluster.randomFaults()::connecting,
+                cluster.randomFaults()::connection,
                 delivery -> cluster.receiver.receive(this, delivery)));
     boot();
   }
@@ -73,7 +73,7 @@ public final class SimulatedNode implements AutoCloseable {
             new ObservedTracing(
                 delivery -> cluster.observer.started(this, delivery),
                 delivery -> cluster.observer.lost(this, delivery)));
-    scheduler.onWork(() -> woken = true);
+    scheduler.onWork(() -> wakeRequested = true);
     up = true;
     wakeAt = cluster.now();
     cluster.observer.happened(this, "boots");
@@ -92,7 +92,7 @@ public final class SimulatedNode implements AutoCloseable {
     crash();
     if (store instanceof MemoryJobStore memory) {
       memory.cutPower(cluster.random().nextInt(memory.unsafe() + 1));
-      cluster.observer.setBack(this);
+      cluster.observer.onStateReset(this);
     }
   }
 
@@ -102,7 +102,7 @@ public final class SimulatedNode implements AutoCloseable {
     other.store.copyTo(copy);
     stateMachine.replaceWith(copy);
     replica.failCoveredCommands();
-    cluster.observer.setBack(this);
+    cluster.observer.onStateReset(this);
   }
 
   /// Suspends the process for `span`.
@@ -129,7 +129,7 @@ public final class SimulatedNode implements AutoCloseable {
     this.ahead = ahead;
   }
 
-  public boolean isUp() {
+  public boolean isRunning() {
     return up;
   }
 
@@ -211,7 +211,7 @@ public final class SimulatedNode implements AutoCloseable {
 
   /// Signals that the scheduler has work.
   void wake() {
-    woken = true;
+    wakeRequested = true;
   }
 
   /// Makes the node step down if it believes that it leads.
@@ -240,9 +240,9 @@ public final class SimulatedNode implements AutoCloseable {
     if (!up || isFrozen()) {
       return false;
     }
-    boolean any = woken || !cluster.now().isBefore(wakeAt);
+    boolean any = wakeRequested || !cluster.now().isBefore(wakeAt);
     if (any) {
-      woken = false;
+      wakeRequested = false;
       Instant next = scheduler.step(clock()).minus(ahead);
       wakeAt = next.isAfter(cluster.now()) ? next : cluster.now().plusMillis(1);
     }

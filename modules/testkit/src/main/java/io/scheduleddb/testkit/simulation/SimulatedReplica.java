@@ -140,7 +140,7 @@ final class SimulatedReplica {
   private void abandon(Appended appended) {
     appended.entry().commands().forEach(node.stateMachine()::abandoned);
     if (!cluster.log().holds(appended.entry()) && cluster.random().nextBoolean()) {
-      cluster.after(cluster.trouble().millis(6_000), () -> queue.addAll(appended.batch()));
+      cluster.after(cluster.randomFaults().millis(6_000), () -> queue.addAll(appended.batch()));
     } else {
       appended.batch().forEach(WaitingCommand::failAsUnknown);
     }
@@ -188,12 +188,12 @@ final class SimulatedReplica {
     queue.clear();
     List<Command> commands =
         batch.stream().map(each -> node.stateMachine().prepare(each.command())).toList();
-    if (cluster.trouble().refuses()) {
+    if (cluster.randomFaults().refuses()) {
       commands.forEach(node.stateMachine()::abandoned);
       batch.forEach(WaitingCommand::failAsUnknown);
       return;
     }
-    if (cluster.trouble().losesResponse()) {
+    if (cluster.randomFaults().losesResponse()) {
       batch.forEach(WaitingCommand::failAsUnknown);
       own.add(cluster.append(node, commands, List.of()));
       return;
@@ -229,10 +229,10 @@ final class SimulatedReplica {
     for (int i = 0; i < entries.size(); i++) {
       respond(entries.get(i), replies.get(i));
     }
-    if (cluster.trouble().checkpoints()) {
+    if (cluster.randomFaults().checkpoints()) {
       node.stateMachine().checkpoint();
     }
-    appliesAt = cluster.now().plus(cluster.trouble().applying(cluster.leads(node)));
+    appliesAt = cluster.now().plus(cluster.randomFaults().applying(cluster.leads(node)));
     return true;
   }
 

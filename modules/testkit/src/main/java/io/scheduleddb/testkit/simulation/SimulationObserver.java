@@ -24,7 +24,7 @@ public interface SimulationObserver {
   default void caughtUp(SimulatedNode node) {}
 
   /// Called when a node has lost its newest transactions or installed a snapshot.
-  default void setBack(SimulatedNode node) {}
+  default void onStateReset(SimulatedNode node) {}
 
   /// Called for any other event of a node.
   default void happened(SimulatedNode node, String what) {}

@@ -36,7 +36,7 @@ record MemoryCalendars(Tables tables, MemoryWriter writer) implements CalendarSt
     }
 
     @Override
-    public List<Long> behind(int limit) {
+    public List<Long> jobsToReschedule(int limit) {
       return store.committed(tables -> tables.behind.keySet().stream().limit(limit).toList());
     }
   }
@@ -73,7 +73,7 @@ record MemoryCalendars(Tables tables, MemoryWriter writer) implements CalendarSt
   public void remove(String name) {
     Invariant.check(users(name, 0, 1).isEmpty(), "removal of a calendar in use", name);
     writer.set(tables.calendars, name, null);
-    followed(name);
+    finishRescheduling(name);
   }
 
   @Override
@@ -87,17 +87,17 @@ record MemoryCalendars(Tables tables, MemoryWriter writer) implements CalendarSt
   }
 
   @Override
-  public void follow(CalendarStore.Change change) {
+  public void saveReschedulingProgress(CalendarStore.Change change) {
     writer.set(tables.changes, change.calendar(), change);
   }
 
   @Override
-  public void followed(String calendar) {
+  public void finishRescheduling(String calendar) {
     writer.set(tables.changes, calendar, null);
   }
 
   @Override
-  public void behind(long job, boolean behind) {
+  public void setNeedsRescheduling(long job, boolean behind) {
     if (behind != Objects.requireNonNullElse(tables.behind.get(job), false)) {
       writer.set(tables.behind, job, behind ? true : null);
     }

@@ -83,9 +83,9 @@ final class MemoryQueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public boolean hasUp(String queue, int many) {
-    return store.committed(
-        tables -> MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.UP), many) >= many);
+  public boolean hasAdmitted(String queue, int minCount) {
+    return store.committed(tables ->
+        MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.UP), minCount) >= minCount);
   }
 
   @Override

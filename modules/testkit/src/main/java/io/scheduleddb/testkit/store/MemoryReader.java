@@ -100,13 +100,13 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public List<Job> jobs(JobFilter filter, long after, int limit) {
     return store.committed(tables ->
-        behind(tables.jobs, after, filter.newestFirst()).values().stream()
+        jobsAfter(tables.jobs, after, filter.newestFirst()).values().stream()
             .filter(job -> tables.matches(filter, job))
             .limit(limit)
             .toList());
   }
 
-  private static NavigableMap<Long, Job> behind(
+  private static NavigableMap<Long, Job> jobsAfter(
       NavigableMap<Long, Job> jobs, long after, boolean down) {
     return down
         ? jobs.headMap(after == 0 ? Long.MAX_VALUE : after, false).descendingMap()
@@ -230,7 +230,7 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
-  public List<DueJob> coming(SlotEntry after, int limit, long maxBytes) {
+  public List<DueJob> upcomingEntries(SlotEntry after, int limit, long maxBytes) {
     return store.committed(tables ->
         tables.entries.tailMap(after, false).values().stream()
             .filter(entry -> place(entry).compareTo(place(after)) > 0)

@@ -135,8 +135,8 @@ final class MemoryWriter implements JobStore.Writer {
 
   @Override
   public void insert(Job job, @Nullable String fingerprint) {
-    boolean anew = !tables().jobs.containsKey(job.number()) && tables.job(job.id()) == null;
-    Invariant.check(anew, "a new job", job);
+    boolean isNew = !tables().jobs.containsKey(job.number()) && tables.job(job.id()) == null;
+    Invariant.check(isNew, "a new job", job);
     set(tables.jobs, job.number(), job);
     set(tables.ids, job.id().value(), job.number());
     set(tables.prints, job.number(), fingerprint);

@@ -45,7 +45,7 @@ final class LeaderWatch {
   }
 
   private void look(ServerProcess node) throws InterruptedException {
-    Instant asked = Instant.now();
+    Instant requestedAt = Instant.now();
     NodeStatus status = NodeStatus.of(clients.computeIfAbsent(node.url(), LeaderWatch::client));
     if (status == null || !status.leads() || last != null && status.term() < last.term()) {
       return;
@@ -56,7 +56,7 @@ final class LeaderWatch {
       changes.add(new Fault(Fault.Kind.ELECTION, deposed, lastSeen, Instant.now(), true, index));
     }
     last = status;
-    lastSeen = asked;
+    lastSeen = requestedAt;
   }
 
   /// Creates a client with a short timeout, because a node may be suspended.
@@ -65,7 +65,7 @@ final class LeaderWatch {
   }
 
   /// Returns the leader changes that weren't caused by injecting a fault into the deposed leader.
-  List<Fault> unprovoked(List<Fault> faults) {
+  List<Fault> unexpectedChanges(List<Fault> faults) {
     return changes.stream()
         .filter(change -> faults.stream().noneMatch(f -> led(f, change)))
         .toList();

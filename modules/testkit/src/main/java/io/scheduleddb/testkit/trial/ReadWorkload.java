@@ -46,14 +46,14 @@ final class ReadWorkload {
   }
 
   private void read(String job) throws InterruptedException {
-    Instant asked = Instant.now();
+    Instant requestedAt = Instant.now();
     Reached reached = clusterClient.send("GET", "/jobs/" + job, "", random);
     Response response = reached.response();
     if (response.isOk()) {
       String status = Json.text(response.json(), "status");
-      reads.add(new Read(job, reached.node(), asked, Instant.now(), status));
+      reads.add(new Read(job, reached.node(), requestedAt, Instant.now(), status));
     } else if (response.status() == 404) {
-      reads.add(new Read(job, reached.node(), asked, Instant.now(), null));
+      reads.add(new Read(job, reached.node(), requestedAt, Instant.now(), null));
     } else {
       failures.note(reached, job);
     }

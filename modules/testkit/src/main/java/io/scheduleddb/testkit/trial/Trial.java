@@ -175,12 +175,12 @@ public final class Trial implements AutoCloseable {
 
   private void harm(Fault.Kind kind, ServerProcess node, @Nullable NodeStatus status, Harm harm)
       throws Exception {
-    Instant asked = Instant.now();
+    Instant requestedAt = Instant.now();
     harm.run();
     // A node that doesn't respond may have been the leader.
     boolean leads = status == null || status.leads();
     long index = status == null ? -1 : status.commitIndex();
-    faults.add(new Fault(kind, node.node(), asked, Instant.now(), leads, index));
+    faults.add(new Fault(kind, node.node(), requestedAt, Instant.now(), leads, index));
   }
 
   /// Stops the clients, waits until all due occurrences have finished or the wait times out, and
@@ -222,7 +222,7 @@ public final class Trial implements AutoCloseable {
       replicas.put(node.node(), new FinalStates(node.api()).of(ids));
     }
     List<Fault> all = new ArrayList<>(faults);
-    all.addAll(watch.unprovoked(faults));
+    all.addAll(watch.unexpectedChanges(faults));
     History history =
         new History(
             creates,

@@ -117,11 +117,11 @@ final class Workload {
   }
 
   private int cancel(Create create) throws InterruptedException {
-    Instant asked = Instant.now();
+    Instant requestedAt = Instant.now();
     Reached reached = post("/jobs/" + create.job() + "/cancel", "{}", create.job());
     Response response = reached.response();
     boolean certain = response.isOk() && !response.body().contains("in_flight");
-    cancels.add(new Cancel(create.job(), asked, Instant.now(), kind(reached), certain));
+    cancels.add(new Cancel(create.job(), requestedAt, Instant.now(), kind(reached), certain));
     return response.status();
   }
 

@@ -63,7 +63,7 @@ class NamespaceNetworkTest {
       network.isolate("n1");
       assertWays(n1, n2, false, false);
       assertReaches(receiver, n1);
-      network.deafen("n1");
+      network.dropInbound("n1");
       assertWays(n1, n2, true, false);
       assertReaches(receiver, n1);
       network.mute("n1");

@@ -78,13 +78,13 @@ public record AccessRights(
   /// administrator or a client without a key, the tenant is the request's namespace, except that
   /// requests for `default` or for all namespaces have no tenant.
   ///
-  /// @param in the request's namespace; null for all namespaces
-  public @Nullable String tenant(@Nullable NamespaceName in) {
+  /// @param requested the request's namespace; null for all namespaces
+  public @Nullable String tenant(@Nullable NamespaceName requested) {
     if (binding.isOfSomeNamespaces()) {
       return String.join(",", binding.namespaces());
     }
     if (isAnyone() || scopes.contains(Scope.ADMIN)) {
-      return in == null || in.isDefault() ? null : in.value();
+      return requested == null || requested.isDefault() ? null : requested.value();
     }
     return namespaces().first();
   }

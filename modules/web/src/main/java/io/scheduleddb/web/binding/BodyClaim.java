@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// The namespaces that a job's raw body would appear to come from if a receiver parsed it as an
-/// envelope.
+/// The namespaces that a job's raw body names as its sender.
+///
+/// By default, the node wraps a payload in an *envelope*, a JSON object that identifies the job. A
+/// raw body is sent without one, so its author could imitate the envelope of another namespace.
 ///
 /// Receivers use different parsers, so this class reads the body as leniently as any of them might:
 /// it tries each Unicode encoding, accepts lenient syntax, ignores the case of names and keeps

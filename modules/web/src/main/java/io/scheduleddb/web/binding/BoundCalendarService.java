@@ -27,9 +27,9 @@ record BoundCalendarService(CalendarService all) implements CalendarService {
   }
 
   @Override
-  public List<LocalDateTime> beginnings(
+  public List<LocalDateTime> startTimes(
       Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int most) {
-    return all.beginnings(rule, from, to, most);
+    return all.startTimes(rule, from, to, most);
   }
 
   @Override

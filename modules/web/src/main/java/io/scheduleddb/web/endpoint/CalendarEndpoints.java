@@ -56,7 +56,7 @@ public final class CalendarEndpoints {
     if (type != null) {
       CalendarFile file =
           CalendarFile.read(
-              exchange.content().bytes(), type.charset(), zone, now, calendars::beginnings);
+              exchange.content().bytes(), type.charset(), zone, now, calendars::startTimes);
       stored = store(file, sink);
     } else {
       CalendarForm form = CalendarForm.read(json(exchange), exchange.rawId());

@@ -18,7 +18,8 @@ final class DraftReview {
 
   /// Checks that the caller may store the job.
   ///
-  /// @throws io.scheduleddb.api.ProblemException if the job would pose as another team or queue
+  /// @throws io.scheduleddb.api.ProblemException if the job's body, token or signature would
+  ///   impersonate another team or queue
   void check(JobDraft draft) {
     identity.require(draft);
     secrets.check(draft);

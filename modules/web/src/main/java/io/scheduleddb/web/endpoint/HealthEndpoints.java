@@ -41,11 +41,11 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
   private ApiResponse probe(HealthCheckType... types) {
     Map<String, Boolean> results = new LinkedHashMap<>();
     checks.of(types).forEach(check -> results.put(check.name(), NodeChecks.passes(check)));
-    boolean good = !results.containsValue(false);
+    boolean healthy = !results.containsValue(false);
     JsonBuffer out = new JsonBuffer().open('{');
-    out.name("status").text(good ? "ok" : "unhealthy").name("checks").open('{');
+    out.name("status").text(healthy ? "ok" : "unhealthy").name("checks").open('{');
     results.forEach((name, passes) -> out.name(name).bool(passes));
-    return ApiResponse.json(status(good), out.close('}').close('}'));
+    return ApiResponse.json(status(healthy), out.close('}').close('}'));
   }
 
   /// Reports `ok` if every check passes, `degraded` if the node is functioning but not ready, and
@@ -133,7 +133,7 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     out.close('}');
   }
 
-  private static Status status(boolean good) {
-    return good ? Status.OK_200 : Status.SERVICE_UNAVAILABLE_503;
+  private static Status status(boolean healthy) {
+    return healthy ? Status.OK_200 : Status.SERVICE_UNAVAILABLE_503;
   }
 }

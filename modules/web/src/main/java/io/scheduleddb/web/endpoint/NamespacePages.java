@@ -30,25 +30,25 @@ final class NamespacePages {
 
   private NamespacePages() {}
 
-  /// @param in the namespace; null for all
+  /// @param namespace the namespace; null for all
   /// @param after the last name of the previous page; empty for the first page
   /// @param all returns up to the given number of entries after a name
   static <T> Page<T> of(
-      @Nullable NamespaceName in,
+      @Nullable NamespaceName namespace,
       String after,
       int limit,
       BiFunction<String, Integer, Page<T>> all,
       Function<T, String> name) {
     List<T> found = new ArrayList<>();
-    String position = first(in, after);
-    int size = in == null ? limit + 1 : 1;
+    String position = first(namespace, after);
+    int size = namespace == null ? limit + 1 : 1;
     while (position != null) {
       Page<T> page = all.apply(position, Math.min(size, limit + 1 - found.size()));
       position = page.more() ? name.apply(page.items().getLast()) : null;
       size = Math.min(2 * size, limit + 1);
       for (T item : page.items()) {
-        if (!isIn(name.apply(item), in)) {
-          position = positionAfter(name.apply(item), in);
+        if (!isIn(name.apply(item), namespace)) {
+          position = positionAfter(name.apply(item), namespace);
           size = 1;
           break;
         }
@@ -64,27 +64,27 @@ final class NamespacePages {
   /// Like [#of], for a list whose items are read lazily. A page can be shorter than `limit` even if
   /// more pages follow.
   static <T> ResultPage<T, String> streamed(
-      @Nullable NamespaceName in,
+      @Nullable NamespaceName namespace,
       String after,
       int limit,
       BiFunction<String, Integer, ResultPage<T, String>> all,
       Function<T, String> name) {
-    String position = first(in, after);
+    String position = first(namespace, after);
     while (position != null) {
       Iterator<T> probe = all.apply(position, 1).items();
       if (!probe.hasNext()) {
         break;
       }
       String first = name.apply(probe.next());
-      if (isIn(first, in)) {
+      if (isIn(first, namespace)) {
         ResultPage<T, String> page = all.apply(position, limit);
         String next = page.next();
         return new ResultPage<>(
-            new Filtered<>(page.items(), item -> isIn(name.apply(item), in)),
+            new Filtered<>(page.items(), item -> isIn(name.apply(item), namespace)),
             page.read(),
-            next == null || isIn(next, in) ? next : positionAfter(next, in));
+            next == null || isIn(next, namespace) ? next : positionAfter(next, namespace));
       }
-      position = positionAfter(first, in);
+      position = positionAfter(first, namespace);
     }
     return new ResultPage<>(List.of(), null);
   }
@@ -113,23 +113,27 @@ final class NamespacePages {
     return new Page<>(found, false);
   }
 
-  private static String first(@Nullable NamespaceName in, String after) {
-    return in == null || in.isDefault() || !after.isEmpty() ? after : in.qualify("");
+  private static String first(@Nullable NamespaceName namespace, String after) {
+    return namespace == null || namespace.isDefault() || !after.isEmpty()
+        ? after
+        : namespace.qualify("");
   }
 
   /// Entries with an empty local name are internal and are never listed.
-  private static boolean isIn(String name, @Nullable NamespaceName in) {
-    return (in == null || in.has(name)) && !NamespaceName.local(name).isEmpty();
+  private static boolean isIn(String name, @Nullable NamespaceName namespace) {
+    return (namespace == null || namespace.has(name)) && !NamespaceName.local(name).isEmpty();
   }
 
   /// Returns the position from which to continue after the unwanted entry `foreign`, or null if no
   /// wanted entry can follow. A namespace's names are contiguous, so a whole namespace is skipped
   /// in one step.
-  private static @Nullable String positionAfter(String foreign, @Nullable NamespaceName in) {
+  private static @Nullable String positionAfter(String foreign, @Nullable NamespaceName namespace) {
     if (NamespaceName.local(foreign).isEmpty()) {
       return foreign;
     }
-    return in != null && in.isDefault() ? NamespaceName.of(foreign).qualify("") + LAST : null;
+    return namespace != null && namespace.isDefault()
+        ? NamespaceName.of(foreign).qualify("") + LAST
+        : null;
   }
 
   /// Filters an iterator.

@@ -20,27 +20,31 @@ public final class LocalNames {
 
   private LocalNames() {}
 
-  /// Qualifies the names in `draft` with the namespace `in`.
-  public static JobDraft qualified(JobDraft draft, NamespaceName in) {
-    if (in.isDefault()) {
+  /// Qualifies the names in `draft` with the given namespace.
+  public static JobDraft qualified(JobDraft draft, NamespaceName namespaceName) {
+    if (namespaceName.isDefault()) {
       return draft;
     }
     JobValues values = draft.values().copy();
     String id = values.get(JobSchema.ID);
     String queue = values.get(JobSchema.QUEUE);
     List<String> calendars = values.get(JobSchema.EXCLUDE_CALENDARS);
-    values.set(JobSchema.ID, id == null ? null : in.qualify(id));
+    values.set(JobSchema.ID, id == null ? null : namespaceName.qualify(id));
     // Without a queue, a concurrency key is still scoped to the job's namespace.
     boolean hasKey = values.get(JobSchema.CONCURRENCY_KEY) != null;
-    values.set(JobSchema.QUEUE, queue != null ? in.qualify(queue) : hasKey ? in.qualify("") : null);
+    values.set(
+        JobSchema.QUEUE,
+        queue != null ? namespaceName.qualify(queue) : hasKey ? namespaceName.qualify("") : null);
     values.set(
         JobSchema.EXCLUDE_CALENDARS,
-        calendars == null ? null : calendars.stream().map(in::qualify).toList());
-    return new JobDraft(values, draft.fingerprint(), draft.idempotencyKey(), in);
+        calendars == null ? null : calendars.stream().map(namespaceName::qualify).toList());
+    return new JobDraft(values, draft.fingerprint(), draft.idempotencyKey(), namespaceName);
   }
 
-  static @Nullable String key(@Nullable String key, NamespaceName in) {
-    return key == null || in.isDefault() ? key : in.value() + KEY_SEPARATOR + key;
+  static @Nullable String key(@Nullable String key, NamespaceName namespaceName) {
+    return key == null || namespaceName.isDefault()
+        ? key
+        : namespaceName.value() + KEY_SEPARATOR + key;
   }
 
   /// Returns `spec` with local queue and calendar names. The ID stays qualified.

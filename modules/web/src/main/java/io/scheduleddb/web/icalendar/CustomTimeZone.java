@@ -37,15 +37,18 @@ final class CustomTimeZone {
 
   /// Parses a definition.
   ///
-  /// @param likely the zone that the definition's name suggests, if any
+  /// @param candidateZone the zone that the definition's name suggests, if any
   /// @return null if the definition has no transitions
   static @Nullable EventZone read(
-      CalendarComponent zone, @Nullable ZoneId likely, Instant now, RuleInstances instances) {
+      CalendarComponent zone,
+      @Nullable ZoneId candidateZone,
+      Instant now,
+      RuleInstances instances) {
     CustomTimeZone defined = new CustomTimeZone(now);
     for (CalendarComponent part : zone.parts()) {
       defined.add(part, instances);
     }
-    return defined.before == null ? null : defined.place(defined.rules(), likely);
+    return defined.before == null ? null : defined.place(defined.rules(), candidateZone);
   }
 
   private void add(CalendarComponent part, RuleInstances instances) {
@@ -121,11 +124,11 @@ final class CustomTimeZone {
     return ZoneRules.of(first, first, List.of(), transitions, List.of());
   }
 
-  private EventZone place(ZoneRules rules, @Nullable ZoneId likely) {
+  private EventZone place(ZoneRules rules, @Nullable ZoneId candidateZone) {
     Instant last = changes.lastKey();
     Instant known = last.isBefore(to) ? last : to;
-    if (likely != null && isSame(rules, likely, known)) {
-      return EventZone.of(likely);
+    if (candidateZone != null && isSame(rules, candidateZone, known)) {
+      return EventZone.of(candidateZone);
     }
     if (rules.nextTransition(from) == null) {
       return EventZone.of(rules.getOffset(from));

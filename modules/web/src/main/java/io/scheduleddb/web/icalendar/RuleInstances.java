@@ -87,7 +87,7 @@ final class RuleInstances {
     List<LocalDateTime> found;
     try {
       found =
-          recurrences.beginnings(rule.rule(start, Duration.ofDays(1), Set.of()), from, to, limit);
+          recurrences.startTimes(rule.rule(start, Duration.ofDays(1), Set.of()), from, to, limit);
     } catch (IllegalArgumentException e) {
       throw rule.line().refused("is invalid: " + e.getMessage());
     }

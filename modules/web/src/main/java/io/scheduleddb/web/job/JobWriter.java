@@ -47,9 +47,9 @@ public final class JobWriter {
     out.close('}');
   }
 
-  /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, so that
-  /// during a rolling upgrade a client can read them and `PUT` them to a node that still runs
-  /// version 1.0.
+  /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, because
+  /// version 1.0 rejects it. During a rolling upgrade, a client may read a job from a new node and
+  /// `PUT` it to a node that still runs 1.0.
   public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
     if (retry != null) {
       out.name("retrying").bool(true);

@@ -54,8 +54,8 @@ public final class SimulationForm {
   public record Asked(JobDraft draft, JobSimulation.Script script) {}
 
   /// @param now the default start of the simulation
-  /// @param in the job's namespace
-  public static Asked read(String json, Instant now, NamespaceName in) {
+  /// @param namespace the job's namespace
+  public static Asked read(String json, Instant now, NamespaceName namespace) {
     SimulationForm form = new SimulationForm();
     FieldErrors errors = new FieldErrors();
     READER.readBody(json, form, errors);
@@ -68,7 +68,7 @@ public final class SimulationForm {
     if (form.limits != null && form.job.values.get(JobSchema.QUEUE) == null) {
       errors.add("/queue_limits", "requires queue");
     }
-    JobDraft draft = LocalNames.qualified(form.job.draft(json, null, errors), in);
+    JobDraft draft = LocalNames.qualified(form.job.draft(json, null, errors), namespace);
     Queue limits = form.limits(draft.get(JobSchema.QUEUE));
     return new Asked(
         draft, new JobSimulation.Script(from, to, form.outages, form.receiver, limits));
@@ -84,7 +84,7 @@ public final class SimulationForm {
     Duration span = Duration.between(from, to);
     if (!span.isPositive() || span.compareTo(JobSimulation.MAX_SPAN) > 0) {
       errors.add(
-          "/to", "must be after from, by at most " + JobSimulation.MAX_SPAN.toDays() + " days");
+          "/to", "must be after \"from\", by at most " + JobSimulation.MAX_SPAN.toDays() + " days");
     }
     Instant before = from;
     for (int i = 0; i < outages.size(); i++) {
@@ -93,7 +93,8 @@ public final class SimulationForm {
       if (!inOrder || outage.to().isAfter(to)) {
         errors.add(
             "/outages/" + i,
-            "must end after it starts, follow the previous outage, and be between from and to");
+            "must end after it starts, follow the previous outage,"
+                + " and be between \"from\" and \"to\"");
       }
       before = outage.to();
     }
@@ -135,7 +136,7 @@ public final class SimulationForm {
       OutageForm form = new OutageForm();
       READER.readInside(in, form);
       if (form.from == null || form.to == null) {
-        throw new InvalidFieldException("must be objects with from and to");
+        throw new InvalidFieldException("must be objects with \"from\" and \"to\"");
       }
       return new Outage(form.from, form.to);
     }
@@ -150,9 +151,9 @@ public final class SimulationForm {
                 in -> Scalars.duration(in, Duration.ZERO, Duration.ofHours(1)),
                 (form, v) -> form.responseTime = v),
             "status",
-            field(in -> (int) Scalars.whole(in, 200, 599), (form, v) -> form.status = v),
+            field(in -> (int) Scalars.integer(in, 200, 599), (form, v) -> form.status = v),
             "failures",
-            field(in -> (int) Scalars.whole(in, 0, 10_000), (form, v) -> form.failures = v));
+            field(in -> (int) Scalars.integer(in, 0, 10_000), (form, v) -> form.failures = v));
 
     private static final ObjectReader<ReceiverForm> READER = new ObjectReader<>(TABLE, Set.of());
 

@@ -89,8 +89,8 @@ public final class JsonBuffer {
 
   public JsonBuffer number(double value) {
     separate();
-    boolean whole = value == Math.rint(value) && Math.abs(value) < 1e15;
-    ascii(whole ? Long.toString((long) value) : Double.toString(value));
+    boolean isInteger = value == Math.rint(value) && Math.abs(value) < 1e15;
+    ascii(isInteger ? Long.toString((long) value) : Double.toString(value));
     return this;
   }
 

@@ -18,7 +18,7 @@ public record LocalInstants(@Nullable String name, FieldErrors errors) {
     }
     ZoneId zone = value == null ? null : zone(field);
     try {
-      return zone == null || value == null ? null : TimeParser.whole(value.in(zone));
+      return zone == null || value == null ? null : TimeParser.roundUpToMillis(value.in(zone));
     } catch (InvalidFieldException bad) {
       errors.add(field, bad);
       return null;

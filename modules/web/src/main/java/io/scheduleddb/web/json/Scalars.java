@@ -106,7 +106,7 @@ public final class Scalars {
   }
 
   /// Parses an integer within bounds. `5.0` counts as an integer.
-  public static long whole(JsonInput in, long min, long max) {
+  public static long integer(JsonInput in, long min, long max) {
     BigDecimal number = number(in);
     try {
       long value = number.longValueExact();
@@ -148,7 +148,8 @@ public final class Scalars {
     return switch (in.event()) {
       case VALUE_STRING -> TimeParser.time(in.text());
       case VALUE_NUMBER -> new TimeValue.Exact(TimeParser.epochSeconds(in.text()));
-      case START_ARRAY -> TimeParser.local(list(in, 7, part -> (int) whole(part, 0, 999_999_999)));
+      case START_ARRAY ->
+          TimeParser.local(list(in, 7, part -> (int) integer(part, 0, 999_999_999)));
       default -> throw wrongType("an RFC 3339 date-time, or seconds since 1970");
     };
   }

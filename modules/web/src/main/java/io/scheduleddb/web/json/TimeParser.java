@@ -57,7 +57,7 @@ public final class TimeParser {
     String text = input.strip();
     Instant usual = Rfc3339Parser.parse(text);
     if (usual != null) {
-      return new TimeValue.Exact(whole(usual));
+      return new TimeValue.Exact(roundUpToMillis(usual));
     }
     if (text.length() > MAX_LENGTH) {
       throw new InvalidFieldException(SHAPE_OF_INSTANT);
@@ -70,7 +70,7 @@ public final class TimeParser {
       throw new InvalidFieldException(SHAPE_OF_INSTANT);
     }
     return value instanceof TimeValue.Exact(Instant instant)
-        ? new TimeValue.Exact(whole(instant))
+        ? new TimeValue.Exact(roundUpToMillis(instant))
         : value;
   }
 
@@ -132,7 +132,7 @@ public final class TimeParser {
   }
 
   /// Rounds an instant up to a whole millisecond and checks its range.
-  static Instant whole(Instant instant) {
+  static Instant roundUpToMillis(Instant instant) {
     Instant floor = instant.truncatedTo(ChronoUnit.MILLIS);
     Instant whole = floor.equals(instant) ? instant : floor.plusMillis(1);
     if (whole.isBefore(Instant.EPOCH) || whole.isAfter(LATEST)) {

@@ -36,7 +36,7 @@ public final class ClockForm {
           "outage",
           field(Scalars::bool, (form, v) -> form.outage = v),
           "max_calls",
-          field(in -> Scalars.whole(in, 1, MAX_CALLS), (form, v) -> form.maxCalls = v),
+          field(in -> Scalars.integer(in, 1, MAX_CALLS), (form, v) -> form.maxCalls = v),
           "url",
           field(in -> Scalars.text(in, URL_LENGTH), (form, v) -> form.url = v),
           "duration",

@@ -83,8 +83,8 @@ public final class KeyForm {
 
   /// Parses a request to create a key.
   ///
-  /// @param in the request's namespace; unless it is `default`, the key is restricted to it
-  public static ApiKeyService.Draft read(String json, Instant now, NamespaceName in) {
+  /// @param namespace the request's namespace; unless it is `default`, the key is restricted to it
+  public static ApiKeyService.Draft read(String json, Instant now, NamespaceName namespace) {
     KeyForm form = new KeyForm();
     FieldErrors errors = new FieldErrors();
     new ObjectReader<>(TABLE, Set.of()).readBody(json, form, errors);
@@ -94,13 +94,14 @@ public final class KeyForm {
     }
     Set<Scope> scopes = form.role == null ? Set.copyOf(form.scopes) : form.role.scopes();
     errors.require("scopes", scopes.isEmpty() ? null : scopes);
-    if (!in.isDefault() && !form.namespaces.isEmpty()) {
-      errors.add("/namespaces", "can't be set here: the path restricts the key to \"" + in + "\"");
+    if (!namespace.isDefault() && !form.namespaces.isEmpty()) {
+      errors.add(
+          "/namespaces", "can't be set here: the path restricts the key to \"" + namespace + "\"");
     }
     KeyBinding everywhere =
         new KeyBinding(
             new TreeSet<>(form.queues), new TreeMap<>(form.labels), new TreeSet<>(form.namespaces));
-    KeyBinding binding = in.isDefault() ? everywhere : everywhere.in(in);
+    KeyBinding binding = namespace.isDefault() ? everywhere : everywhere.in(namespace);
     if (scopes.contains(Scope.ADMIN) && binding.isBound()) {
       errors.add("/scopes", "admin covers all jobs and can't be combined with queues or labels");
     }

@@ -20,16 +20,17 @@ public final class NamespaceFields {
   public static final Map<String, FieldReader<NamespaceFields>> TABLE =
       Map.of(
           "max_jobs",
-          field(in -> Scalars.whole(in, 1, Quota.MOST_JOBS), (f, v) -> f.maxJobs = v),
+          field(in -> Scalars.integer(in, 1, Quota.MOST_JOBS), (f, v) -> f.maxJobs = v),
           "max_bytes",
-          field(in -> Scalars.whole(in, 1, Quota.MAX_BYTES), (f, v) -> f.maxBytes = v),
+          field(in -> Scalars.integer(in, 1, Quota.MAX_BYTES), (f, v) -> f.maxBytes = v),
           "create_rate",
           field(QueueFields::rate, (f, v) -> f.createRate = v),
           "call_rate",
           field(QueueFields::rate, (f, v) -> f.callRate = v),
           "concurrency",
           field(
-              in -> (int) Scalars.whole(in, 1, Queue.MAX_CONCURRENCY), (f, v) -> f.concurrency = v),
+              in -> (int) Scalars.integer(in, 1, Queue.MAX_CONCURRENCY),
+              (f, v) -> f.concurrency = v),
           "on_failure",
           field(in -> NoticeFields.read(in, true), (f, v) -> f.onFailure = v),
           "on_success",

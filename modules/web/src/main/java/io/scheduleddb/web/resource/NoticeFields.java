@@ -31,7 +31,8 @@ public final class NoticeFields {
     if (forFailures) {
       table.put(
           "after",
-          field(in -> (int) Scalars.whole(in, 1, NoticeRule.MOST_FAILURES), (f, v) -> f.after = v));
+          field(
+              in -> (int) Scalars.integer(in, 1, NoticeRule.MOST_FAILURES), (f, v) -> f.after = v));
     }
     return new ObjectReader<>(Map.copyOf(table), Set.of());
   }

@@ -61,19 +61,19 @@ public final class NoticeTestForm {
     return event;
   }
 
-  /// Returns what to test, with names qualified by the namespace `in`.
+  /// Returns what to test, with names qualified by `namespace`.
   ///
   /// @throws ProblemException if the fields contradict each other
-  public Subject subject(NamespaceName in) {
+  public Subject subject(NamespaceName namespace) {
     NoticeDestination given = given();
     if (Stream.of(job, queue, given).filter(Objects::nonNull).count() > 1) {
       throw new ProblemException(Problem.field("", "must have at most one of job, queue and url"));
     }
     if (job != null) {
-      return new Subject.OfJob(new JobId(in.qualify(job)));
+      return new Subject.OfJob(new JobId(namespace.qualify(job)));
     }
     if (queue != null) {
-      return new Subject.OfQueue(in.qualify(queue));
+      return new Subject.OfQueue(namespace.qualify(queue));
     }
     return given == null ? new Subject.Inherited() : new Subject.Given(given);
   }

@@ -54,7 +54,7 @@ public final class QueueFields {
   private static final Map<String, FieldReader<RateFields>> RATE_TABLE =
       Map.of(
           "starts",
-          field(in -> (int) Scalars.whole(in, 1, 1_000_000), (f, v) -> f.starts = v),
+          field(in -> (int) Scalars.integer(in, 1, 1_000_000), (f, v) -> f.starts = v),
           "per",
           field(
               in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_RATE_PERIOD),
@@ -121,6 +121,6 @@ public final class QueueFields {
   }
 
   private static int concurrency(JsonInput in) {
-    return (int) Scalars.whole(in, 1, Queue.MAX_CONCURRENCY);
+    return (int) Scalars.integer(in, 1, Queue.MAX_CONCURRENCY);
   }
 }

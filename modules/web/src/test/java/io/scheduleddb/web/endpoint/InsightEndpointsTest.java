@@ -116,15 +116,16 @@ final class InsightEndpointsTest {
   @Test
   void namesWhatIsWrongWithAScript() {
     assertRefused("/to is required", "\"from\":1");
-    assertRefused("/to must be after from", "\"from\":2,\"to\":1");
-    assertRefused("/to must be after from, by at most 3660 days", "\"from\":1,\"to\":4e9");
+    assertRefused("/to must be after \\\"from\\\"", "\"from\":2,\"to\":1");
+    assertRefused("/to must be after \\\"from\\\", by at most 3660 days", "\"from\":1,\"to\":4e9");
     assertRefused(
         "/outages/0 must end after", "\"from\":1,\"to\":9,\"outages\":[{\"from\":5,\"to\":5}]");
     assertRefused(
         "/outages/1 must end after",
         "\"from\":1,\"to\":9,\"outages\":[{\"from\":5,\"to\":7},{\"from\":6,\"to\":8}]");
     assertRefused(
-        "/outages must be objects with from and to", "\"to\":9,\"outages\":[{\"from\":5}]");
+        "/outages must be objects with \\\"from\\\" and \\\"to\\\"",
+        "\"to\":9,\"outages\":[{\"from\":5}]");
     assertRefused("/receiver/status must be", "\"to\":9,\"receiver\":{\"status\":99}");
     assertRefused("/misfire_policy must be", "\"to\":9,\"misfire_policy\":\"never\"");
     assertRefused("/speed is not a known field", "\"to\":9,\"speed\":9");

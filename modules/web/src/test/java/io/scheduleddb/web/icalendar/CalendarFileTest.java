@@ -44,7 +44,7 @@ class CalendarFileTest {
     byte[] file = file("X-WR-CALNAME:Święta", DAY).getBytes(declared);
     assertEquals(
         "Święta",
-        CalendarFile.read(file, declared, null, Instant.EPOCH, ScheduleCalculator::beginnings)
+        CalendarFile.read(file, declared, null, Instant.EPOCH, ScheduleCalculator::startTimes)
             .name());
   }
 

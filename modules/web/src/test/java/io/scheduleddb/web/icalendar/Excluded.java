@@ -39,7 +39,7 @@ final class Excluded {
   }
 
   static CalendarFile read(byte[] file, @Nullable String zone) {
-    return CalendarFile.read(file, null, zone, NOW, ScheduleCalculator::beginnings);
+    return CalendarFile.read(file, null, zone, NOW, ScheduleCalculator::startTimes);
   }
 
   /// Returns the error message for an invalid file.

@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Converts the configuration of Dkron's `http` and `shell` executors. Each method returns the
-/// failures that Dkron retries.
+/// Converts the configuration of Dkron's `http` and `shell` executors. The method for each executor
+/// configures the imported job and returns the kinds of failure that Dkron would retry.
 final class DkronExecutors {
   private static final int DEFAULT_HTTP_TIMEOUT_SECONDS = 30;
 
@@ -161,7 +161,9 @@ final class DkronExecutors {
       char each = command.charAt(i);
       if (quote == 0 && ";&|<>".indexOf(each) >= 0) {
         job.note(
-            "shell is not true, so Dkron ignored everything from " + each + ", as the job does");
+            "the option \"shell\" is not true, so Dkron ignored the operator \""
+                + each
+                + "\" and everything after it; the job does the same");
         word = each == '>' && word != null && word.toString().matches("\\d") ? null : word;
         break;
       }
