@@ -209,8 +209,6 @@ public final class Main {
       SystemTrust trust = SystemTrust.install(System.getenv());
       Configuration configuration = Configuration.of(new SettingSource(arguments, System.getenv()));
       LoggingSetup.setUp(configuration.logging(), configuration.node());
-      zoneData.log();
-      trust.log();
       shortenDnsCaching();
       Logger log = Logger.getLogger("scheduled-db");
       configuration.warnings().forEach(log::warning);
@@ -222,6 +220,8 @@ public final class Main {
       // Installed after startup, because Ratis installs a handler that only logs.
       Thread.setDefaultUncaughtExceptionHandler(
           (thread, failure) -> uncaught(thread, failure, failStop, log));
+      zoneData.log();
+      trust.log();
       String scheme = configuration.tls() == null ? "http" : "https";
       Event.of("started")
           .with("version", version())
