@@ -26,6 +26,9 @@ spec:
           - path: /executions
             pathType: Prefix
             backend: *api
+          - path: /notifications
+            pathType: Prefix
+            backend: *api
           - path: /queues
             pathType: Prefix
             backend: *api
