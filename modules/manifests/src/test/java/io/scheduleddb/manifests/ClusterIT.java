@@ -42,7 +42,7 @@ class ClusterIT {
 
   /// Includes the variables that come from the pod's own fields.
   @Test
-  void aNodeAnswersWhereItIsAsked() throws Exception {
+  void aNodeRespondsOnTheConfiguredPortsAndPaths() throws Exception {
     Rendering rendering = Renderings.of("dev+operators+network-policy+secrets+tls");
     try (Pods pods = new Pods(Renderings.of("dev"), folder)) {
       ServerProcess node = pods.nodes.getFirst();

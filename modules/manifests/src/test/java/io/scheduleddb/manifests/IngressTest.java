@@ -28,7 +28,7 @@ class IngressTest {
   private static final Set<String> DASHBOARD = Set.of("/", "/ui", "/health", "/debug/cluster");
 
   @Test
-  void clientsReachWhateverIsNotForTheClusterAlone() throws IOException {
+  void theIngressRoutesEveryPathThatIsNotInternal() throws IOException {
     Manifest ingress =
         Renderings.of("production+network-policy+secrets+tls")
             .all("Ingress")

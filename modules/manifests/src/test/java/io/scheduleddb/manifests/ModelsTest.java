@@ -16,7 +16,7 @@ class ModelsTest {
 
   @ParameterizedTest
   @MethodSource("io.scheduleddb.manifests.Renderings#all")
-  void everyObjectFitsItsModel(String name) {
+  void everyObjectMatchesItsSchema(String name) {
     assertEquals(List.of(), problems(Renderings.of(name)));
   }
 

@@ -28,7 +28,7 @@ class OverlaysTest {
     "staging,    2, 128Mi, 512Mi, 100m, 500m,  staging-latest, info",
     "production, 3, 256Mi, 1Gi,   200m, 1000m, v1.0.0,         warn",
   })
-  void isAsItWasAskedFor(
+  void eachOverlayHasItsSpecifiedValues(
       String overlay,
       int replicas,
       String memoryRequest,
@@ -67,7 +67,7 @@ class OverlaysTest {
   /// With the component, late deliveries count first: CPU alone adds a node only near the limit.
   @ParameterizedTest
   @ValueSource(strings = {"staging", "production"})
-  void scalesByLateDeliveriesWhenAskedTo(String overlay) {
+  void scalesByLateDeliveriesWithThatComponent(String overlay) {
     Rendering rendering =
         Renderings.of(overlay + "+autoscaling+operators+network-policy+secrets+tls");
     Manifest hpa = rendering.all("HorizontalPodAutoscaler").findFirst().orElseThrow();
@@ -92,7 +92,7 @@ class OverlaysTest {
   }
 
   @Test
-  void theBaseIsWhatTheReadmeSaysOfOnePod() {
+  void theBasePodMatchesTheReadme() {
     Manifest set = base().database().manifest();
     Manifest container = base().database().containers().getFirst();
     assertEquals(3, set.number("spec.replicas"));
@@ -104,7 +104,7 @@ class OverlaysTest {
   }
 
   @Test
-  void theConfigMapIsWhatWasAskedFor() {
+  void theConfigMapHasItsSpecifiedValues() {
     Map<String, String> settings = base().get("ConfigMap", "scheduled-db-config").map("data");
     Map.of(
             "DISCOVERY_STRATEGY", "kubernetes",
@@ -156,23 +156,25 @@ class OverlaysTest {
   /// The timeouts of the shutdown steps are read from the server's sources.
   @ParameterizedTest
   @ValueSource(strings = {"dev", "staging", "production"})
-  void aStopHasTheTimeItMayTake(String overlay) throws IOException {
+  void theGracePeriodCoversTheLongestShutdown(String overlay) throws IOException {
     Manifest pod = Renderings.of(overlay).database().pod();
     int pause = Integer.parseInt(pod.texts("containers.*.lifecycle.preStop.exec.command.*").get(1));
     String shutdown =
         PodEnvironment.of(Renderings.of(overlay), 0, Map.of()).get("SHUTDOWN_TIMEOUT");
     int deliveries = Integer.parseInt(shutdown.replace("s", ""));
-    int atWork =
+    int whileServing =
         seconds("Node", "REMOVAL_TIMEOUT")
-            + seconds("ClusterMember", "BEFORE_HANDOVER")
-            + seconds("ClusterMember", "RECORDING")
-            + seconds("ClusterMember", "HANDOVER")
+            + seconds("ClusterMember", "WAIT_BEFORE_HANDOVER")
+            + seconds("ClusterMember", "RECORDING_TIMEOUT")
+            + seconds("ClusterMember", "HANDOVER_TIMEOUT")
             + deliveries
-            + seconds("ClusterMember", "RECORDING");
-    int amidStart =
-        seconds("ShutdownHook", "START_SECONDS") + seconds("Node", "FORMATION_TIMEOUT") + atWork;
+            + seconds("ClusterMember", "RECORDING_TIMEOUT");
+    int duringStartup =
+        seconds("ShutdownHook", "START_SECONDS")
+            + seconds("Node", "FORMATION_TIMEOUT")
+            + whileServing;
     int grace = pod.number("terminationGracePeriodSeconds");
-    assertTrue(grace >= pause + amidStart, grace + " < " + pause + " + " + amidStart);
+    assertTrue(grace >= pause + duringStartup, grace + " < " + pause + " + " + duringStartup);
   }
 
   private static int seconds(String type, String constant) throws IOException {

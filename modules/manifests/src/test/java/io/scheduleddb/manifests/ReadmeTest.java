@@ -51,7 +51,7 @@ class ReadmeTest {
   }
 
   @Test
-  void everyBlockOfCommandsSaysWhereItRuns() {
+  void everyCommandBlockDeclaresWhereItRuns() {
     for (Readme.Block each : README.blocks()) {
       boolean commands = Set.of("bash", "sh").contains(each.language());
       assertEquals(commands, Set.of("here", "cluster").contains(each.where() + ""), each + "");
@@ -62,7 +62,7 @@ class ReadmeTest {
   /// Runs the commands in a copy of the manifests and validates what they render.
   @ParameterizedTest
   @MethodSource("here")
-  void whatNeedsNoClusterRuns(Readme.Block block) throws IOException {
+  void commandsThatNeedNoClusterSucceed(Readme.Block block) throws IOException {
     Kustomize.require();
     Kustomize.copy(Files.createDirectories(folder.resolve("k8s")));
     String out = Shell.run(folder, "bash", "-euc", block.text());
@@ -102,7 +102,7 @@ class ReadmeTest {
   /// Every object, directory and make target that the commands name exists.
   @ParameterizedTest
   @MethodSource("cluster")
-  void whatNeedsAClusterNamesWhatIsThere(Readme.Block block) {
+  void commandsThatNeedAClusterReferToExistingObjects(Readme.Block block) {
     KUSTOMIZATION
         .matcher(block.text())
         .results()
@@ -137,7 +137,7 @@ class ReadmeTest {
   }
 
   @Test
-  void theSecretsThatAreMadeByHandAreThoseThatAreAskedFor() {
+  void theManuallyCreatedSecretsMatchTheManifests() {
     Set<String> made = new TreeSet<>();
     cluster()
         .flatMap(
@@ -148,7 +148,7 @@ class ReadmeTest {
 
   /// The directory tree in the README matches the files.
   @Test
-  void theTreeShowsWhatIsThere() throws IOException {
+  void theDirectoryTreeMatchesTheFiles() throws IOException {
     Set<String> shown = new TreeSet<>();
     Deque<String> path = new ArrayDeque<>();
     String tree =
@@ -198,7 +198,7 @@ class ReadmeTest {
   }
 
   @Test
-  void theTableOfEnvironmentsIsWhatTheyAre() {
+  void theTableOfEnvironmentsMatchesTheOverlays() {
     for (int i = 0; i < Renderings.OVERLAYS.size(); i++) {
       Rendering rendering = Renderings.of(Renderings.OVERLAYS.get(i));
       Manifest container = rendering.database().containers().getFirst();

@@ -15,7 +15,7 @@ class ReferencesTest {
 
   @ParameterizedTest
   @MethodSource("io.scheduleddb.manifests.Renderings#all")
-  void everyReferenceLeadsSomewhere(String name) {
+  void everyReferenceResolves(String name) {
     assertEquals(List.of(), References.broken(Renderings.of(name)));
   }
 
@@ -69,7 +69,7 @@ class ReferencesTest {
   /// Every pod advertises the name by which the others resolve it.
   @ParameterizedTest
   @CsvSource({"dev, dev", "staging, staging", "production, prod"})
-  void nodesTellTheNamesThatDnsGivesThem(String overlay, String prefix) {
+  void nodesAdvertiseTheirDnsNames(String overlay, String prefix) {
     Map<String, String> environment = PodEnvironment.of(Renderings.of(overlay), 1, Map.of());
     String name = prefix + "-scheduled-db";
     assertEquals(name + "-1", environment.get("NODE_ID"));

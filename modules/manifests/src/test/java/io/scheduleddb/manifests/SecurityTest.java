@@ -103,7 +103,7 @@ class SecurityTest {
   /// The Role allows only what discovery needs: no Secrets, no ConfigMaps and nothing cluster-wide.
   /// `ClusterIT` checks that this is sufficient.
   @Test
-  void thePodsMayAskForWhatDiscoveryNeeds() {
+  void theRoleGrantsThePermissionsThatDiscoveryNeeds() {
     Rendering rendering = Renderings.of("production");
     assertEquals(
         JsonParser.parseString(

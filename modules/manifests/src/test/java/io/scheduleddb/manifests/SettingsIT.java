@@ -53,13 +53,13 @@ class SettingsIT {
   /// The server reads all settings before it finds that there is nothing to recover.
   @ParameterizedTest
   @ValueSource(strings = {"dev", "staging", "production", "production+network-policy+secrets+tls"})
-  void everyValueIsUnderstood(String rendering) {
+  void everyValueIsValid(String rendering) {
     assertEquals("", complaint(environment(rendering)));
   }
 
   @ParameterizedTest
   @CsvSource({"SLOT_GAP,10", "LOG_LEVEL,chatty"})
-  void aValueThatIsntUnderstoodIsFound(String name, String value) {
+  void anInvalidValueIsFound(String name, String value) {
     Map<String, String> environment = environment("production");
     environment.put(name, value);
     assertTrue(complaint(environment).contains(name), complaint(environment));

@@ -116,7 +116,7 @@ public final class JobReadEndpoints {
     Instant to = query.instant("to");
     if (to.isBefore(from) || Duration.between(from, to).compareTo(MAX_SPAN) > 0) {
       throw QueryParameters.bad(
-          "to", "must be after from, by at most " + MAX_SPAN.toDays() + " days");
+          "to", "must be later than \"from\", by at most " + MAX_SPAN.toDays() + " days");
     }
     JsonBuffer out = new JsonBuffer().open('{').name("slots").open('[');
     Consistency consistency = exchange.awaitConsistency();

@@ -59,7 +59,7 @@ public final class OverviewEndpoints {
     Duration span = Duration.between(from, to);
     if (!span.isPositive() || span.compareTo(MAX_SPAN) > 0 || span.toMillis() < parts) {
       throw QueryParameters.bad(
-          "to", "must be after from, by at most " + MAX_SPAN.toDays() + " days");
+          "to", "must be later than \"from\", by at most " + MAX_SPAN.toDays() + " days");
     }
     Duration step = Duration.ofMillis(Math.ceilDiv(span.toMillis(), parts));
     Timeline timeline =

@@ -172,7 +172,7 @@ public final class RedeliveryEndpoints {
     Instant from = query.maybeInstant("from");
     Instant to = query.maybeInstant("to");
     if (from != null && to != null && !from.isBefore(to)) {
-      throw QueryParameters.bad("to", "must be after from");
+      throw QueryParameters.bad("to", "must be later than \"from\"");
     }
     Set<Outcome> outcomes = query.some("status", Outcome.class, Outcome::text);
     return new LedgerEntry.Filter(
