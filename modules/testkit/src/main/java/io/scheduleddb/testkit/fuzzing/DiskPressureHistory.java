@@ -1,11 +1,15 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
@@ -100,7 +104,17 @@ final class DiskPressureHistory implements AutoCloseable {
     cluster.diskPressure = true;
     cluster.advance(Duration.ofSeconds(60));
     promise.ended(Objects.requireNonNull(cluster.leader()).reader(), cluster.now());
+    awaitEqualPositions();
     LeftoverCheck.checkEqual(cluster.nodes());
+  }
+
+  /// The recurring jobs never stop, so a follower may be about to apply their newest entry.
+  private void awaitEqualPositions() {
+    Instant deadline = cluster.now().plusSeconds(5);
+    while (cluster.nodes().stream().map(SimulatedNode::applied).distinct().count() > 1
+        && cluster.now().isBefore(deadline)) {
+      cluster.advance(Duration.ofMillis(100));
+    }
   }
 
   private void observe() {
@@ -114,8 +128,8 @@ final class DiskPressureHistory implements AutoCloseable {
   /// execution get the same result.
   private SimulatedCourier.Response receive(Courier.Delivery call) {
     trace.note(cluster.now(), "call", call.job(), call.due());
-    promise.arrived(call, cluster.now());
     boolean fails = call.due().getEpochSecond() % 7 < 2;
+    promise.arrived(call, !fails, cluster.now());
     return new SimulatedCourier.Response(fails ? 400 : 200, Duration.ofMillis(random.nextInt(300)));
   }
 
@@ -129,8 +143,10 @@ final class DiskPressureHistory implements AutoCloseable {
     }
     JobDraft draft = drafts.get(random.nextInt(drafts.size()));
     JobId id = Objects.requireNonNull(draft.id());
-    if (draft.values().get(JobSchema.CRON_EXPRESSION) != null) {
-      Backfill all = new Backfill(SimulatedCluster.START, cluster.now(), null, false, null);
+    if (draft.values().get(JobSchema.INTERVAL) != null) {
+      // The time must be in the past on every node's clock.
+      Instant past = cluster.now().minusMillis(SimulationSettings.CLOCK_OFF_MS);
+      Backfill all = new Backfill(SimulatedCluster.START, past, null, false, null);
       ask("backfill", id, it -> it.redeliveries().backfill(id, all, Precondition.none()));
     } else if (random.nextBoolean()) {
       ask("create again", id, services -> services.jobs().create(draft));
@@ -147,7 +163,8 @@ final class DiskPressureHistory implements AutoCloseable {
     job.set(JobSchema.WEBHOOK_URL, "http://receiver.test/");
     job.set(JobSchema.MAX_ATTEMPTS, 1L);
     if (drafts.size() < 2) {
-      job.set(JobSchema.CRON_EXPRESSION, "*/10 * * * * *");
+      job.set(JobSchema.INTERVAL, new JobInterval.Exact(Duration.ofSeconds(10)));
+      job.set(JobSchema.ANCHOR, SimulatedCluster.START);
     } else {
       Instant due = cluster.now().plusSeconds(random.nextInt(10));
       job.set(JobSchema.TIMESTAMP, due.truncatedTo(ChronoUnit.SECONDS));
@@ -159,7 +176,14 @@ final class DiskPressureHistory implements AutoCloseable {
     SimulatedNode node = cluster.someNode();
     if (node.isRunning() && !node.isFrozen()) {
       trace.note(cluster.now(), what, String.valueOf(subject), node);
-      node.ask(request);
+      ProblemException refusal = node.ask(request).refusal();
+      if (refusal != null) {
+        trace.note(cluster.now(), "refused", refusal.problem());
+        Invariant.check(
+            refusal.problem().kind() != Problem.Kind.INVALID_REQUEST,
+            "the history sent an invalid request",
+            refusal.problem());
+      }
     }
   }
 

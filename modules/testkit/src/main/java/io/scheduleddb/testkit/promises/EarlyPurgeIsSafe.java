@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,9 @@ public final class EarlyPurgeIsSafe extends Promise {
 
   private final Map<Key, Instant> completedAt = new HashMap<>();
   private final Set<Key> failed = new LinkedHashSet<>();
+
+  /// An execution that failed to connect can succeed in a backfill, and may then be purged.
+  private final Set<Key> acceptedCalls = new HashSet<>();
 
   private record Key(JobId job, Instant due) {}
 
@@ -50,8 +54,13 @@ public final class EarlyPurgeIsSafe extends Promise {
   }
 
   /// Checks a call that reaches its receiver.
-  public void arrived(Courier.Delivery call, Instant now) {
+  ///
+  /// @param accepted whether the receiver responds with success
+  public void arrived(Courier.Delivery call, boolean accepted, Instant now) {
     Key key = new Key(call.job(), call.due());
+    if (accepted) {
+      acceptedCalls.add(key);
+    }
     Instant completed = completedAt.get(key);
     check(
         completed == null || now.isBefore(completed.plus(LATE_ARRIVAL)),
@@ -65,7 +74,8 @@ public final class EarlyPurgeIsSafe extends Promise {
     for (Key key : failed) {
       Job job = store.job(key.job);
       check(
-          job != null && store.execution(job.number(), key.due) != null,
+          acceptedCalls.contains(key)
+              || (job != null && store.execution(job.number(), key.due) != null),
           "a failure was purged",
           key);
     }
