@@ -26,8 +26,8 @@ spec:
           - path: /executions
             pathType: Prefix
             backend: *api
-          - path: /notifications
-            pathType: Prefix
+          - path: /notifications/test
+            pathType: Exact
             backend: *api
           - path: /queues
             pathType: Prefix

@@ -46,8 +46,8 @@ class IngressTest {
         new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(CONTRACT));
     return ((Map<?, ?>) contract.get("paths"))
         .keySet().stream()
-            // Other services may also use /.well-known.
-            .map(path -> path.toString().replaceAll("^(/[^/.][^/]*).*", "$1"))
+            // Other services may also use /.well-known, and /notifications has a single route.
+            .map(path -> path.toString().replaceAll("^(/(?!notifications/)[^/.][^/]*).*", "$1"))
             .collect(Collectors.toSet());
   }
 }
