@@ -77,7 +77,7 @@ class NoticeDestinationTest {
 
   @Test
   void onlyADestinationWithOptionsNeedsTheNewLogFormat() {
-    assertEquals(List.of(12, 12, 12), logFormats(new NoticeDestination(URL)));
+    assertEquals(List.of(17, 17, 17), logFormats(new NoticeDestination(URL)));
     assertEquals(
         List.of(18, 18, 18),
         logFormats(new NoticeDestination(URL, NoticeFormat.SLACK, List.of(), null)));

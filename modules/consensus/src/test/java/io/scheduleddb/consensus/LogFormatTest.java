@@ -136,10 +136,10 @@ class LogFormatTest {
   private static int written(Command command, Map<String, Integer> schema) throws IOException {
     ProtoWriter out = new ProtoWriter();
     CommandCodec.write(out, command);
-    return since(
+    Message message =
         DynamicMessage.parseFrom(
-            LogSchema.entry().getFile().findMessageTypeByName("Command"), out.toBytes()),
-        schema);
+            LogSchema.entry().getFile().findMessageTypeByName("Command"), out.toBytes());
+    return LogFormat.released(since(message, schema));
   }
 
   private static int since(Message message, Map<String, Integer> schema) {

@@ -80,9 +80,9 @@ class OldEntriesTest {
   }
 
   @Test
-  void missedOccurrencesAreNotCountedSinceFormat10() {
-    assertEquals(4, counted(9));
-    assertEquals(1, counted(10));
+  void missedOccurrencesAreNotCountedSinceRelease1() {
+    assertEquals(4, counted(LogFormat.RELEASE_0_1));
+    assertEquals(1, counted(LogFormat.RELEASE_1_0));
   }
 
   /// Returns the occurrence count of a job that missed an occurrence after advancing past it.
@@ -101,14 +101,14 @@ class OldEntriesTest {
   }
 
   @Test
-  void occurrencesMissedAfterAnAdvanceAreNotCountedSinceFormat15() {
-    assertEquals(2, countedAfterAnAdvance(14));
-    assertEquals(1, countedAfterAnAdvance(15));
+  void occurrencesMissedAfterAnAdvanceAreNotCountedSinceRelease1() {
+    assertEquals(2, countedAfterAnAdvance(LogFormat.RELEASE_0_1));
+    assertEquals(1, countedAfterAnAdvance(LogFormat.RELEASE_1_0));
   }
 
   @Test
-  void cancellingAPausedJobRecordsItsNextOccurrenceSinceFormat3() {
+  void cancellingAPausedJobRecordsItsNextOccurrenceAfterTheFirstFormat() {
     assertEquals(List.of(), outcomes(LogFormat.FIRST));
-    assertEquals(List.of(Outcome.CANCELLED), outcomes(3));
+    assertEquals(List.of(Outcome.CANCELLED), outcomes(LogFormat.RELEASE_0_1));
   }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// cancelled, and misfires that were dropped in favor of a newer occurrence.
 ///
 /// @param last the latest outcome that wasn't ignored; null if there has been none since the
-///   cluster reached log format 12
+///   cluster was upgraded to release 1.0
 /// @param failures the number of consecutive failures
 /// @param notified whether a notification was sent; only one is sent per run of failures
 public record Streak(@Nullable Outcome last, int failures, boolean notified) {

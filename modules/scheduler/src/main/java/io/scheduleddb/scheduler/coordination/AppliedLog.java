@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogFormat;
 import java.util.List;
 
@@ -29,9 +30,9 @@ public final class AppliedLog {
     return index;
   }
 
-  /// Returns whether every command that is submitted from now on will be logged in the format
-  /// `wanted` or a newer one.
-  public boolean isSince(int wanted) {
-    return format >= wanted;
+  /// Returns whether every command that is submitted from now on will be logged in a format that
+  /// has `feature`.
+  public boolean has(LogFeature feature) {
+    return feature.isIn(format);
   }
 }

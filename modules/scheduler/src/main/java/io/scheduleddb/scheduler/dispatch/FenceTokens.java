@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.leader.CommandSender;
@@ -44,7 +45,7 @@ final class FenceTokens {
   /// Returns the fence to store with an attempt. Before format 18, the log accepts only the grant's
   /// fence.
   long recorded(long token, Grant grant) {
-    return log.isSince(18) ? token : grant.fence();
+    return log.has(LogFeature.FENCE_PER_CALL) ? token : grant.fence();
   }
 
   void lost(InFlightAttempt flight) {

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.JobLocks;
@@ -45,7 +46,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
   /// Returns whether these rules apply to `job`. They require log format 18, because older nodes
   /// would never start a parked execution of a one-time job.
   boolean applyTo(Job job) {
-    return isExclusive(job) && log.isSince(18);
+    return isExclusive(job) && log.has(LogFeature.ONE_TIME_OVERLAP);
   }
 
   /// Decides on the first attempt of an execution that is due.

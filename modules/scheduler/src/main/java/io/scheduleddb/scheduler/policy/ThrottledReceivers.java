@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// Exempts attempts that got a 429 with `Retry-After` from the attempt limit. They are identified
-/// from the ledger, which stores `Retry-After` since log format 10.
+/// from the ledger, which stores `Retry-After`.
 public record ThrottledReceivers(JobStore.Reader reader) {
   private static final int TOO_MANY_REQUESTS = 429;
 

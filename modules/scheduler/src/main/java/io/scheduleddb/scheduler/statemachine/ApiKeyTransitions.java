@@ -5,6 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.ApiKeyStore;
 import java.util.SortedSet;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
 
 /// Applies commands to API keys.
 public final class ApiKeyTransitions {
-  /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
+  /// The limit per cluster, without [LogFeature#STORAGE_QUOTAS].
   static final int MAX_PER_CLUSTER = 10_000;
 
   private ApiKeyTransitions() {}
@@ -23,7 +24,7 @@ public final class ApiKeyTransitions {
       return JobTransitions.refused(
           Problem.Kind.CONFLICT, "API key " + create.key().id() + " already exists");
     }
-    if (!context.isSince(StorageQuotas.SINCE) && keys.count() >= MAX_PER_CLUSTER) {
+    if (!context.has(LogFeature.STORAGE_QUOTAS) && keys.count() >= MAX_PER_CLUSTER) {
       return JobTransitions.refused(
           Problem.Kind.CAPACITY,
           "the limit of " + MAX_PER_CLUSTER + " API keys is reached: delete unused ones");
@@ -38,7 +39,7 @@ public final class ApiKeyTransitions {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(rotate.id()));
     }
     ApiKey rotated =
-        context.isSince(18)
+        context.has(LogFeature.ROTATION_KEEPS_ALL)
             ? key.rotated(rotate.secret(), rotate.until(), context.now())
             : key.rotatedKeepingOne(rotate.secret(), rotate.until());
     context.writer().apiKeys().put(rotated);

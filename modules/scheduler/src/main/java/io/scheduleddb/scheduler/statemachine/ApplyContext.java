@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -45,10 +46,9 @@ record ApplyContext(
     return entry.time();
   }
 
-  /// Returns whether the entry has log format `format` or later. A behavior change applies only to
-  /// entries of the format that introduced it.
-  boolean isSince(int format) {
-    return entry.format() >= format;
+  /// Returns whether the entry is applied with `feature`, which depends on its log format.
+  boolean has(LogFeature feature) {
+    return feature.isIn(entry.format());
   }
 
   /// Stores the entry for the first attempt of a scheduled occurrence.
@@ -126,7 +126,7 @@ record ApplyContext(
   /// will record the outcome. This happens when an occurrence was cancelled before it was due and
   /// is now being redelivered.
   void settle(long job, Instant due, Outcome outcome, @Nullable String reason) {
-    boolean open = isSince(17) && writer.entry(job, due) != null;
+    boolean open = has(LogFeature.REOPENED_OCCURRENCES) && writer.entry(job, due) != null;
     if (!open && writer.record(job, due, outcome, now(), reason)) {
       telemetry.recorded(outcome, 1);
     }

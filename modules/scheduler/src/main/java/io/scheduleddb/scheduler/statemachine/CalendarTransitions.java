@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.store.CalendarStore;
@@ -166,7 +167,7 @@ public final class CalendarTransitions {
       case Command.SkipOccurrences skip -> context.writer().job(skip.entry().job());
       case Command.DeferOccurrence defer -> context.writer().job(defer.entry().job());
       case Command.RescheduleJob reschedule -> context.writer().job(reschedule.id());
-      case Command.Conditional conditional when context.isSince(16) ->
+      case Command.Conditional conditional when context.has(LogFeature.FOLLOW_CALENDAR_CHANGES) ->
           job(conditional.command(), context);
       default -> null;
     };

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -99,10 +100,10 @@ final class JobTransitions {
     return new Reply.Cancelled(after, open);
   }
 
-  /// Returns whether the job's next occurrence has an entry, which will record its outcome. Before
-  /// format 3, any entry of the job counts.
+  /// Returns whether the job's next occurrence has an entry, which will record its outcome. In the
+  /// first format, any entry of the job counts.
   private static boolean hasNext(Job job, boolean open, ApplyContext context) {
-    return context.isSince(3)
+    return context.has(LogFeature.PAUSE_OUTCOMES)
         ? job.nextDue() != null && context.writer().entry(job.number(), job.nextDue()) != null
         : open;
   }
@@ -125,7 +126,10 @@ final class JobTransitions {
     for (SlotEntry entry : context.writer().entries(job.number())) {
       // A parked redelivery can't be in flight. If `inFlight` lists its due time, that refers to an
       // earlier call, which ended before the occurrence was reopened.
-      boolean waits = context.isSince(16) && entry.isParked() && entry.cause().origin().isRepair();
+      boolean waits =
+          context.has(LogFeature.REOPENED_OCCURRENCES)
+              && entry.isParked()
+              && entry.cause().origin().isRepair();
       boolean isInFlight = inFlight.contains(entry.due()) && !waits;
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;

@@ -5,6 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -81,7 +82,7 @@ public final class NamespaceTransitions {
               .formatted(delete.name(), jobs, jobs == 1 ? "" : "s", jobs == 1 ? "it" : "them"));
     }
     namespaces.put(before.deleted(context.now()));
-    if (context.isSince(18)) {
+    if (context.has(LogFeature.KEYS_LEAVE_NAMESPACE)) {
       ApiKeyTransitions.withdraw(delete.name(), context);
     }
     context.effects().add(new Inbox.Message.NamespacesChanged());

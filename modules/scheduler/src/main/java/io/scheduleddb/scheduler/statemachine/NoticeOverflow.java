@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
 import java.time.Duration;
@@ -25,13 +26,15 @@ final class NoticeOverflow {
   private NoticeOverflow() {}
 
   static boolean hasJob(NamespaceName name, ApplyContext context) {
-    return context.isSince(StorageQuotas.SINCE)
+    return context.has(LogFeature.STORAGE_QUOTAS)
         && context.writer().job(Notice.overflowJob(name)) != null;
   }
 
   /// Makes room for the jobs of a command; returns false if it must be refused.
   static boolean admit(Command.SendNotices send, ApplyContext context) {
-    if (!context.isSince(StorageQuotas.SINCE) || send.jobs().isEmpty() || isStale(send, context)) {
+    if (!context.has(LogFeature.STORAGE_QUOTAS)
+        || send.jobs().isEmpty()
+        || isStale(send, context)) {
       return true;
     }
     NamespaceName owner = send.jobs().getFirst().spec().id().namespace();
@@ -69,7 +72,7 @@ final class NoticeOverflow {
   /// notification, and so has counted exactly the merged ones, or it matches no row and is stale.
   static void bound(Notice.Place added, ApplyContext context) {
     NoticeStore.Writer notices = context.writer().notices();
-    if (!context.isSince(StorageQuotas.SINCE)
+    if (!context.has(LogFeature.STORAGE_QUOTAS)
         || !isInUse(added.owner(notices.defaults()), context)) {
       return;
     }

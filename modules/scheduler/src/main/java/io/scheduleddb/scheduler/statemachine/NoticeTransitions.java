@@ -16,6 +16,7 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -30,15 +31,12 @@ import org.jspecify.annotations.Nullable;
 /// leader then creates a job that delivers the notice, with the same retries, signatures and egress
 /// rules as any other call.
 final class NoticeTransitions {
-  /// The log format that introduced notices.
-  private static final int SINCE = 12;
-
   private NoticeTransitions() {}
 
   /// Called after an occurrence has ended and its job has advanced.
   static void ended(
       SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
-    Job job = context.isSince(SINCE) ? context.writer().job(entry.job()) : null;
+    Job job = context.has(LogFeature.NOTICES) ? context.writer().job(entry.job()) : null;
     if (job == null || isExpectedMiss(job, outcome, reason, context)) {
       return;
     }
@@ -47,7 +45,9 @@ final class NoticeTransitions {
     }
     boolean recurring = job.spec().schedule().recurring();
     // Release 1.0 reads a streak that has no outcome as empty, even if a notice was sent for it.
-    boolean hasStreak = recurring && (job.streak().last() != null || context.isSince(18));
+    boolean hasStreak =
+        recurring
+            && (job.streak().last() != null || context.has(LogFeature.STREAK_WITHOUT_OUTCOME));
     Streak before = hasStreak ? job.streak() : Streak.NONE;
     Streak after = before.then(outcome, entry.cause().origin().isRepair());
     if (outcome == Outcome.COMPLETED) {
@@ -98,7 +98,9 @@ final class NoticeTransitions {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
     JobEvent pause = new JobEvent(Kind.PAUSED, job, due, outcome, streak.failures());
-    if (context.isSince(SINCE) && add(rules(job, context), pause, context) && !streak.notified()) {
+    if (context.has(LogFeature.NOTICES)
+        && add(rules(job, context), pause, context)
+        && !streak.notified()) {
       context.writer().update(job, job.withStreak(streak.asNotified()));
     }
   }
@@ -107,7 +109,7 @@ final class NoticeTransitions {
   static boolean isLastFailure(Job job, SlotEntry entry, Outcome outcome, ApplyContext context) {
     int most = job.spec().policies().pauseAfterFailures();
     Streak after = job.streak().then(outcome, entry.cause().origin().isRepair());
-    return context.isSince(SINCE)
+    return context.has(LogFeature.NOTICES)
         && most > 0
         && after.failures() >= most
         && after.failures() > job.streak().failures()

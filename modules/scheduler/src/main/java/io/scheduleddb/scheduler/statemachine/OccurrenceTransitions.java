@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -37,7 +38,7 @@ final class OccurrenceTransitions {
     }
     // Count the passed occurrences even if the job has no next one, because a calendar change may
     // make the job active again.
-    long count = job.occurrences() + (context.isSince(8) ? passed : 0);
+    long count = job.occurrences() + (context.has(LogFeature.PAUSE_OUTCOMES) ? passed : 0);
     Job after =
         next == null
             ? job.replaced(job.spec(), null, count, context.now())
@@ -56,7 +57,8 @@ final class OccurrenceTransitions {
   /// Returns whether a job that appears to have no next occurrence is still below
   /// `max_occurrences`. That happens if an occurrence that was counted has since been missed.
   private static boolean mayFollow(Job job, ApplyContext context) {
-    return context.isSince(10) && job.occurrences() < job.spec().bounds().maxOccurrences();
+    return context.has(LogFeature.MISSED_NOT_COUNTED)
+        && job.occurrences() < job.spec().bounds().maxOccurrences();
   }
 
   /// Records an attempt made under the current grant. A late report from an earlier holder is
@@ -74,7 +76,9 @@ final class OccurrenceTransitions {
     context
         .writer()
         .record(
-            entry.job(), entry.due(), context.isSince(10) ? attempt : attempt.withoutRetryAfter());
+            entry.job(),
+            entry.due(),
+            context.has(LogFeature.RECEIVER_THROTTLING) ? attempt : attempt.withoutRetryAfter());
     context.deliveries().ended(job.spec().target().url(), attempt);
     String pause = pauseReason(job, command, context);
     if (pause != null) {
@@ -121,7 +125,7 @@ final class OccurrenceTransitions {
   /// attempt's fence is the log index at its start. An attempt that started under an earlier grant
   /// therefore has a lower fence than the current grant.
   private static boolean isCurrent(Attempt attempt, SlotEntry entry, ApplyContext context) {
-    if (!context.isSince(18)) {
+    if (!context.has(LogFeature.FENCE_PER_CALL)) {
       return isUnder(attempt.fence(), entry, context);
     }
     Grant grant = context.writer().grant(entry.slot());
@@ -145,10 +149,10 @@ final class OccurrenceTransitions {
       return new Reply.Stale();
     }
     // A missed occurrence doesn't count toward `max_occurrences`, so the count stays the same when
-    // the job advances. Before format 10, this applies only to occurrences missed during a pause.
+    // the job advances. In release 0.1, this applies only to occurrences missed during a pause.
     boolean uncounted =
         skip.outcome() == Outcome.MISSED
-            && (context.isSince(10) || job.missedAt(entry.due()) != null);
+            && (context.has(LogFeature.MISSED_NOT_COUNTED) || job.missedAt(entry.due()) != null);
     int passed = uncounted ? -1 : skip.others().size();
     Job moved = advance(job, entry.due(), passed, skip.nextDue(), context);
     // Record the other occurrences only if this command advanced the job. If the job had already
@@ -156,7 +160,9 @@ final class OccurrenceTransitions {
     if (moved.revision() != job.revision()) {
       skip.others()
           .forEach(due -> context.settle(job.number(), due, skip.outcome(), skip.reason()));
-    } else if (uncounted && context.isSince(15) && hasAdvancedPast(entry, job)) {
+    } else if (uncounted
+        && context.has(LogFeature.MISSED_NOT_COUNTED)
+        && hasAdvancedPast(entry, job)) {
       moved = decrementCount(job, context);
     }
     end(moved, entry, skip.outcome(), skip.reason(), context);
@@ -242,7 +248,7 @@ final class OccurrenceTransitions {
         && !entry.cause().origin().isRepair()
         // Keep an entry that is waiting for a retry. Such an entry belongs to the job's next
         // occurrence only if the job is a one-time job that was replaced.
-        && (entry.attempt() == 1 || !context.isSince(14))
+        && (entry.attempt() == 1 || !context.has(LogFeature.PAUSE_KEEPS_PROGRESS))
         && entry.at().isAfter(context.now())
         && !GrantTransitions.mayHaveStarted(entry, context)) {
       context.unschedule(entry);

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.util.List;
@@ -17,7 +18,7 @@ final class OneTimeOverlapTransitions {
   private OneTimeOverlapTransitions() {}
 
   static boolean applyTo(Job job, ApplyContext context) {
-    return context.isSince(18) && OneTimeOverlapRules.isExclusive(job);
+    return context.has(LogFeature.ONE_TIME_OVERLAP) && OneTimeOverlapRules.isExclusive(job);
   }
 
   /// Parks `entry`, which has just been removed from its slot.

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class OverlapTransitions {
     }
     Job moved = OccurrenceTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     List<SlotEntry> earlier = earlier(entry, context);
-    if (earlier.isEmpty() || (context.isSince(18) && !queues(job))) {
+    if (earlier.isEmpty() || (context.has(LogFeature.ONE_TIME_OVERLAP) && !queues(job))) {
       // The earlier occurrence has ended, or the policy has changed, so the dispatcher decides
       // again. The new entry is later than the old one, so that the two never have the same sort
       // key.

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
@@ -138,7 +139,9 @@ final class PauseTransitions {
     }
     Instant next = next(job, resume.nextDue(), context);
     boolean over =
-        next == null && context.isSince(8) && context.writer().entries(job.number()).isEmpty();
+        next == null
+            && context.has(LogFeature.PAUSE_OUTCOMES)
+            && context.writer().entries(job.number()).isEmpty();
     JobStatus status = over ? JobStatus.COMPLETED : JobStatus.PENDING;
     Job after = job.moved(status, next, context.now()).because(null).with(null);
     context.writer().update(job, after);

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.RateLimiter;
@@ -185,13 +186,17 @@ public final class QueuePromoter {
               + job.spec().policies().misfireMaxAge()
               + " after waiting for "
               + ticket.reason();
-      Job after = context.isSince(10) ? OccurrenceTransitions.decrementCount(job, context) : job;
+      Job after =
+          context.has(LogFeature.MISSED_NOT_COUNTED)
+              ? OccurrenceTransitions.decrementCount(job, context)
+              : job;
       OccurrenceTransitions.end(after, entry, Outcome.MISSED, reason, context);
       return;
     }
     Queue.Rate rate = queue.rate();
     if (rate != null) {
-      Duration gap = context.isSince(10) ? RateLimiter.gap(rate) : rate.gap();
+      Duration gap =
+          context.has(LogFeature.RECEIVER_THROTTLING) ? RateLimiter.gap(rate) : rate.gap();
       long micros = Duration.between(Instant.EPOCH, start).plus(gap).toNanos() / MICROS;
       queues.nextStart(queue.name(), micros);
     }
@@ -205,7 +210,7 @@ public final class QueuePromoter {
   /// the previous entry, so that the two never have the same sort key. That previous time can be in
   /// the future if the clock was set back while the occurrence was queued.
   private Instant earliest(QueueTicket ticket) {
-    Instant asked = context.isSince(10) ? ticket.asked() : Instant.EPOCH;
+    Instant asked = context.has(LogFeature.UNIQUE_START_TIMES) ? ticket.asked() : Instant.EPOCH;
     return (asked.isAfter(context.now()) ? asked : context.now()).plusMillis(1);
   }
 

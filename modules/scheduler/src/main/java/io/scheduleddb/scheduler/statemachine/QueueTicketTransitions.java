@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -80,7 +81,8 @@ final class QueueTicketTransitions {
     if (after != null && after.isInLine()) {
       // Read the job again, because releasing tickets may have ended another of its occurrences as
       // too old.
-      Job current = context.isSince(15) ? context.writer().job(entry.job()) : job;
+      Job current =
+          context.has(LogFeature.MISSED_NOT_COUNTED) ? context.writer().job(entry.job()) : job;
       OccurrenceTransitions.advance(
           Objects.requireNonNull(current), entry.due(), 0, lineUp.nextDue(), context);
     }
@@ -92,7 +94,7 @@ final class QueueTicketTransitions {
   private static boolean wasFreeToStart(
       Job job, @Nullable QueueTicket before, ApplyContext context) {
     return before == null
-        ? context.isSince(9) && job.spec().placement().key() == null
+        ? context.has(LogFeature.PAUSE_OUTCOMES) && job.spec().placement().key() == null
         : before.stage() == Stage.UP;
   }
 
@@ -199,7 +201,8 @@ final class QueueTicketTransitions {
       context.writer().queues().remove(ticket);
       context.free(ticket.placement());
     }
-    boolean tried = context.isSince(10) && ticket != null && ticket.tried();
+    boolean tried =
+        context.has(LogFeature.PAUSE_KEEPS_PROGRESS) && ticket != null && ticket.tried();
     if (open.isInLine()) {
       Instant at = context.now().plusMillis(1);
       SlotEntry moved =
@@ -209,7 +212,9 @@ final class QueueTicketTransitions {
       context.put(after, moved);
     } else {
       // The occurrence wasn't queued before, so its call may already be in flight.
-      boolean begun = context.isSince(10) && GrantTransitions.mayHaveBegun(open, context);
+      boolean begun =
+          context.has(LogFeature.PAUSE_KEEPS_PROGRESS)
+              && GrantTransitions.mayHaveBegun(open, context);
       expect(after, open, tried || (begun && after.spec().placement().key() != null), context);
     }
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.QueueStore;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Applies commands to the settings of queues. The dispatcher releases any occurrences that a
 /// change unblocks, a few at a time ([Command.Proceed]).
 final class QueueTransitions {
-  /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
+  /// The limit per cluster, without [LogFeature#STORAGE_QUOTAS].
   static final int MAX_PER_CLUSTER = 10_000;
 
   private QueueTransitions() {}
@@ -31,7 +32,7 @@ final class QueueTransitions {
   static Reply pause(Command.PauseQueue pause, ApplyContext context) {
     Queue before = context.writer().queues().queue(pause.name());
     Queue known = Objects.requireNonNullElse(before, Queue.unlimited(pause.name()));
-    if (!pause.paused() && context.isSince(10)) {
+    if (!pause.paused() && context.has(LogFeature.RECEIVER_THROTTLING)) {
       // An explicit resume overrides a receiver's `Retry-After`.
       context.writer().queues().hold(pause.name(), null);
     }
@@ -41,7 +42,7 @@ final class QueueTransitions {
   private static Reply set(@Nullable Queue before, Queue after, ApplyContext context) {
     QueueStore.Writer queues = context.writer().queues();
     if (before == null
-        && !context.isSince(StorageQuotas.SINCE)
+        && !context.has(LogFeature.STORAGE_QUOTAS)
         && queues.count() >= MAX_PER_CLUSTER) {
       return new Reply.Refused(
           Problem.of(

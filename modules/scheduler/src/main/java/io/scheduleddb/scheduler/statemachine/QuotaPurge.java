@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
@@ -36,7 +37,7 @@ final class QuotaPurge {
 
   /// Purges at most `limit` rows; returns how many.
   static int run(int limit, ApplyContext context) {
-    if (limit <= 0 || !context.isSince(StorageQuotas.SINCE)) {
+    if (limit <= 0 || !context.has(LogFeature.STORAGE_QUOTAS)) {
       return 0;
     }
     NamespaceStore.Writer store = context.writer().namespaces();

@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Instant;
@@ -84,9 +85,10 @@ final class ReplacementTransitions {
               "the execution of job \"" + job.id() + "\" at " + first + " has already finished"));
     }
     long removed =
-        (context.isSince(10) ? uncounted(job, replace, context) : 0)
+        (context.has(LogFeature.MISSED_NOT_COUNTED) ? uncounted(job, replace, context) : 0)
             + removeUnkept(job, replace, context);
-    long missed = context.isSince(10) ? 0 : passed(job, replace.missed(), replace);
+    long missed =
+        context.has(LogFeature.MISSED_NOT_COUNTED) ? 0 : passed(job, replace.missed(), replace);
     long passed = passed(job, replace.due(), replace) + missed;
     Job after =
         job.replaced(
@@ -100,7 +102,7 @@ final class ReplacementTransitions {
     OverlapTransitions.release(after, context);
     if (isRunning(job)) {
       settleOverdue(job, after, replace, context);
-    } else if (job.status() == JobStatus.PAUSED && context.isSince(8)) {
+    } else if (job.status() == JobStatus.PAUSED && context.has(LogFeature.PAUSE_OUTCOMES)) {
       settlePaused(job, replace, context);
     }
     if (after.status() != JobStatus.PAUSED && !open) {
@@ -125,7 +127,8 @@ final class ReplacementTransitions {
     if (before == null) {
       return start;
     }
-    boolean waits = context.isSince(15) && (before.isParked() || before.isInLine());
+    boolean waits =
+        context.has(LogFeature.UNIQUE_START_TIMES) && (before.isParked() || before.isInLine());
     Instant taken = waits ? context.now() : before.at();
     return taken.isBefore(start) ? start : taken.plusMillis(1);
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
@@ -59,7 +60,7 @@ final class ReschedulingTransitions {
     // A paused job without a due time must be given the new due time, because the job would
     // otherwise complete as soon as it has no open occurrence.
     return due == null
-        ? context.isSince(16) && job.spec().schedule().recurring()
+        ? context.has(LogFeature.FOLLOW_CALENDAR_CHANGES) && job.spec().schedule().recurring()
         : due.isAfter(context.now()) && context.writer().entry(job.number(), due) == null;
   }
 
@@ -88,7 +89,9 @@ final class ReschedulingTransitions {
   /// pending otherwise.
   private static JobStatus revived(Job job, ApplyContext context) {
     Pause pause = job.pause();
-    if (!context.isSince(10) || pause == null || !pause.until().isAfter(context.now())) {
+    if (!context.has(LogFeature.PAUSE_KEEPS_PROGRESS)
+        || pause == null
+        || !pause.until().isAfter(context.now())) {
       return JobStatus.PENDING;
     }
     if (pause.ends()) {

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
@@ -125,7 +126,7 @@ public final class SchedulerStateMachine implements StateMachine {
       ApplyContext context =
           new ApplyContext(
               writer, slots, entry, effects, telemetry, new ReleasedCapacity(), deliveries);
-      if (context.isSince(18) && !entry.commands().isEmpty()) {
+      if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
       }
       List<Reply> entryReplies = new ArrayList<>(entry.commands().size());
@@ -223,11 +224,11 @@ public final class SchedulerStateMachine implements StateMachine {
     };
   }
 
-  /// Applies and audits a command. Before format 11 no record is written, because older nodes have
-  /// no audit log and all replicas must have the same content.
+  /// Applies and audits a command. No record is written while nodes of release 0.1 remain: they
+  /// have no audit log and all replicas must have the same content.
   private Reply audited(Command.Audited audited, ApplyContext context) {
     Reply reply = apply(audited.command(), context);
-    if (context.isSince(11)) {
+    if (context.has(LogFeature.AUDIT_LOG)) {
       AuditTransitions.note(audited, reply, context);
     }
     return reply;
@@ -257,11 +258,11 @@ public final class SchedulerStateMachine implements StateMachine {
     JobStore.Purged purged =
         context.writer().purge(command.before(), command.keysBefore(), command.limit());
     telemetry.purged(purged.jobs());
-    if (context.isSince(10)) {
+    if (context.has(LogFeature.RECEIVER_THROTTLING)) {
       context.writer().queues().forgetHolds(context.now());
     }
     int rows = purged.rows();
-    if (command.auditBefore() != null && context.isSince(11)) {
+    if (command.auditBefore() != null && context.has(LogFeature.AUDIT_LOG)) {
       rows += context.writer().audit().purge(command.auditBefore(), command.limit() - rows);
     }
     rows += context.writer().earlyPurge().expireMarks(command.before(), command.limit() - rows);

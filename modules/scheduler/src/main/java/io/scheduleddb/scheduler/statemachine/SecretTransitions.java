@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.SecretStore;
@@ -9,7 +10,7 @@ import java.util.List;
 
 /// Applies commands to secrets.
 public final class SecretTransitions {
-  /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
+  /// The limit per cluster, without [LogFeature#STORAGE_QUOTAS].
   static final int MAX_PER_CLUSTER = 10_000;
 
   private SecretTransitions() {}
@@ -25,7 +26,7 @@ public final class SecretTransitions {
           "secret \"" + put.name() + "\" was changed concurrently; retry the request");
     }
     if (before == null
-        && !context.isSince(StorageQuotas.SINCE)
+        && !context.has(LogFeature.STORAGE_QUOTAS)
         && secrets.count() >= MAX_PER_CLUSTER) {
       return JobTransitions.refused(
           Problem.Kind.CAPACITY, "the limit of " + MAX_PER_CLUSTER + " secrets is reached");
@@ -46,7 +47,7 @@ public final class SecretTransitions {
     if (put.unchanged() != null) {
       return before.with(put.sealed(), put.unchanged().previous(), context.now());
     }
-    return context.isSince(18)
+    return context.has(LogFeature.ROTATION_KEEPS_ALL)
         ? before.rotated(put.sealed(), put.until(), context.now())
         : before.rotatedKeepingOne(put.sealed(), put.until(), context.now());
   }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// secrets, queues and API keys. Each limit is per namespace, so no team can use up another team's
 /// allowance.
 final class StorageQuotas {
-  /// The log format from which these limits apply. Before it, the counts are limited per cluster.
-  static final int SINCE = 18;
-
   /// The maximum number of calendars, of secrets and of queues in a namespace. It also limits the
   /// API keys of the default namespace.
   static final int MAX_ITEMS = 10_000;
@@ -38,7 +36,7 @@ final class StorageQuotas {
   /// Returns a refusal if a command exceeds a limit, or null if it doesn't. Doesn't change the
   /// store.
   static Reply.@Nullable Refused rejectionReason(Command command, ApplyContext context) {
-    if (!context.isSince(SINCE)) {
+    if (!context.has(LogFeature.STORAGE_QUOTAS)) {
       return null;
     }
     Reply.Refused tooMany = checkCounts(command, context);

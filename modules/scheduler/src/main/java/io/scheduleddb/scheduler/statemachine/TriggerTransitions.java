@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
@@ -73,7 +74,7 @@ final class TriggerTransitions {
   /// Returns whether the request overrides the overlap policy that `pending` is waiting under.
   private static boolean endsWait(
       SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
-    return context.isSince(18)
+    return context.has(LogFeature.ONE_TIME_OVERLAP)
         && OverlapTransitions.waits(pending)
         && (trigger.overlap() == Overlap.ALLOW || trigger.overlap() == Overlap.REPLACE);
   }
@@ -83,7 +84,7 @@ final class TriggerTransitions {
   /// then never run.
   private static boolean isSkipped(
       SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
-    return context.isSince(18)
+    return context.has(LogFeature.ONE_TIME_OVERLAP)
         && trigger.overlap() == Overlap.SKIP
         && context.writer().entries(pending.job()).stream()
             .anyMatch(other -> !other.equals(pending) && !other.cause().origin().isRepair());

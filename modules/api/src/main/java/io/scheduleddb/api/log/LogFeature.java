@@ -1,0 +1,54 @@
+package io.scheduleddb.api.log;
+
+import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+
+/// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
+/// it, so that old and new nodes compute the same state during a rolling upgrade.
+public enum LogFeature {
+  /// Occurrences that are due during a pause are counted and get an outcome, and a pause doesn't
+  /// skip an occurrence that may have been called before its queue had limits.
+  PAUSE_OUTCOMES(RELEASE_0_1),
+  /// `max_occurrences` doesn't count missed occurrences.
+  MISSED_NOT_COUNTED(RELEASE_1_0),
+  /// `Retry-After` is stored and holds queues, and rates are enforced as the receiver sees them.
+  RECEIVER_THROTTLING(RELEASE_1_0),
+  /// A pause keeps the occurrences that may have been attempted, and outlasts its job's completion.
+  PAUSE_KEEPS_PROGRESS(RELEASE_1_0),
+  /// An occurrence that has waited never gets the start time of its previous entry.
+  UNIQUE_START_TIMES(RELEASE_1_0),
+  /// Paused and conditionally rescheduled jobs follow changes to their calendars.
+  FOLLOW_CALENDAR_CHANGES(RELEASE_1_0),
+  /// A reopened occurrence ends when its job is cancelled, but not when the schedule passes it.
+  REOPENED_OCCURRENCES(RELEASE_1_0),
+  /// Commands are recorded in the audit log.
+  AUDIT_LOG(RELEASE_1_0),
+  /// Outcomes update failure streaks, cause notifications and can pause their job.
+  NOTICES(RELEASE_1_0),
+  /// A failure streak that was notified is kept even if it has no outcome.
+  STREAK_WITHOUT_OUTCOME(RELEASE_1_1),
+  /// An attempt's fence is the log index at its start, instead of the index of its grant.
+  FENCE_PER_CALL(RELEASE_1_1),
+  /// Overlap policies apply to one-time jobs, and to an occurrence whose policy changes.
+  ONE_TIME_OVERLAP(RELEASE_1_1),
+  /// Namespaces have byte quotas and their own limits on resources and notices.
+  STORAGE_QUOTAS(RELEASE_1_1),
+  /// A rotation keeps all earlier secrets and tokens that are still valid.
+  ROTATION_KEEPS_ALL(RELEASE_1_1),
+  /// Deleting a namespace removes it from API keys.
+  KEYS_LEAVE_NAMESPACE(RELEASE_1_1),
+  /// Successful executions can be purged early.
+  EARLY_PURGE(RELEASE_1_1);
+
+  private final int since;
+
+  LogFeature(int since) {
+    this.since = since;
+  }
+
+  /// Returns whether entries of `format` are applied with this feature.
+  public boolean isIn(int format) {
+    return LogFormat.released(format) >= since;
+  }
+}
