@@ -5,13 +5,13 @@ import http.server
 import json
 import time
 
-recent = collections.deque(maxlen=5)
-shipped = []
+recent: collections.deque[float] = collections.deque(maxlen=5)
+shipped: list[int] = []
 refused = 0
 
 
 class Carrier(http.server.BaseHTTPRequestHandler):
-    def do_POST(self):
+    def do_POST(self) -> None:
         global refused
         call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         now = time.monotonic()
@@ -24,12 +24,12 @@ class Carrier(http.server.BaseHTTPRequestHandler):
             self.send_response(204)
         self.end_headers()
 
-    def do_GET(self):
+    def do_GET(self) -> None:
         self.send_response(200)
         self.end_headers()
         self.wfile.write(f"{len(set(shipped))} orders shipped, {refused} calls refused\n".encode())
 
-    def log_message(self, *_):
+    def log_message(self, *_: object) -> None:
         pass
 
 

@@ -2,12 +2,13 @@
 
 import os
 import signal
+from typing import Any, Callable
 from wsgiref.simple_server import make_server
 
 import receiver
 
 
-def app(environ, _):
+def app(environ: dict[str, Any], _: Callable[..., object]) -> list[bytes]:
     return receiver.app(environ, lambda *_: os.kill(os.getpid(), signal.SIGKILL))
 
 

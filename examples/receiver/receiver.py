@@ -6,6 +6,7 @@ import json
 import os
 import sqlite3
 import time
+from typing import Any, Callable
 from wsgiref.simple_server import make_server
 
 SECRET = base64.b64decode(os.environ["WEBHOOK_SECRET"].removeprefix("whsec_"))
@@ -19,14 +20,14 @@ db.executescript("""
 """)
 
 
-def is_genuine(call_id, timestamp, signatures, body):
+def is_genuine(call_id: str, timestamp: str, signatures: str, body: bytes) -> bool:
     digest = hmac.digest(SECRET, f"{call_id}.{timestamp}.".encode() + body, "sha256")
     expected = b"v1," + base64.b64encode(digest)
     signed = any(hmac.compare_digest(expected, each.encode()) for each in signatures.split())
     return signed and abs(time.time() - int(timestamp)) < 300
 
 
-def app(environ, start_response):
+def app(environ: dict[str, Any], start_response: Callable[..., object]) -> list[bytes]:
     call_id, timestamp, signatures = (
         environ.get("HTTP_WEBHOOK_" + name, "") for name in ("ID", "TIMESTAMP", "SIGNATURE")
     )

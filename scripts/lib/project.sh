@@ -3,6 +3,7 @@
 
 cd "$(dirname "$0")/.." || exit 1
 
+# shellcheck disable=SC2034 # used by the scripts that source this file
 IMAGE=target/scheduled-db
 
 project_version() {
@@ -42,4 +43,12 @@ maven() {
   if ./mvnw --version >/dev/null 2>&1; then mvn=./mvnw; else mvn=mvn; fi
   MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
     "$mvn" --batch-mode --no-transfer-progress "$@"
+}
+
+# Installs the packages in package-lock.json, unless they are up to date.
+install_node_packages() {
+  installed=node_modules/.package-lock.json
+  if [ ! -e $installed ] || [ -n "$(find package-lock.json -newer $installed)" ]; then
+    npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
+  fi
 }

@@ -1,21 +1,30 @@
-# Sourced from the top of the project: finds the optional test tools that this machine lacks.
+# Sourced from the top of the project: finds the optional tools that this machine lacks.
 # shellcheck shell=sh
 
-# Prints the lines of tools.txt whose program is not on the path.
+# Succeeds if $1 is an existing file or a program on the path. Node.js counts only from version 20.
+has_tool() {
+  case $1 in
+    /*) [ -e "$1" ] ;;
+    node) node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null ;;
+    *) command -v "$1" >/dev/null ;;
+  esac
+}
+
+# Prints the lines of the given lists, such as tools.txt, whose tool is missing.
 missing_tools() {
-  grep -v '^#' scripts/lib/tools.txt | while read -r program rest; do
-    command -v "$program" >/dev/null || echo "$program $rest"
+  grep -hv '^#' "$@" | while read -r program rest; do
+    has_tool "$program" || echo "$program $rest"
   done
 }
 
-# Prints the Debian packages of the missing tools on one line.
+# Prints the Debian packages of the missing tools in the given lists on one line.
 missing_packages() {
-  missing_tools | awk '$2 != "-" && !seen[$2]++ { printf "%s%s", separator, $2; separator = " " }'
+  missing_tools "$@" | awk '$2 != "-" && !seen[$2]++ { printf "%s%s", separator, $2; separator = " " }'
 }
 
-# Lists the missing tools and the command that installs them.
+# Describes the missing tools in the given lists, and the command that installs them.
 describe_missing_tools() {
-  missing_tools | while read -r program _ purpose; do printf '  %-15s tests %s\n' "$program" "$purpose"; done
-  packages=$(missing_packages)
+  missing_tools "$@" | while read -r program _ purpose; do printf '  %-15s for %s\n' "$program" "$purpose"; done
+  packages=$(missing_packages "$@")
   if [ -n "$packages" ]; then echo "To install them on Debian or Ubuntu: sudo apt-get install $packages"; fi
 }

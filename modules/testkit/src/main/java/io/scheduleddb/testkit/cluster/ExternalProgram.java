@@ -27,6 +27,7 @@ public enum ExternalProgram {
   NFT,
   NGINX,
   NODE,
+  NPM,
   OPENSSL,
   PROMETHEUS,
   PROMETHEUS_ALERTMANAGER,

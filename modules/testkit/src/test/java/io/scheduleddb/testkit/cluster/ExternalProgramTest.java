@@ -37,7 +37,7 @@ class ExternalProgramTest {
   void theScriptsKnowEveryProgramThatTestsNeed() throws IOException {
     List<String> listed =
         Files.readAllLines(SCRIPTS.resolve("lib/tools.txt")).stream()
-            .filter(line -> !line.startsWith("#"))
+            .filter(line -> !line.startsWith("#") && !line.startsWith("/"))
             .map(line -> line.split(" ")[0])
             .toList();
     assertEquals(
@@ -60,6 +60,12 @@ class ExternalProgramTest {
     assertFalse(Files.exists(project.resolve("modules")));
   }
 
+  @Test
+  void aFailedTestOfTheTypeScriptSdkFailsTheRun() throws Exception {
+    Files.createFile(project.resolve("sdk-is-broken"));
+    assertEquals(1, runTests("").status());
+  }
+
   private Result runTests(String ci) throws Exception {
     Files.createDirectories(project.resolve("scripts/lib"));
     for (String file : List.of("test", "lib/project.sh", "lib/tools.sh", "lib/skipped-tests.awk")) {
@@ -70,6 +76,10 @@ class ExternalProgramTest {
         "sh dash scripts\nabsent-tool its-package pages\n");
     Files.setPosixFilePermissions(
         Files.writeString(project.resolve("mvnw"), MAVEN),
+        PosixFilePermissions.fromString("rwx------"));
+    Files.setPosixFilePermissions(
+        Files.writeString(
+            project.resolve("scripts/test-typescript"), "#!/bin/sh\n! test -e sdk-is-broken\n"),
         PosixFilePermissions.fromString("rwx------"));
     ProcessBuilder builder = new ProcessBuilder("sh", "scripts/test").directory(project.toFile());
     builder.environment().put("CI", ci);
