@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class CourierBenchmark {
   private final Courier courier =
       new HttpCourier(CourierOptions.defaults("bench", InstantSource.system()));
-  private final Target target;
+  private final Target.Http target;
   private final Semaphore permits;
   private final int concurrency;
   private final AtomicInteger failed = new AtomicInteger();
@@ -30,7 +30,7 @@ final class CourierBenchmark {
     this.concurrency = concurrency;
     this.permits = new Semaphore(concurrency);
     this.target =
-        new Target(
+        new Target.Http(
             url, "POST", List.of(), "{\"n\":1}", Target.Body.ENVELOPE, Duration.ofSeconds(30));
   }
 

@@ -270,14 +270,15 @@ public final class Commands {
             any(Policies.Guarantee.values()),
             maybe(this::span),
             random.nextInt(3)),
-        new Target(
-            // Only a job that makes calls can have a binary payload.
-            body == Target.Body.BASE64 ? "h" + text() : text(),
-            text(),
-            list(() -> new Target.Header(text(), text()), 3),
-            body == Target.Body.BASE64 ? text() : maybe(this::text),
-            body,
-            span().plusMillis(1)),
+        random.nextInt(8) == 0
+            ? new Target.None(maybe(this::text), span().plusMillis(1), Target.Proof.NONE)
+            : new Target.Http(
+                "h" + text(),
+                text(),
+                list(() -> new Target.Header(text(), text()), 3),
+                body == Target.Body.BASE64 ? text() : maybe(this::text),
+                body,
+                span().plusMillis(1)),
         new RetryPolicy(
             1 + random.nextInt(100),
             span(),

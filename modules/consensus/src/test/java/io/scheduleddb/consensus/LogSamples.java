@@ -60,8 +60,8 @@ public final class LogSamples {
   private static final JobId ID = new JobId("order-17.retry~a_b");
   private static final SlotEntry ENTRY =
       new SlotEntry(179_000_000L, TIME, 42, TIME.minusMillis(7), 3);
-  private static final Target TARGET =
-      new Target(
+  private static final Target.Http TARGET =
+      new Target.Http(
           "https://receiver.example.com/hooks",
           "PUT",
           List.of(new Target.Header("x-a", "1"), new Target.Header("x-empty", "")),
@@ -78,8 +78,8 @@ public final class LogSamples {
 
   private static JobSpec signed() {
     JobSpec spec = full();
-    Target target =
-        new Target(
+    Target.Http target =
+        new Target.Http(
             TARGET.url(),
             TARGET.method(),
             TARGET.headers(),
@@ -113,7 +113,7 @@ public final class LogSamples {
   private static JobSpec binary() {
     return full()
         .with(
-            new Target(
+            new Target.Http(
                 TARGET.url(), "PUT", List.of(), "AP8NCg==", Target.Body.BASE64, TARGET.timeout()));
   }
 
@@ -560,8 +560,8 @@ public final class LogSamples {
   }
 
   private static Command.CreateJob create(Schedule schedule, Policies policies) {
-    Target least =
-        new Target(
+    Target.Http least =
+        new Target.Http(
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofMillis(1));
     JobSpec spec =
         new JobSpec(
@@ -591,7 +591,7 @@ public final class LogSamples {
         full.schedule(),
         full.bounds(),
         POLICIES,
-        new Target("", "POST", List.of(), "{}", Target.Body.ENVELOPE, Duration.ofSeconds(30)),
+        new Target.None("{}", Duration.ofSeconds(30), Target.Proof.NONE),
         full.retry(),
         full.labels(),
         null);

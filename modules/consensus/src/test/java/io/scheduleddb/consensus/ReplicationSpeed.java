@@ -97,7 +97,7 @@ final class ReplicationSpeed {
   static Command.CreateJob command() {
     Instant due = Instant.ofEpochMilli(1_790_000_000_123L);
     Target target =
-        new Target(
+        new Target.Http(
             "https://receiver.example.com/hooks/orders",
             "POST",
             List.of(new Target.Header("content-type", "application/json")),

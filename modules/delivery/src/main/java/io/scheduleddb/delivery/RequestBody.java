@@ -37,7 +37,7 @@ final class RequestBody {
   /// Returns the payload unchanged, unless it is a JSON string and the content type isn't JSON. In
   /// that case, returns the string without its quotes and escapes. That is how a job sends a form,
   /// XML or plain text.
-  private static byte[] raw(Target target, String payload) {
+  private static byte[] raw(Target.Http target, String payload) {
     boolean text = payload.startsWith("\"") && !isJson(RequestHeaders.contentType(target));
     return (text ? JsonStringParser.text(payload) : payload).getBytes(StandardCharsets.UTF_8);
   }

@@ -65,7 +65,7 @@ final class RequestHeaders {
   }
 
   /// Returns the content type of the body.
-  static String contentType(Target target) {
+  static String contentType(Target.Http target) {
     for (Header header : target.headers()) {
       if (header.name().equalsIgnoreCase(CONTENT_TYPE)) {
         return header.value();

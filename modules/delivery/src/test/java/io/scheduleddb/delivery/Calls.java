@@ -31,29 +31,29 @@ final class Calls {
     return options.over(new CourierOptions.Network(names, 2, options.network().tls()));
   }
 
-  static Target post(String url, @Nullable String payload, Duration timeout) {
-    return new Target(url, "POST", List.of(), payload, Target.Body.ENVELOPE, timeout);
+  static Target.Http post(String url, @Nullable String payload, Duration timeout) {
+    return new Target.Http(url, "POST", List.of(), payload, Target.Body.ENVELOPE, timeout);
   }
 
-  static Target with(String url, String method, @Nullable String payload, Header... headers) {
-    return new Target(url, method, List.of(headers), payload, Target.Body.ENVELOPE, LONG);
+  static Target.Http with(String url, String method, @Nullable String payload, Header... headers) {
+    return new Target.Http(url, method, List.of(headers), payload, Target.Body.ENVELOPE, LONG);
   }
 
-  static Courier.Delivery delivery(Target target) {
+  static Courier.Delivery delivery(Target.Http target) {
     return delivery(target, null);
   }
 
-  static Courier.Delivery delivery(Target target, @Nullable TraceContext trace) {
+  static Courier.Delivery delivery(Target.Http target, @Nullable TraceContext trace) {
     return new Courier.Delivery(new JobId("job-1"), false, target, DUE, 2, "msg_1", 77, trace);
   }
 
-  static CompletableFuture<Attempt.Result> start(Courier courier, Target target) {
+  static CompletableFuture<Attempt.Result> start(Courier courier, Target.Http target) {
     CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
     courier.deliver(delivery(target), result::complete);
     return result;
   }
 
-  static Attempt.Result call(Courier courier, Target target) throws Exception {
+  static Attempt.Result call(Courier courier, Target.Http target) throws Exception {
     return start(courier, target).get(20, TimeUnit.SECONDS);
   }
 }

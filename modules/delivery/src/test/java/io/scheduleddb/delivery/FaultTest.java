@@ -148,7 +148,7 @@ class FaultTest {
               RawReceiver.send(socket, more);
             }
           })) {
-        Target target = Calls.post(receiver.url("/"), "1", Calls.LONG);
+        Target.Http target = Calls.post(receiver.url("/"), "1", Calls.LONG);
         assertFailed(ErrorType.CONNECTION_ERROR, Calls.call(courier, target));
       }
     }
@@ -191,7 +191,7 @@ class FaultTest {
 
   @Test
   void reportsAnUnknownHost() throws Exception {
-    Target target = Calls.post("http://no-such-host.invalid/", "1", Calls.LONG);
+    Target.Http target = Calls.post("http://no-such-host.invalid/", "1", Calls.LONG);
     assertFailed(ErrorType.DNS_ERROR, Calls.call(courier, target));
   }
 
@@ -204,7 +204,7 @@ class FaultTest {
   @Test
   void errorMessagesContainNoSecrets() throws Exception {
     try (RawReceiver receiver = RawReceiver.respondingOnce("canary\r\n\r\n")) {
-      Target target =
+      Target.Http target =
           Calls.with(
               receiver.url("/canary?key=canary"),
               "POST",

@@ -93,7 +93,7 @@ class OAuthCallTest {
     return new OAuthClient(tokenUrl, "my id", SECRET, authentication, "a b", "api", "urn:r", "");
   }
 
-  private Target target(String tokenUrl) {
+  private Target.Http target(String tokenUrl) {
     return Calls.post(url("/hook"), null, Calls.LONG).with(client(tokenUrl, Authentication.BASIC));
   }
 
@@ -124,7 +124,7 @@ class OAuthCallTest {
 
   @Test
   void sendsTheCredentialsInTheFormOnRequest() throws Exception {
-    Target target = target("").with(client(url("/token"), Authentication.POST));
+    Target.Http target = target("").with(client(url("/token"), Authentication.POST));
     assertEquals(200, Calls.call(courier, target).httpStatus());
     assertTrue(tokenRequests.getFirst().startsWith("/token null "));
     assertTrue(tokenRequests.getFirst().endsWith("&client_id=my+id&client_secret=s3%2Bcr%3Aet"));

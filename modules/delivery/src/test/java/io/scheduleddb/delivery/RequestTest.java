@@ -38,7 +38,7 @@ class RequestTest {
     receiver.close();
   }
 
-  private String sent(Target target) throws Exception {
+  private String sent(Target.Http target) throws Exception {
     assertEquals(200, Calls.call(courier, target).httpStatus());
     return receiver.requests.getLast();
   }
@@ -74,8 +74,9 @@ class RequestTest {
 
   @Test
   void sendsARawPayloadAsItIs() throws Exception {
-    Target raw =
-        new Target(receiver.url("/"), "POST", List.of(), "[1, 2]", Target.Body.RAW, Calls.LONG);
+    Target.Http raw =
+        new Target.Http(
+            receiver.url("/"), "POST", List.of(), "[1, 2]", Target.Body.RAW, Calls.LONG);
     assertEquals("[1, 2]", body(sent(raw)));
   }
 
@@ -83,7 +84,9 @@ class RequestTest {
   private String sentRaw(@Nullable String type, String payload) throws Exception {
     List<Header> headers = type == null ? List.of() : List.of(new Header("content-type", type));
     return body(
-        sent(new Target(receiver.url("/"), "POST", headers, payload, Target.Body.RAW, Calls.LONG)));
+        sent(
+            new Target.Http(
+                receiver.url("/"), "POST", headers, payload, Target.Body.RAW, Calls.LONG)));
   }
 
   @Test
@@ -103,7 +106,7 @@ class RequestTest {
     String base64 = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
     String request =
         sent(
-            new Target(
+            new Target.Http(
                 receiver.url("/"), "PUT", List.of(), base64, Target.Body.BASE64, Calls.LONG));
     assertEquals(json, body(request));
     assertEquals(List.of("application/octet-stream"), values(request, "Content-Type"));
@@ -155,7 +158,7 @@ class RequestTest {
 
   @Test
   void sendsNoTraceparentWithoutATrace() {
-    Target target = Calls.with(receiver.url("/"), "POST", null, FOREIGN);
+    Target.Http target = Calls.with(receiver.url("/"), "POST", null, FOREIGN);
     assertEquals(List.of(), values(head(Calls.delivery(target)), "traceparent"));
   }
 

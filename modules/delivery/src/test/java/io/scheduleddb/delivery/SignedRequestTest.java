@@ -53,8 +53,8 @@ class SignedRequestTest {
   }
 
   private Sent sent(Target.Proof proof, List<String> secrets, SigningOptions signed) {
-    Target target =
-        new Target(
+    Target.Http target =
+        new Target.Http(
             "http://a.test/hook",
             "POST",
             List.of(new Header("authorization", "Basic eA==")),

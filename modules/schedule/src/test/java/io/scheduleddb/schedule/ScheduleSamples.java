@@ -29,7 +29,7 @@ public final class ScheduleSamples {
         bounds,
         new Policies(
             Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
-        new Target(
+        new Target.Http(
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(1)),
         RetryPolicy.DEFAULT,
         new TreeMap<>(),

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
@@ -128,7 +129,7 @@ public final class BackupRestorer {
       apply(
           page.stream()
               .filter(due -> mayHaveStarted(due.entry(), due.job()))
-              .filter(due -> due.job().spec().target().isCalled())
+              .filter(due -> !(due.job().spec().target() instanceof Target.None))
               .filter(due -> due.job().spec().policies().delivery() == Guarantee.AT_MOST_ONCE)
               .map(due -> unknown(due.entry(), due.job()))
               .toList());

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.scheduler.config.Slots;
@@ -115,7 +116,7 @@ public final class RestoreForecast {
   }
 
   private void classify(SlotEntry entry, Job job) {
-    if (!job.spec().target().isCalled() || job.status() == JobStatus.CANCELLED) {
+    if (job.spec().target() instanceof Target.None || job.status() == JobStatus.CANCELLED) {
       return;
     }
     boolean misfires =

@@ -69,7 +69,7 @@ final class JobSamples {
       Bounds bounds,
       String url) {
     Target target =
-        new Target(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
+        new Target.Http(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
     RetryPolicy retry =
         new RetryPolicy(3, Duration.ofSeconds(1), 2, Duration.ofMinutes(5), false, null);
     JobSpec spec =
@@ -100,8 +100,7 @@ final class JobSamples {
   static Command.CreateJob uncalled(Command.CreateJob create) {
     JobSpec spec = create.spec();
     Target before = spec.target();
-    Target nobody =
-        new Target("", before.method(), List.of(), null, before.body(), before.timeout());
+    Target nobody = new Target.None(null, before.timeout(), Target.Proof.NONE);
     JobSpec uncalled =
         new JobSpec(
             spec.id(),

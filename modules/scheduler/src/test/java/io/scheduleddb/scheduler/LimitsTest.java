@@ -23,7 +23,7 @@ class LimitsTest {
   private static Command.CreateJob at(Command.CreateJob job, String url) {
     JobSpec spec = job.spec();
     Target target =
-        new Target(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
+        new Target.Http(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
     return new Command.CreateJob(
         new JobSpec(
             spec.id(),

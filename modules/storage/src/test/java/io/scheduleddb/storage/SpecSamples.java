@@ -114,9 +114,9 @@ public final class SpecSamples {
     Duration shortest = Duration.ofMillis(1);
     List<Target> targets =
         List.of(
-            new Target(
+            new Target.Http(
                 "http://[::1]:80/ä?b=c#d", "PATCH", headers, null, Target.Body.RAW, shortest),
-            new Target("", "POST", List.of(), null, Target.Body.ENVELOPE, shortest),
+            new Target.None(null, shortest, Target.Proof.NONE),
             StoreSamples.target(""),
             StoreSamples.target("x".repeat(1 << 20)));
     List<JobSpec> specs = new ArrayList<>();

@@ -41,7 +41,7 @@ public final class StoreSamples {
   private StoreSamples() {}
 
   static Target target(String payload) {
-    return new Target(
+    return new Target.Http(
         "https://example.com/hook",
         "POST",
         List.of(),

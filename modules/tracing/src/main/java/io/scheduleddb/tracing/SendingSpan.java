@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,14 +21,16 @@ import java.time.Instant;
 record SendingSpan(Span span, Instant at) implements Tracing.Sending {
 
   static void describe(SpanBuilder span, Job job, SlotEntry entry, long fence) {
-    String url = job.spec().target().url();
-    RedactedUrl receiver = RedactedUrl.of(job.id().isNotice() ? NoticeMask.url(url) : url);
-    if (receiver != null) {
-      span.setAttribute(SpanAttributes.URL, receiver.url());
-      span.setAttribute(SpanAttributes.SERVER, receiver.host());
-      span.setAttribute(SpanAttributes.PORT, (long) receiver.port());
+    if (job.spec().target() instanceof Target.Http http) {
+      String url = http.url();
+      RedactedUrl receiver = RedactedUrl.of(job.id().isNotice() ? NoticeMask.url(url) : url);
+      if (receiver != null) {
+        span.setAttribute(SpanAttributes.URL, receiver.url());
+        span.setAttribute(SpanAttributes.SERVER, receiver.host());
+        span.setAttribute(SpanAttributes.PORT, (long) receiver.port());
+      }
+      span.setAttribute(SpanAttributes.METHOD, http.method());
     }
-    span.setAttribute(SpanAttributes.METHOD, job.spec().target().method());
     span.setAttribute(SpanAttributes.JOB, job.id().value());
     span.setAttribute(SpanAttributes.OCCURRENCE, entry.due().toString());
     span.setAttribute(SpanAttributes.ATTEMPT, (long) entry.attempt());

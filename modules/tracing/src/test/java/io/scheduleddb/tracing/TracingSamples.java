@@ -57,7 +57,8 @@ final class TracingSamples {
             Bounds.NONE,
             new Policies(
                 Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
-            new Target(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(1)),
+            new Target.Http(
+                url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(1)),
             RetryPolicy.DEFAULT,
             Collections.emptySortedMap(),
             null);

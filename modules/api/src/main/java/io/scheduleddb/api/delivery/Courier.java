@@ -90,7 +90,7 @@ public interface Courier extends AutoCloseable {
   record Delivery(
       JobId job,
       boolean recurring,
-      Target target,
+      Target.Http target,
       Instant due,
       int attempt,
       String webhookId,
@@ -109,7 +109,7 @@ public interface Courier extends AutoCloseable {
     public Delivery(
         JobId job,
         boolean recurring,
-        Target target,
+        Target.Http target,
         Instant due,
         int attempt,
         String webhookId,
@@ -121,7 +121,7 @@ public interface Courier extends AutoCloseable {
     }
 
     /// Returns a copy with a different target.
-    public Delivery with(Target other) {
+    public Delivery with(Target.Http other) {
       return new Delivery(
           job,
           recurring,
@@ -139,7 +139,7 @@ public interface Courier extends AutoCloseable {
 
     /// Returns a copy that is marked as confidential. `other` is the target with its secrets
     /// resolved, and `secrets` are the signing secrets.
-    public Delivery with(Target other, List<String> secrets) {
+    public Delivery with(Target.Http other, List<String> secrets) {
       return new Delivery(
           job, recurring, other, due, attempt, webhookId, fence, trace, queue, secrets, others,
           true);

@@ -44,7 +44,9 @@ public final class NoticeMask {
         spec.schedule(),
         spec.bounds(),
         spec.policies(),
-        spec.id().isNotice() && spec.target().isCalled() ? of(spec.target()) : spec.target(),
+        spec.id().isNotice() && spec.target() instanceof Target.Http http
+            ? of(http)
+            : spec.target(),
         spec.retry(),
         spec.metadata(),
         spec.jitter(),
@@ -110,15 +112,8 @@ public final class NoticeMask {
         new NoticeDestination(url(to.url()), to.format(), headers(to.headers()), routingKey));
   }
 
-  private static Target of(Target target) {
-    return new Target(
-        url(target.url()),
-        target.method(),
-        headers(target.headers()),
-        target.payload(),
-        target.body(),
-        target.timeout(),
-        target.proof());
+  private static Target of(Target.Http target) {
+    return target.with(url(target.url()), headers(target.headers()), target.payload());
   }
 
   private static List<Header> headers(List<Header> headers) {

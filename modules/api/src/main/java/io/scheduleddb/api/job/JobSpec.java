@@ -7,7 +7,6 @@ import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -139,7 +138,8 @@ public record JobSpec(
   /// most jobs, and at most about 600,000. Used to bound collections of jobs.
   public int length() {
     String payload = target.payload();
-    int length = target.url().length();
+    String url = target.url();
+    int length = url == null ? 0 : url.length();
     length += payload == null ? 0 : payload.length();
     length += metadata.length() + notices.length();
     for (Target.Header header : target.headers()) {
@@ -154,21 +154,12 @@ public record JobSpec(
   /// Returns a copy without the payload, headers and metadata. Those fields are needed only for
   /// calls and API responses, so the copy is still sufficient for computing scheduled times.
   public JobSpec bare() {
-    Target call =
-        new Target(
-            target.url(),
-            target.method(),
-            List.of(),
-            null,
-            target.body(),
-            target.timeout(),
-            target.proof());
     return new JobSpec(
         id,
         schedule,
         bounds,
         policies,
-        call,
+        target.bare(),
         retry,
         JobMetadata.NONE,
         jitter,

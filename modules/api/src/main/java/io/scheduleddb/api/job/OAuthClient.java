@@ -51,10 +51,10 @@ public record OAuthClient(
       return target.proof().oauth();
     }
     boolean applies =
-        target.isCalled()
+        target instanceof Target.Http http
             && target.proof().audience() == null
             && !hasAuthorization(target.headers())
-            && HttpUrl.of(SecretText.blank(target.url())).hasOriginOf(HttpUrl.of(inherited.origin));
+            && HttpUrl.of(SecretText.blank(http.url())).hasOriginOf(HttpUrl.of(inherited.origin));
     return applies ? inherited : null;
   }
 

@@ -10,33 +10,98 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The HTTP request that a job makes. If there is no URL, each occurrence completes at its
-/// scheduled time and is only recorded in the ledger.
-///
-/// @param url an absolute `http` or `https` URL with a host; empty if no call is made
-/// @param headers sent unchanged and in order; names and values never contain CR, LF or NUL
-/// @param payload JSON text, or base64 if `body` is [Body#BASE64]; null if there is none
-/// @param timeout the limit for one attempt, from connecting to the end of the response; 1 ms to 1
-///   h
-/// @param proof how the receiver authenticates the call
-public record Target(
-    String url,
-    String method,
-    List<Header> headers,
-    @Nullable String payload,
-    Body body,
-    Duration timeout,
-    Proof proof) {
+/// What a job does when it is due.
+public sealed interface Target {
+  /// Returns the job's data, or null if it has none.
+  @Nullable String payload();
 
-  /// Creates a target with no authentication settings.
-  public Target(
+  /// Returns the limit for one call, from connecting to the end of the response; 1 ms to 1 h.
+  Duration timeout();
+
+  /// Returns the authentication settings. Their signing secret also signs the job's notifications.
+  Proof proof();
+
+  /// Returns the URL to call, or null if the job makes no call.
+  default @Nullable String url() {
+    return null;
+  }
+
+  /// Returns the request headers, which are empty if the job makes no call.
+  default List<Header> headers() {
+    return List.of();
+  }
+
+  /// Returns a copy without the payload and the headers.
+  Target bare();
+
+  /// Nothing is called. Each occurrence completes at its scheduled time and is only recorded in the
+  /// ledger.
+  record None(@Nullable String payload, Duration timeout, Proof proof) implements Target {
+    public None {
+      Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);
+    }
+
+    @Override
+    public None bare() {
+      return new None(null, timeout, proof);
+    }
+  }
+
+  /// The HTTP request that a job makes.
+  ///
+  /// @param url an absolute `http` or `https` URL with a host
+  /// @param headers sent unchanged and in order; names and values never contain CR, LF or NUL
+  /// @param payload JSON text, or base64 if `body` is [Body#BASE64]; null if there is none
+  record Http(
       String url,
       String method,
       List<Header> headers,
       @Nullable String payload,
       Body body,
-      Duration timeout) {
-    this(url, method, headers, payload, body, timeout, Proof.NONE);
+      Duration timeout,
+      Proof proof)
+      implements Target {
+    public Http {
+      headers = List.copyOf(headers);
+      Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);
+    }
+
+    /// Creates a request with no authentication settings.
+    public Http(
+        String url,
+        String method,
+        List<Header> headers,
+        @Nullable String payload,
+        Body body,
+        Duration timeout) {
+      this(url, method, headers, payload, body, timeout, Proof.NONE);
+    }
+
+    /// Returns whether the payload is base64 instead of JSON.
+    public boolean isBinary() {
+      return body == Body.BASE64;
+    }
+
+    /// Returns a copy with a different URL, headers and payload.
+    public Http with(String url, List<Header> headers, @Nullable String payload) {
+      return new Http(url, method, headers, payload, body, timeout, proof);
+    }
+
+    /// Returns a copy with one more header.
+    public Http with(Header header) {
+      return with(url, Stream.concat(headers.stream(), Stream.of(header)).toList(), payload);
+    }
+
+    /// Returns a copy with these OAuth credentials.
+    public Http with(@Nullable OAuthClient oauth) {
+      Proof other = new Proof(proof.secret, proof.audience, oauth);
+      return new Http(url, method, headers, payload, body, timeout, other);
+    }
+
+    @Override
+    public Http bare() {
+      return with(url, List.of(), null);
+    }
   }
 
   /// How the receiver authenticates a call.
@@ -44,8 +109,7 @@ public record Target(
   /// @param secret the name of the signing secret; null to use the default
   /// @param audience the audience of the OpenID Connect token to send; null to send no token
   /// @param oauth the credentials for an access token; null to use those of the queue, if any
-  public record Proof(
-      @Nullable String secret, @Nullable String audience, @Nullable OAuthClient oauth) {
+  record Proof(@Nullable String secret, @Nullable String audience, @Nullable OAuthClient oauth) {
     public static final Proof NONE = new Proof(null, null);
 
     /// Creates settings without OAuth credentials.
@@ -55,7 +119,7 @@ public record Target(
   }
 
   /// A request header.
-  public record Header(String name, String value) {
+  record Header(String name, String value) {
     /// The placeholder that is shown instead of a confidential value. It is never accepted as
     /// input.
     public static final String MASK = "********";
@@ -108,7 +172,7 @@ public record Target(
   }
 
   /// The format of the request body.
-  public enum Body {
+  enum Body {
     /// The payload in an envelope with the job ID, scheduled time and attempt number.
     ENVELOPE,
     /// Only the payload.
@@ -116,32 +180,5 @@ public record Target(
     /// The raw bytes that the base64 payload encodes. This value exists only in memory. The API and
     /// the log represent it as `raw` together with the field `payload_base64`.
     BASE64
-  }
-
-  public Target {
-    headers = List.copyOf(headers);
-    Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);
-  }
-
-  /// Returns whether the payload is base64 instead of JSON.
-  public boolean isBinary() {
-    return body == Body.BASE64;
-  }
-
-  /// Returns a copy with one more header.
-  public Target with(Header header) {
-    List<Header> more = Stream.concat(headers.stream(), Stream.of(header)).toList();
-    return new Target(url, method, more, payload, body, timeout, proof);
-  }
-
-  /// Returns a copy with these OAuth credentials.
-  public Target with(@Nullable OAuthClient oauth) {
-    Proof other = new Proof(proof.secret, proof.audience, oauth);
-    return new Target(url, method, headers, payload, body, timeout, other);
-  }
-
-  /// Returns whether the job makes a call.
-  public boolean isCalled() {
-    return !url.isEmpty();
   }
 }

@@ -143,7 +143,9 @@ public final class LogFormat {
       return of(spec.notices());
     }
     boolean plain =
-        spec.id().namespace().isDefault() && spec.target().isCalled() && !hasSecrets(spec.target());
+        spec.id().namespace().isDefault()
+            && spec.target() instanceof Target.Http http
+            && !hasSecrets(http);
     int target = plain ? FIRST : RELEASE_1_0;
     int overlap =
         switch (spec.policies().overlap()) {
@@ -155,7 +157,7 @@ public final class LogFormat {
   }
 
   /// Nodes that don't support secrets would send the placeholders literally.
-  private static boolean hasSecrets(Target target) {
+  private static boolean hasSecrets(Target.Http target) {
     return SecretText.hasSecret(target.url())
         || target.headers().stream().anyMatch(header -> SecretText.hasSecret(header.value()));
   }

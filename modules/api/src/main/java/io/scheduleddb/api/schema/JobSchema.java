@@ -320,7 +320,7 @@ public final class JobSchema {
   public static final JobField<String> WEBHOOK_URL =
       add(
           row("webhook_url", new FieldType.Address())
-              .from(spec -> spec.target().isCalled() ? spec.target().url() : null)
+              .from(spec -> spec.target().url())
               .optional(TARGET, 1, 1)
               .reply("Omitted, like the other `webhook_` fields, if the job makes no call"),
           """
@@ -332,8 +332,8 @@ public final class JobSchema {
   public static final JobField<String> WEBHOOK_METHOD =
       add(
           row("webhook_method", new FieldType.Method())
-              .from(spec -> spec.target().method())
-              .shownWhen((spec, _) -> spec.target().isCalled())
+              .from(spec -> spec.target() instanceof Target.Http http ? http.method() : "POST")
+              .shownWhen((spec, _) -> spec.target() instanceof Target.Http)
               .required(TARGET, 2, 1)
               .standard("POST"),
           "The HTTP method (case-insensitive)");
@@ -342,7 +342,7 @@ public final class JobSchema {
       add(
           row("webhook_headers", new FieldType.Headers())
               .from(spec -> spec.target().headers())
-              .shownWhen((spec, _) -> spec.target().isCalled())
+              .shownWhen((spec, _) -> spec.target() instanceof Target.Http)
               .optional(TARGET, 3, 1),
           """
           Additional request headers. Headers that the server sets itself are rejected, including
@@ -355,8 +355,9 @@ public final class JobSchema {
                   "webhook_body",
                   new FieldType.Choice<>(
                       ProtoEnums.BODY, List.of(Target.Body.ENVELOPE, Target.Body.RAW)))
-              .from(spec -> spec.target().isBinary() ? Target.Body.RAW : spec.target().body())
-              .shownWhen((spec, _) -> spec.target().isCalled())
+              .from(spec ->
+                  body(spec) == Target.Body.ENVELOPE ? Target.Body.ENVELOPE : Target.Body.RAW)
+              .shownWhen((spec, _) -> spec.target() instanceof Target.Http)
               .required(TARGET, 5, 1)
               .standard("envelope"),
           """
@@ -369,14 +370,14 @@ public final class JobSchema {
   public static final JobField<String> PAYLOAD =
       add(
           row("payload", new FieldType.Json())
-              .from(spec -> spec.target().isBinary() ? null : spec.target().payload())
+              .from(spec -> body(spec) == Target.Body.BASE64 ? null : spec.target().payload())
               .optional(TARGET, 4, 1),
           "The data to send to the receiver, at most 262144 bytes of compact JSON");
 
   public static final JobField<String> PAYLOAD_BASE64 =
       add(
           row("payload_base64", new FieldType.Bytes(256 << 10))
-              .from(spec -> spec.target().isBinary() ? spec.target().payload() : null)
+              .from(spec -> body(spec) == Target.Body.BASE64 ? spec.target().payload() : null)
               .optional(TARGET, 10, 18),
           """
           A request body that is sent byte for byte, in base64. It replaces `payload` and implies
@@ -610,5 +611,9 @@ public final class JobSchema {
       case Schedule.EveryPeriod every -> every.dst();
       default -> DstRules.UNSPECIFIED;
     };
+  }
+
+  private static Target.Body body(JobSpec spec) {
+    return spec.target() instanceof Target.Http http ? http.body() : Target.Body.ENVELOPE;
   }
 }

@@ -14,6 +14,7 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class JobValues {
   /// Builds the spec from these values, which must include all required fields. The caller supplies
   /// the schedule, because building it needs time zone data.
   public JobSpec spec(Schedule schedule) {
-    String base64 = get(JobSchema.PAYLOAD_BASE64);
+
     return new JobSpec(
         new JobId(required(JobSchema.ID)),
         schedule,
@@ -86,14 +87,7 @@ public final class JobValues {
             required(JobSchema.DELIVERY),
             get(JobSchema.MISFIRE_MAX_AGE),
             get(JobSchema.PAUSE_AFTER_FAILURES, 0L).intValue()),
-        new Target(
-            get(JobSchema.WEBHOOK_URL, ""),
-            required(JobSchema.WEBHOOK_METHOD),
-            get(JobSchema.WEBHOOK_HEADERS, List.of()),
-            base64 == null ? get(JobSchema.PAYLOAD) : base64,
-            base64 == null ? required(JobSchema.WEBHOOK_BODY) : Target.Body.BASE64,
-            required(JobSchema.TIMEOUT),
-            proof()),
+        target(),
         retry(),
         new JobMetadata(
             get(JobSchema.NAME),
@@ -130,6 +124,23 @@ public final class JobValues {
     return calendars.isEmpty() && own == null
         ? JobExclusions.NOTHING
         : new JobExclusions(calendars, own);
+  }
+
+  private Target target() {
+    String url = get(JobSchema.WEBHOOK_URL);
+    Duration timeout = required(JobSchema.TIMEOUT);
+    if (url == null) {
+      return new Target.None(get(JobSchema.PAYLOAD), timeout, proof());
+    }
+    String base64 = get(JobSchema.PAYLOAD_BASE64);
+    return new Target.Http(
+        url,
+        required(JobSchema.WEBHOOK_METHOD),
+        get(JobSchema.WEBHOOK_HEADERS, List.of()),
+        base64 == null ? get(JobSchema.PAYLOAD) : base64,
+        base64 == null ? required(JobSchema.WEBHOOK_BODY) : Target.Body.BASE64,
+        timeout,
+        proof());
   }
 
   private Target.Proof proof() {

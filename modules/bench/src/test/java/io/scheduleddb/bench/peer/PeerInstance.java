@@ -94,8 +94,8 @@ public final class PeerInstance {
 
   private void call(String id, String url) {
     CountDownLatch over = new CountDownLatch(1);
-    Target target =
-        new Target(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
+    Target.Http target =
+        new Target.Http(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
     courier.deliver(
         new Courier.Delivery(new JobId(id), false, target, Instant.EPOCH, 1, id, 1, null),
         _ -> over.countDown());

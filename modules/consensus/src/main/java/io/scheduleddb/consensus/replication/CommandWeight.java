@@ -32,7 +32,8 @@ final class CommandWeight {
 
   private static int of(JobSpec spec) {
     Target target = spec.target();
-    int weight = target.url().length();
+    String url = target.url();
+    int weight = url == null ? 0 : url.length();
     String payload = target.payload();
     weight += payload == null ? 0 : payload.length();
     String description = spec.description();

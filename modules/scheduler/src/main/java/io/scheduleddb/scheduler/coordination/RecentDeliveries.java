@@ -60,8 +60,8 @@ public final class RecentDeliveries {
     }
   }
 
-  /// Counts a finished call to `url`.
-  public synchronized void ended(String url, Attempt attempt) {
+  /// Counts a finished call to `url`, which is null if the job has no URL anymore.
+  public synchronized void ended(@Nullable String url, Attempt attempt) {
     Attempt.Result result = attempt.result();
     long minute = minute(result.endedAt());
     if (!minutes.isEmpty() && minute <= minutes.lastKey() - MINUTES) {
@@ -78,7 +78,7 @@ public final class RecentDeliveries {
     count.failed += failed ? 1 : 0;
     long late = Math.max(0, attempt.lateness().toMillis());
     count.late[Long.SIZE - Long.numberOfLeadingZeros(late)]++;
-    String name = hostOf(url);
+    String name = url == null ? "" : hostOf(url);
     HostCount host =
         count.hosts.computeIfAbsent(
             count.hosts.size() < MAX_HOSTS || count.hosts.containsKey(name) ? name : "",

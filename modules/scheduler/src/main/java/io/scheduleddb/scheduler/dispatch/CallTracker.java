@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -101,7 +102,7 @@ public final class CallTracker {
     return new Courier.Delivery(
         job.id(),
         job.spec().schedule().recurring(),
-        job.spec().target(),
+        (Target.Http) job.spec().target(),
         entry.due(),
         entry.attempt(),
         WebhookIds.of(job.id(), entry.due()),

@@ -23,13 +23,13 @@ final class CredentialMask {
   private CredentialMask() {}
 
   /// Returns whether the call has a confidential header or an OpenID Connect token.
-  static boolean applies(Target target) {
+  static boolean applies(Target.Http target) {
     return target.proof().audience() != null
         || target.headers().stream().anyMatch(Target.Header::isConfidential);
   }
 
   /// Returns `text` with `***` in place of each credential of `target`.
-  static String hide(String text, Target target) {
+  static String hide(String text, Target.Http target) {
     List<String> credentials = new ArrayList<>();
     for (Target.Header header : target.headers()) {
       if (header.isConfidential()) {

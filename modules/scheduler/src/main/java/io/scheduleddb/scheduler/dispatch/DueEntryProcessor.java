@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
@@ -286,7 +287,7 @@ public final class DueEntryProcessor {
             || decision instanceof DispatchDecision.CatchUp;
     if (delivers && standing != null && !QueueGate.isAdmitted(standing, job, now)) {
       enqueue(entry, job, grant, index);
-    } else if (delivers && !job.spec().target().isCalled()) {
+    } else if (delivers && job.spec().target() instanceof Target.None) {
       complete(entry, job, grant, index);
     } else if (delivers
         && (decision instanceof DispatchDecision.Deliver || entries.catchUp().isReleased(entry))) {
@@ -440,7 +441,7 @@ public final class DueEntryProcessor {
   }
 
   private static String host(Job job) {
-    return HostLimiter.host(job.spec().target().url());
+    return HostLimiter.host(job.spec().target());
   }
 
   int inFlight() {

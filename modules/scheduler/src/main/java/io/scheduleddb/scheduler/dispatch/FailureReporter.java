@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.notice.NoticeJobFactory;
@@ -50,10 +51,12 @@ final class FailureReporter {
       }
       // Failed notifications have their own log limit, because the job failures that they report
       // would use up the shared limit.
-      if (flight.job().id().isNotice() && notifications.tryAcquire(now)) {
+      if (flight.job().id().isNotice()
+          && flight.job().spec().target() instanceof Target.Http http
+          && notifications.tryAcquire(now)) {
         about("notification-failed", flight, attempt, outcome)
             .with("notice_of", flight.job().spec().labels().get(NoticeJobFactory.LABEL))
-            .with("url", NoticeMask.url(flight.job().spec().target().url()))
+            .with("url", NoticeMask.url(http.url()))
             .warn("a notification could not be delivered");
       }
     }

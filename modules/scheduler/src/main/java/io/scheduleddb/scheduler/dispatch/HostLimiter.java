@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Target;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,6 +51,11 @@ final class HostLimiter {
   static String host(String url) {
     HttpUrl at = HttpUrl.of(url);
     return (at.tls() ? "https://" : "http://") + at.host() + ":" + at.port();
+  }
+
+  /// Returns the host that a job calls, or an empty string if it makes no call.
+  static String host(Target target) {
+    return target instanceof Target.Http http ? host(http.url()) : "";
   }
 
   /// Acquires a permit for `host`. Returns false if the host is at its current limit.

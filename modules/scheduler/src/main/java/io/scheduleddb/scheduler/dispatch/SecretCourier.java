@@ -42,7 +42,7 @@ public record SecretCourier(
   @Override
   public Ongoing deliver(Delivery delivery, Caller unmasked) {
     Queue queue = queue(delivery.queue());
-    Target target = withOAuthOf(queue, delivery.target());
+    Target.Http target = withOAuthOf(queue, delivery.target());
     Caller caller =
         CredentialMask.applies(target)
             ? new MaskingCaller(unmasked, text -> CredentialMask.hide(text, target))
@@ -54,7 +54,7 @@ public record SecretCourier(
     NamespaceName namespace = delivery.job().namespace();
     CallSecrets secrets = new CallSecrets(name -> values(namespace.qualify(name)).getFirst());
     try {
-      Target filled = filled(target, secrets::take);
+      Target.Http filled = filled(target, secrets::take);
       List<String> keys = signedBy == null ? List.of() : values(signedBy);
       List<String> sent = secrets.taken();
       return courier.deliver(
@@ -70,8 +70,11 @@ public record SecretCourier(
   /// exist is an error in the job, so this method returns true and the call fails.
   @Override
   public boolean canDeliver(Job job) {
+    if (!(job.spec().target() instanceof Target.Http own)) {
+      return true;
+    }
     Queue queue = queue(job.spec().placement().queue());
-    Target target = withOAuthOf(queue, job.spec().target());
+    Target.Http target = withOAuthOf(queue, own);
     String signedBy = signedBy(job.id(), target, queue);
     if (signedBy == null && !hasSecrets(target)) {
       return true;
@@ -96,7 +99,7 @@ public record SecretCourier(
     return name == null ? null : store.queues().queue(name);
   }
 
-  private static Target withOAuthOf(@Nullable Queue queue, Target target) {
+  private static Target.Http withOAuthOf(@Nullable Queue queue, Target.Http target) {
     return queue == null || queue.oauth() == null
         ? target
         : target.with(OAuthClient.of(target, queue));
@@ -104,33 +107,29 @@ public record SecretCourier(
 
   /// Returns the name of the signing secret: the job's, the queue's or the node's, in that order.
   /// The first two belong to the job's namespace.
-  private @Nullable String signedBy(JobId job, Target target, @Nullable Queue queue) {
+  private @Nullable String signedBy(JobId job, Target.Http target, @Nullable Queue queue) {
     String own = target.proof().secret();
     String secret = own != null || queue == null ? own : queue.signingSecret();
     return secret == null ? signing : job.namespace().qualify(secret);
   }
 
-  private static boolean hasSecrets(Target target) {
+  private static boolean hasSecrets(Target.Http target) {
     return target.proof().oauth() != null
         || SecretText.hasSecret(target.url())
         || target.headers().stream().anyMatch(header -> SecretText.hasSecret(header.value()));
   }
 
-  private static Target filled(Target target, UnaryOperator<String> secrets) {
+  private static Target.Http filled(Target.Http target, UnaryOperator<String> secrets) {
     OAuthClient oauth = target.proof().oauth();
-    Target filled =
-        new Target(
+    Target.Http filled =
+        target.with(
             // Encode #, because it would start the URL's fragment, which is never sent.
             SecretText.filled(target.url(), name -> secrets.apply(name).replace("#", "%23")),
-            target.method(),
             target.headers().stream()
                 .map(header ->
                     new Target.Header(header.name(), SecretText.filled(header.value(), secrets)))
                 .toList(),
-            target.payload(),
-            target.body(),
-            target.timeout(),
-            target.proof());
+            target.payload());
     return oauth == null
         ? filled
         : filled.with(oauth.withSecret(SecretText.filled(oauth.clientSecret(), secrets)));

@@ -3,7 +3,6 @@ package io.scheduleddb.scheduler.dispatch;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.leader.SlotReader;
@@ -185,9 +184,7 @@ final class SpilledEntries {
   /// Returns the scope under which a job's entries were spilled, among the scopes being read.
   private String scopeOf(Job job) {
     String search = SEARCHES + job.id().namespace();
-    Target target = job.spec().target();
-    // A job without a URL waits for no host.
-    String host = target.isCalled() ? HostLimiter.host(target.url()) : "";
+    String host = HostLimiter.host(job.spec().target());
     return wanted.containsKey(search)
         ? search
         : callLimiter.scopeOf(job, lane(host, job.id().namespace()), wanted);

@@ -16,7 +16,7 @@ record NoticeRequests(NoticeOrigin origin, Duration timeout) {
   private static final String EVENT_TYPE_PREFIX = "io.scheduleddb.job.";
 
   /// @param signingSecret the name of the secret that signs the request; null for the default
-  Target of(NoticeMessage message, NoticeDestination to, @Nullable String signingSecret) {
+  Target.Http of(NoticeMessage message, NoticeDestination to, @Nullable String signingSecret) {
     List<Header> headers = new ArrayList<>(List.of(new Header("Content-Type", "application/json")));
     if (to.format() == NoticeFormat.CLOUDEVENTS) {
       addCloudEventAttributes(message, headers);
@@ -25,7 +25,7 @@ record NoticeRequests(NoticeOrigin origin, Duration timeout) {
     if (to.routingKey() != null) {
       headers.add(new Header(Notice.ROUTING_KEY_HEADER, to.routingKey()));
     }
-    return new Target(
+    return new Target.Http(
         to.url(),
         "POST",
         headers,

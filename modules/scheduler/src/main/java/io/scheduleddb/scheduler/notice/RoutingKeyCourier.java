@@ -18,7 +18,7 @@ public record RoutingKeyCourier(Courier courier) implements Courier {
   }
 
   private static Delivery withKey(Delivery delivery) {
-    Target target = delivery.target();
+    Target.Http target = delivery.target();
     String payload = target.payload();
     Header key =
         target.headers().stream()
@@ -31,15 +31,11 @@ public record RoutingKeyCourier(Courier courier) implements Courier {
     StringBuilder body = new StringBuilder("{\"routing_key\":");
     JsonText.quote(key.value(), body);
     body.append(',').append(payload, 1, payload.length());
-    Target complete =
-        new Target(
+    Target.Http complete =
+        target.with(
             target.url(),
-            target.method(),
             target.headers().stream().filter(header -> !header.equals(key)).toList(),
-            body.toString(),
-            target.body(),
-            target.timeout(),
-            target.proof());
+            body.toString());
     return delivery.confidential()
         ? delivery.with(complete, delivery.signing())
         : delivery.with(complete);

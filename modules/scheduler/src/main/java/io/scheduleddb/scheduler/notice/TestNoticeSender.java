@@ -56,7 +56,7 @@ public final class TestNoticeSender {
     String name = Notice.jobName(0, sent.incrementAndGet(), now);
     JobId id = new JobId(to.owner.qualify(name));
     NoticeMessage message = new NoticeMessageFactory(origin).test(name, namespace, event, now);
-    Target target =
+    Target.Http target =
         new NoticeRequests(origin, TIMEOUT).of(message, to.destination, to.signingSecret);
     CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
     acquire(namespace);

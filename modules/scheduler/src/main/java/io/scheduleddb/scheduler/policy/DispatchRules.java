@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
@@ -112,7 +113,7 @@ public final class DispatchRules {
     boolean isAdmitted = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
     boolean uncertain = isUncertain(entry, job, grant);
     // A job without a URL makes no call, so its occurrence is normally safe to repeat.
-    if (uncertain && (job.spec().target().isCalled() || mayBeCalledTwice(job))) {
+    if (uncertain && (job.spec().target() instanceof Target.Http || mayBeCalledTwice(job))) {
       boolean hasKey = isAdmitted && job.spec().placement().key() != null;
       Instant over = hasKey ? callDeadline(entry, job) : now;
       if (now.isBefore(over)) {

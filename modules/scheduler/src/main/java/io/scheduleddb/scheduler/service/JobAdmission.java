@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -100,7 +101,7 @@ public final class JobAdmission {
 
   private void checkReceiver(JobSpec spec) {
     String rejectionReason =
-        spec.target().isCalled() ? courier.rejectionReason(spec.target().url()) : null;
+        spec.target() instanceof Target.Http http ? courier.rejectionReason(http.url()) : null;
     if (rejectionReason != null) {
       throw bad("/webhook_url", rejectionReason);
     }

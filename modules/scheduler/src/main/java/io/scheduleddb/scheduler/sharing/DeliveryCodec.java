@@ -54,7 +54,7 @@ final class DeliveryCodec {
   }
 
   private static void write(ProtoWriter out, Delivery delivery) {
-    Target target = delivery.target();
+    Target.Http target = delivery.target();
     TraceContext trace = delivery.trace();
     out.text(1, delivery.job().value());
     out.flag(2, delivery.recurring());
@@ -122,8 +122,8 @@ final class DeliveryCodec {
         default -> in.skip();
       }
     }
-    Target target =
-        new Target(
+    Target.Http target =
+        new Target.Http(
             url, method, headers, payload, body, timeout, new Target.Proof(null, audience, oauth));
     return new Delivery(
         new JobId(job),

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CredentialMaskTest {
-  private static Target target(Target.Proof proof, Target.Header... headers) {
-    return new Target(
+  private static Target.Http target(Target.Proof proof, Target.Header... headers) {
+    return new Target.Http(
         "http://a.test/",
         "POST",
         List.of(headers),
@@ -41,7 +41,7 @@ class CredentialMaskTest {
 
   @Test
   void masksAnEchoedToken() {
-    Target target = target(new Target.Proof(null, "https://a.test"));
+    Target.Http target = target(new Target.Proof(null, "https://a.test"));
     assertEquals(
         "Bearer *** is bad", CredentialMask.hide("Bearer eyJhb.eyJpc-_.c2ln is bad", target));
     assertEquals("Bearer ***", CredentialMask.hide("Bearer eyJhb.eyJ", target));

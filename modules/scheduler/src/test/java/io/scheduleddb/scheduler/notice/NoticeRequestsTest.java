@@ -48,7 +48,7 @@ class NoticeRequestsTest {
           "é",
           "a");
 
-  private static Target request(NoticeFormat format, String jobId, String text) {
+  private static Target.Http request(NoticeFormat format, String jobId, String text) {
     JobId job = new JobId(jobId);
     NamespaceName in = job.namespace();
     Alert alert = new Alert(Alert.Kind.JOB, job.value(), AT.plusSeconds(60));

@@ -30,7 +30,7 @@ class DueTimesTest {
             new Bounds(null, null, most),
             new Policies(
                 Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
-            new Target(
+            new Target.Http(
                 "http://h/", "POST", List.of(), null, Target.Body.RAW, Duration.ofSeconds(1)),
             RetryPolicy.DEFAULT,
             new TreeMap<>(),

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class CallPoolTest {
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
-  private static final Target TARGET =
-      new Target(
+  private static final Target.Http TARGET =
+      new Target.Http(
           "http://receiver.test/", "POST", List.of(), null, Target.Body.RAW, Duration.ofSeconds(5));
   private static final Courier.Delivery CALL =
       new Courier.Delivery(

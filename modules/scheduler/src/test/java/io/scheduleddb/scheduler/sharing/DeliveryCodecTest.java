@@ -18,8 +18,8 @@ class DeliveryCodecTest {
   @Test
   void aDelegateGetsEverythingThatTheTokenClaims() {
     var proof = new Target.Proof(null, "https://a.test");
-    Target target =
-        new Target(
+    Target.Http target =
+        new Target.Http(
             "https://a.test/",
             "POST",
             List.of(),
@@ -51,8 +51,8 @@ class DeliveryCodecTest {
   @Test
   void aDelegateReceivesEveryKindOfBody() {
     for (Target.Body body : Target.Body.values()) {
-      Target target =
-          new Target(
+      Target.Http target =
+          new Target.Http(
               "http://receiver.test/", "POST", List.of(), "1234", body, Duration.ofSeconds(5));
       Delivery call =
           new Delivery(new JobId("job"), false, target, Instant.EPOCH, 1, "job@0", 7, null);

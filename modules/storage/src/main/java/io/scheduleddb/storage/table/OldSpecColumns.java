@@ -162,7 +162,9 @@ final class OldSpecColumns {
     }
 
     Target with(@Nullable String payload) {
-      return new Target(url, method, headers, payload, body, timeout);
+      return url.isEmpty()
+          ? new Target.None(payload, timeout, Target.Proof.NONE)
+          : new Target.Http(url, method, headers, payload, body, timeout);
     }
   }
 }

@@ -51,7 +51,7 @@ final class SpecTable {
         .text(spec.schedule().zone())
         .text(spec.placement().queue())
         .text(spec.name())
-        .text(spec.target().isCalled() ? spec.target().url() : null);
+        .text(spec.target().url());
   }
 
   @Nullable String fingerprint(long number) {

@@ -175,7 +175,7 @@ final class QuotaHistory implements AutoCloseable {
             Bounds.NONE,
             new Policies(
                 Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
-            new Target(
+            new Target.Http(
                 "http://work.test/",
                 "POST",
                 List.of(),

@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
@@ -58,7 +59,7 @@ public final class JobHistory {
   public void store(Job job, Instant horizon) {
     created = job;
     waits = job.spec().placement().waits();
-    hasNoTarget = !job.spec().target().isCalled();
+    hasNoTarget = job.spec().target() instanceof Target.None;
     phases.add(SpecPhase.of(job, Instant.MIN, horizon));
   }
 
@@ -66,7 +67,7 @@ public final class JobHistory {
   /// to `from`.
   public void replace(Job job, Instant from, Instant horizon) {
     waits |= job.spec().placement().waits();
-    hasNoTarget |= !job.spec().target().isCalled();
+    hasNoTarget |= job.spec().target() instanceof Target.None;
     if (!spec().isDueAs(job.spec())) {
       phases.add(SpecPhase.of(job, from, horizon));
       pauses.replace(Objects.requireNonNull(job.nextDue()));

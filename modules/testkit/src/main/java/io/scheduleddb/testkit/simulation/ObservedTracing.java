@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.util.function.Consumer;
@@ -40,7 +41,7 @@ record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) impl
         new Delivery(
             job.id(),
             recurring,
-            job.spec().target(),
+            (Target.Http) job.spec().target(),
             entry.due(),
             entry.attempt(),
             "",

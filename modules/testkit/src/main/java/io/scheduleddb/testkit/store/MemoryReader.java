@@ -209,7 +209,8 @@ final class MemoryReader implements JobStore.Reader {
     SlotEntry from = after == null ? Tables.before(slot) : after;
     for (SlotEntry entry : tables.entries.tailMap(from, false).values()) {
       Job job = Objects.requireNonNull(tables.jobs.get(entry.job()), "an entry without its job");
-      bytes += job.spec().length() - job.spec().target().url().length();
+      String url = job.spec().target().url();
+      bytes += job.spec().length() - (url == null ? 0 : url.length());
       boolean full = page.size() == limit || (bytes > maxBytes && !page.isEmpty());
       if (entry.slot() != slot || full) {
         break;

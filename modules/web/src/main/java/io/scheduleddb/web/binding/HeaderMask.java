@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
+import java.util.List;
 
 /// Masks credentials in job headers and notification rules for callers that lack the scope `read`
 /// or `write`. Stored secrets need no masking, because headers contain only references to them.
@@ -12,20 +13,12 @@ final class HeaderMask {
 
   static Job masked(Job job) {
     JobSpec spec = NoticeMask.of(job.spec());
-    Target target = spec.target();
-    if (target.headers().stream().noneMatch(Target.Header::isConfidential)) {
-      return job.withSpec(spec);
+    if (spec.target() instanceof Target.Http http
+        && http.headers().stream().anyMatch(Target.Header::isConfidential)) {
+      List<Target.Header> shown = http.headers().stream().map(HeaderMask::masked).toList();
+      return job.withSpec(spec.with(http.with(http.url(), shown, http.payload())));
     }
-    Target shown =
-        new Target(
-            target.url(),
-            target.method(),
-            target.headers().stream().map(HeaderMask::masked).toList(),
-            target.payload(),
-            target.body(),
-            target.timeout(),
-            target.proof());
-    return job.withSpec(spec.with(shown));
+    return job.withSpec(spec);
   }
 
   private static Target.Header masked(Target.Header header) {

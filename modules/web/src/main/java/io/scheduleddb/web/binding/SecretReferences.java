@@ -34,7 +34,11 @@ record SecretReferences(Set<String> inserted, @Nullable String signing) {
 
   static SecretReferences of(JobSpec spec) {
     Target target = spec.target();
-    return of(target.url(), target.headers(), spec.notices(), target.proof().secret())
+    return of(
+            Objects.requireNonNullElse(target.url(), ""),
+            target.headers(),
+            spec.notices(),
+            target.proof().secret())
         .and(target.proof().oauth());
   }
 

@@ -6,6 +6,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -27,7 +28,8 @@ public final class MaskedPatchCheck {
   /// @param patched the job after the patch
   public static void require(JobSpec shown, String patch, JobDraft patched) {
     List<List<String>> moved = new ArrayList<>();
-    if (isMoved(shown.target().url(), patched.get(JobSchema.WEBHOOK_URL, ""))) {
+    if (shown.target() instanceof Target.Http http
+        && isMoved(http.url(), patched.get(JobSchema.WEBHOOK_URL, ""))) {
       masked(shown.target().headers(), patched.get(JobSchema.WEBHOOK_HEADERS, List.of()))
           .forEach(name -> moved.add(List.of(JobSchema.WEBHOOK_HEADERS.name(), name)));
     }

@@ -43,8 +43,8 @@ final class BinaryPayloadTest {
     return JobSpecCodec.read(JobSpecCodec.bytes(job.spec(new Schedule.Once(Instant.EPOCH))));
   }
 
-  private static Target patched(String fields, String patch) {
-    return stored(JobPatch.apply("{" + patch + "}", stored(job(fields)))).target();
+  private static Target.Http patched(String fields, String patch) {
+    return (Target.Http) stored(JobPatch.apply("{" + patch + "}", stored(job(fields)))).target();
   }
 
   private static void assertRejected(String json, String message) {
@@ -62,7 +62,7 @@ final class BinaryPayloadTest {
       String wrapped = Base64.getMimeEncoder().encodeToString(bytes).replace("\r\n", "\\r\\n");
       String urlSafe = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
       for (String text : new String[] {canonical, wrapped + "\\n", urlSafe}) {
-        Target target = stored(job(field(text))).target();
+        Target.Http target = (Target.Http) stored(job(field(text))).target();
         assertEquals(canonical, target.payload());
         assertTrue(target.isBinary());
       }
@@ -93,7 +93,7 @@ final class BinaryPayloadTest {
   void aPatchKeepsTheBytesUnlessItSetsAnotherPayloadOrRemovesTheUrl() {
     assertEquals("QQ==", patched(field("QQ=="), "\"name\":\"n\"").payload());
     assertTrue(patched("\"payload\":{\"a\":1}", field("QQ==")).isBinary());
-    Target json = patched(field("QQ=="), "\"payload\":[1]");
+    Target.Http json = patched(field("QQ=="), "\"payload\":[1]");
     assertEquals("[1]", json.payload());
     assertEquals(Target.Body.RAW, json.body());
     assertNull(patched(field("QQ=="), "\"payload_base64\":null").payload());
