@@ -35,6 +35,7 @@ public final class ApiRequest {
   private byte @Nullable [] bytes;
   private boolean isRepeatable;
   private boolean isMaybeMissing;
+  private boolean mayHaveArrived;
   private @Nullable Duration timeLimit;
 
   private ApiRequest(String method, String first, String... segments) {
@@ -191,6 +192,26 @@ public final class ApiRequest {
 
   boolean isMaybeMissing() {
     return isMaybeMissing;
+  }
+
+  /** Replaces the body with its serialized form. */
+  ApiRequest serialized(byte[] content) {
+    bytes = content;
+    return this;
+  }
+
+  /** Returns whether no option other than the idempotency key has changed the request. */
+  boolean hasOnlyIdempotencyKey() {
+    return query.length() == 0 && timeLimit == null && headers.size() == 1;
+  }
+
+  /** Records whether a node may already have applied the request as part of a batch. */
+  void mayHaveArrived(boolean isPossible) {
+    mayHaveArrived = isPossible;
+  }
+
+  boolean mayHaveArrived() {
+    return mayHaveArrived;
   }
 
   /** Returns whether the request is read-only. */

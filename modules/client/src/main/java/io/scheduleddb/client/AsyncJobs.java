@@ -19,15 +19,23 @@ public final class AsyncJobs {
   private static final String JOBS = "/jobs";
 
   private final Requests requests;
+  private final @Nullable CreateBatcher batcher;
 
-  AsyncJobs(Requests requests) {
+  AsyncJobs(Requests requests, boolean combinesCreates) {
     this.requests = requests;
+    this.batcher = combinesCreates ? new CreateBatcher(requests) : null;
   }
 
   /** Runs {@link Jobs#create} asynchronously. */
   public CompletableFuture<Job> create(NewJob job, RequestOption... options) {
-    return requests.send(
-        ApiRequest.post(JOBS).body(job.fields()).with(options).once(), AsyncJobs::job);
+    return create(job, /* isAwaited= */ false, options);
+  }
+
+  CompletableFuture<Job> create(NewJob job, boolean isAwaited, RequestOption... options) {
+    ApiRequest request = ApiRequest.post(JOBS).body(job.fields(requests.codec())).with(options).once();
+    return batcher == null
+        ? requests.send(request, AsyncJobs::job)
+        : batcher.create(new PendingCreate(request, isAwaited));
   }
 
   /** Runs {@link Jobs#preview} asynchronously. */
@@ -35,7 +43,7 @@ public final class AsyncJobs {
     return requests.send(
         ApiRequest.post(JOBS)
             .parameter("dry_run", true)
-            .body(job.fields())
+            .body(job.fields(requests.codec()))
             .with(options)
             .repeatable(),
         response -> response.json().strings("next").stream().map(Instant::parse).toList());
@@ -54,8 +62,8 @@ public final class AsyncJobs {
         batch(jobs).parameter("atomic", true).with(options).once(), response -> result(response));
   }
 
-  private static ApiRequest batch(Collection<NewJob> jobs) {
-    return ApiRequest.post("/jobs/batch").body(jobs.stream().map(NewJob::fields).toList());
+  private ApiRequest batch(Collection<NewJob> jobs) {
+    return ApiRequest.post("/jobs/batch").body(jobs.stream().map(job -> job.fields(requests.codec())).toList());
   }
 
   private static BatchResult result(ApiResponse response) {
@@ -98,13 +106,13 @@ public final class AsyncJobs {
 
   /** Runs {@link Jobs#replace} asynchronously. */
   public CompletableFuture<Job> replace(String id, NewJob job, RequestOption... options) {
-    return requests.send(ApiRequest.put(JOBS, id).body(job.fields()).with(options), AsyncJobs::job);
+    return requests.send(ApiRequest.put(JOBS, id).body(job.fields(requests.codec())).with(options), AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#change} asynchronously. */
   public CompletableFuture<Job> change(String id, JobChange change, RequestOption... options) {
     return requests.send(
-        ApiRequest.patch(JOBS, id).body(change.fields()).with(options), AsyncJobs::job);
+        ApiRequest.patch(JOBS, id).body(change.fields(requests.codec())).with(options), AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#pause(String, RequestOption...)} asynchronously. */

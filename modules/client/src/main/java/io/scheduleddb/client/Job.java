@@ -101,6 +101,15 @@ public final class Job extends ApiObject {
     return json().value("payload");
   }
 
+  /**
+   * Returns the payload as an instance of {@code type}, or null if there is none.
+   *
+   * @throws IllegalArgumentException if the codec cannot convert the payload
+   */
+  public <T> @Nullable T payload(Class<T> type, PayloadCodec codec) {
+    return Payloads.decode(payload(), type, codec);
+  }
+
   /** Returns the body that is sent byte for byte, or empty if the job has no such payload. */
   public Optional<byte[]> payloadBytes() {
     return json().string("payload_base64").map(Base64.getDecoder()::decode);

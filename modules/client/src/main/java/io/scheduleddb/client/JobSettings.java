@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public abstract class JobSettings<T extends JobSettings<T>> {
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
+  /** Whether the payload was given as JSON, in which case no codec may change it. */
+  private boolean isPayloadJson;
+
   JobSettings() {}
 
   abstract T self();
@@ -37,6 +40,9 @@ public abstract class JobSettings<T extends JobSettings<T>> {
    */
   public T set(String name, @Nullable Object value) {
     fields.put(name, value instanceof JsonObject json ? json.asMap() : value);
+    if (name.equals("payload")) {
+      isPayloadJson = value instanceof JsonObject;
+    }
     return self();
   }
 
@@ -52,6 +58,17 @@ public abstract class JobSettings<T extends JobSettings<T>> {
 
   Map<String, @Nullable Object> fields() {
     return fields;
+  }
+
+  /** Returns the fields, with the payload converted by a codec. */
+  Map<String, @Nullable Object> fields(PayloadCodec codec) {
+    Object payload = fields.get("payload");
+    if (payload == null || isPayloadJson || codec instanceof PlainCodec) {
+      return fields;
+    }
+    Map<String, @Nullable Object> converted = new LinkedHashMap<>(fields);
+    converted.put("payload", Payloads.encode(payload, codec));
+    return converted;
   }
 
   static String text(ZoneId zone) {
@@ -91,7 +108,8 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /**
    * Sets the payload that the receiver gets.
    *
-   * @param value a map or {@link JsonObject}, a list, a string, a number, a boolean, or null
+   * @param value a map or {@link JsonObject}, a list, a string, a number, a boolean, or null; or any
+   *     object that the client's {@link PayloadCodec} can convert
    */
   public T payload(@Nullable Object value) {
     return set("payload", value);
@@ -103,7 +121,9 @@ public abstract class JobSettings<T extends JobSettings<T>> {
    * @throws IllegalArgumentException if the text is not valid JSON
    */
   public T payloadJson(String json) {
-    return payload(JsonReader.read(json));
+    payload(JsonReader.read(json));
+    isPayloadJson = true;
+    return self();
   }
 
   /**
@@ -245,7 +265,13 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /** Returns the settings as JSON. */
   @Override
   public String toString() {
-    return JsonWriter.write(fields);
+    try {
+      return JsonWriter.write(fields);
+    } catch (IllegalArgumentException needsCodec) {
+      Map<String, @Nullable Object> shown = new LinkedHashMap<>(fields);
+      shown.computeIfPresent("payload", (name, payload) -> payload.toString());
+      return JsonWriter.write(shown);
+    }
   }
 
   final T schedule(Map<String, String> schedule) {

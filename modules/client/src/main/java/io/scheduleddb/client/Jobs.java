@@ -28,13 +28,14 @@ public final class Jobs {
 
   /**
    * Creates a job. The request carries an idempotency key, so retries never create a duplicate.
+   * Concurrent calls are combined into batches, but each call keeps its own result and key.
    *
    * @param job the schedule and settings of the job
    * @return the stored job, including its generated ID if none was set
    * @throws ApiException if a field is invalid, or a different job has the same ID
    */
   public Job create(NewJob job, RequestOption... options) {
-    return Requests.await(async.create(job, options));
+    return Requests.await(async.create(job, /* isAwaited= */ true, options));
   }
 
   /**

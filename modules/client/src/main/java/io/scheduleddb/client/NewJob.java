@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.json.JsonWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
@@ -82,5 +83,24 @@ public final class NewJob extends JobSettings<NewJob> {
    */
   public NewJob id(String id) {
     return set("id", id);
+  }
+
+  /**
+   * Returns the job as the body of {@code POST /jobs}.
+   *
+   * @param codec converts the payload
+   * @throws IllegalArgumentException if a value cannot be converted to JSON
+   */
+  public JsonObject toJson(PayloadCodec codec) {
+    return JsonObject.parse(JsonWriter.write(fields(codec)));
+  }
+
+  /** Defines a job from a body of {@code POST /jobs}, such as the result of {@link #toJson}. */
+  public static NewJob fromJson(JsonObject fields) {
+    NewJob job = new NewJob();
+    fields.asMap().forEach(job::set);
+    return fields.value("payload") == null
+        ? job
+        : job.payloadJson(JsonWriter.write(fields.value("payload")));
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.util.function.Predicate;
 import io.scheduleddb.client.http.HttpCall;
 import io.scheduleddb.client.http.HttpResult;
 import io.scheduleddb.client.http.NodeClient;
@@ -18,10 +19,33 @@ final class Requests {
 
   private final NodeClient nodes;
   private final Duration timeLimit;
+  private final PayloadCodec codec;
 
-  Requests(NodeClient nodes, Duration timeLimit) {
+  Requests(NodeClient nodes, Duration timeLimit, PayloadCodec codec) {
     this.nodes = nodes;
     this.timeLimit = timeLimit;
+    this.codec = codec;
+  }
+
+  Duration timeLimit() {
+    return timeLimit;
+  }
+
+  PayloadCodec codec() {
+    return codec;
+  }
+
+  /**
+   * Returns a sender with its own limit on requests in flight, so that long polls and the
+   * application's requests don't wait for each other.
+   */
+  Requests independent() {
+    return new Requests(nodes.independent(), timeLimit, codec);
+  }
+
+  /** Returns the time limit that lets each attempt of a long poll wait this long. */
+  Duration timeLimitForWaiting(Duration wait) {
+    return nodes.timeLimitForAttempts(wait.plus(timeLimit.dividedBy(2)));
   }
 
   <T> CompletableFuture<T> send(ApiRequest request, Function<ApiResponse, T> reader) {
@@ -38,16 +62,7 @@ final class Requests {
   private <T> CompletableFuture<T> send(
       ApiRequest request, Duration standard, Function<ApiResponse, T> reader) {
     CompletableFuture<HttpResult> exchange =
-        nodes.send(
-            new HttpCall(
-                request.method(),
-                request.target(),
-                request.headers(),
-                request.content(),
-                request.isRepeatable(),
-                /* isStreamed= */ false,
-                request.timeLimitOr(standard),
-                request.isBatch() ? BatchResult::isOpen : received -> false));
+        exchange(request, standard, request.isBatch() ? BatchResult::isOpen : received -> false);
     CompletableFuture<T> value = new CompletableFuture<>();
     exchange.whenComplete((result, thrown) -> {
       try {
@@ -66,6 +81,25 @@ final class Requests {
       }
     });
     return value;
+  }
+
+  /** Sends a request and returns the result without interpreting it. */
+  CompletableFuture<HttpResult> exchange(ApiRequest request) {
+    return exchange(request, timeLimit, received -> false);
+  }
+
+  private CompletableFuture<HttpResult> exchange(
+      ApiRequest request, Duration standard, Predicate<HttpResult.Response> isOpen) {
+    return nodes.send(
+        new HttpCall(
+            request.method(),
+            request.target(),
+            request.headers(),
+            request.content(),
+            request.isRepeatable(),
+            /* isStreamed= */ false,
+            request.timeLimitOr(standard),
+            isOpen));
   }
 
   private static ApiResponse response(ApiRequest request, HttpResult result) {

@@ -44,9 +44,9 @@ public final class ScheduledDbClient {
   private final Queues queues;
   private final Notifications notifications;
 
-  private ScheduledDbClient(Requests requests) {
+  private ScheduledDbClient(Requests requests, boolean combinesCreates) {
     this.requests = requests;
-    jobs = new Jobs(new AsyncJobs(requests));
+    jobs = new Jobs(new AsyncJobs(requests, combinesCreates));
     executions = new Executions(new AsyncExecutions(requests));
     queues = new Queues(new AsyncQueues(requests));
     notifications = new Notifications(new AsyncNotifications(requests));
@@ -92,6 +92,11 @@ public final class ScheduledDbClient {
     return notifications;
   }
 
+  /** Returns the codec that converts payloads, results and checkpoints. */
+  public PayloadCodec payloadCodec() {
+    return requests.codec();
+  }
+
   /**
    * Sends any request and waits for the response.
    *
@@ -117,6 +122,8 @@ public final class ScheduledDbClient {
     private String namespace = DEFAULT;
     private Duration timeLimit = Duration.ofSeconds(10);
     private @Nullable SSLContext tls;
+    private PayloadCodec codec = PayloadCodec.plain();
+    private boolean combinesCreates = true;
 
     private Builder(String... nodes) {
       if (nodes.length == 0) {
@@ -212,13 +219,28 @@ public final class ScheduledDbClient {
       return this;
     }
 
+    /** Sets the codec that converts payloads, results and checkpoints to and from JSON. */
+    public Builder payloadCodec(PayloadCodec codec) {
+      this.codec = codec;
+      return this;
+    }
+
+    /**
+     * Sets whether concurrent calls of {@link Jobs#create} are combined into batches. The default
+     * is true.
+     */
+    public Builder combineCreates(boolean isEnabled) {
+      combinesCreates = isEnabled;
+      return this;
+    }
+
     /** Creates the client. */
     public ScheduledDbClient build() {
       HttpClient http = NodeClient.newHttpClient(nodes, tls, CONNECT_TIMEOUT);
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
       List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
       return new ScheduledDbClient(
-          new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit));
+          new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit, codec), combinesCreates);
     }
   }
 }

@@ -110,4 +110,13 @@ public record WebhookCall(
     }
     throw new WebhookException("the payload of job \"" + jobId + "\" is not an object: " + payload);
   }
+
+  /**
+   * Returns the payload as an instance of {@code type}, or null if there is none.
+   *
+   * @throws IllegalArgumentException if the codec cannot convert the payload
+   */
+  public <T> @Nullable T payload(Class<T> type, PayloadCodec codec) {
+    return Payloads.decode(payload, type, codec);
+  }
 }

@@ -1,5 +1,7 @@
 package io.scheduleddb.client;
 
+import java.util.Objects;
+import java.util.function.Function;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,19 +29,27 @@ final class ScriptedNode implements AutoCloseable {
   static final String HANGS = "…";
 
   private final ServerSocket listener;
-  private final Queue<String> responses = new ConcurrentLinkedQueue<>();
+  private final Function<Request, String> responder;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
-  private volatile String last;
 
   record Request(String line, Map<String, String> headers, String body) {}
 
   /** Sends the responses in order, and then keeps repeating the last. */
   ScriptedNode(String... responses) throws IOException {
-    listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    this.responses.addAll(List.of(responses));
-    last = responses[responses.length - 1];
+    this(inOrder(responses));
+  }
+
+  /** Computes the response to each request. */
+  ScriptedNode(Function<Request, String> responder) throws IOException {
+    listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+    this.responder = responder;
     Thread.ofVirtual().start(this::listen);
+  }
+
+  private static Function<Request, String> inOrder(String... responses) {
+    Queue<String> rest = new ConcurrentLinkedQueue<>(List.of(responses));
+    return _ -> Objects.requireNonNullElse(rest.poll(), responses[responses.length - 1]);
   }
 
   static String response(int status, String body, String... headers) {
@@ -93,9 +103,9 @@ final class ScriptedNode implements AutoCloseable {
     try (socket) {
       InputStream in = new BufferedInputStream(socket.getInputStream());
       for (String line = line(in); !line.isEmpty(); line = line(in)) {
-        requests.add(read(line, in));
-        String scripted = responses.poll();
-        String response = scripted == null ? last : scripted;
+        Request request = read(line, in);
+        requests.add(request);
+        String response = responder.apply(request);
         if (response.equals(DISCONNECTS)) {
           return;
         }

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 // can be ignored.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Exchange {
+  static final int ATTEMPTS_PER_TIME_LIMIT = 3;
+
   private static final long FIRST_PAUSE_MS = 50;
   private static final long LONGEST_PAUSE_MS = 2000;
 
@@ -159,7 +161,7 @@ final class Exchange {
     long left = Math.max(1, deadline - System.nanoTime());
     boolean canFailOver = call.isRepeatable() && client.nodes().size() > 1;
     return Duration.ofNanos(
-        canFailOver ? Math.min(left, call.timeLimit().toNanos() / 3 + 1) : left);
+        canFailOver ? Math.min(left, call.timeLimit().toNanos() / ATTEMPTS_PER_TIME_LIMIT + 1) : left);
   }
 
   private void responded(URI asked, HttpResponse<ResponseBody> response, long before) {

@@ -76,6 +76,16 @@ public final class NodeClient {
     return exchange.result();
   }
 
+  /** Returns a client for the same nodes that has its own limit on requests in flight. */
+  public NodeClient independent() {
+    return new NodeClient(http, nodes, headers, retryLimits);
+  }
+
+  /** Returns the time limit with which each attempt of a repeatable request may take this long. */
+  public Duration timeLimitForAttempts(Duration attempt) {
+    return nodes.size() > 1 ? attempt.multipliedBy(Exchange.ATTEMPTS_PER_TIME_LIMIT) : attempt;
+  }
+
   List<URI> nodes() {
     return nodes;
   }

@@ -35,7 +35,7 @@ public final class JsonWriter {
       throw new IllegalArgumentException(
           "JSON has maps, lists, strings, numbers, booleans and null, but no "
               + value.getClass().getName()
-              + "; turn it into one of these, or into JSON text with the library that you use");
+              + "; convert it to one of these, or give the client a PayloadCodec");
     }
   }
 
