@@ -67,6 +67,10 @@
     <protobuf.version>4.35.1</protobuf.version>
     <quartz.version>2.5.2</quartz.version>
     <spring.version>7.0.2</spring.version>
+    <!-- The starter supports these two lines of Spring Boot. The first one uses this version of Spring. -->
+    <spring-boot3.version>3.5.16</spring-boot3.version>
+    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <spring6.version>6.2.19</spring6.version>
     <lib-recur.version>0.17.1</lib-recur.version>
     <rfc5545-datetime.version>0.3</rfc5545-datetime.version>
     <selenium.version>4.53.0</selenium.version>
@@ -583,6 +587,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The libraries that neither the image nor its tests need. scripts/build sets image.only, so that building the
+           server downloads nothing for them. -->
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>!image.only</name>
+        </property>
+      </activation>
+      <modules>
+        <module>modules/outbox</module>
+        <module>modules/spring</module>
+        <module>modules/libraries</module>
+        <module>modules/libraries-boot4</module>
+      </modules>
+    </profile>
     <profile>
       <!-- When Maven runs on an older JDK, find a JDK 25 on this machine for javac, tests and jlink. Newer versions of
            the jar plugin run the older JDK's jar tool, which can't read our module-info.class; 3.0.2 only zips. -->

@@ -34,6 +34,11 @@
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-testkit</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>client</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The scheduler that the benchmarks compare against; PeerInstance runs it. -->
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>

@@ -1,0 +1,64 @@
+package io.scheduleddb.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.schema.JobDraft;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests `POST /jobs/batch?separate=true` over HTTP.
+final class SeparateCreatesTest {
+  private static final String PATH = "/jobs/batch?separate=true";
+  private static final String JOB =
+      "{\"id\":\"a\", \"timestamp\":\"2030-01-01T00:00:00Z\",\"payload\":[19.90,null]}";
+  private static final String ELEMENT = "{\"idempotency_key\":\"k\",\"job\":" + JOB + "}";
+
+  private final RunningServer server = RunningServer.serving();
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void anElementHasTheKeyTheFingerprintAndTheResultOfASingleRequest() {
+    String results = server.post(PATH, "[" + ELEMENT + "]").body();
+    JobDraft combined = server.scheduling.drafts.getLast();
+    String single =
+        server
+            .send(
+                server
+                    .request("/jobs")
+                    .header("Content-Type", "application/json")
+                    .header("Idempotency-Key", "k")
+                    .POST(BodyPublishers.ofString(JOB)))
+            .body();
+    JobDraft alone = server.scheduling.drafts.getLast();
+    assertEquals(alone.idempotencyKey(), combined.idempotencyKey());
+    assertEquals(alone.fingerprint(), combined.fingerprint());
+    assertTrue(results.contains("\"job\":" + single.strip()), results + single);
+  }
+
+  @Test
+  void anInvalidElementDoesNotAffectTheOthers() {
+    String results =
+        server
+            .post(PATH, "[" + JOB + ",{},{\"idempotency_key\":\"a\\\\0\",\"job\":{}}," + ELEMENT + "]")
+            .body();
+    assertTrue(results.contains("/1/job"), results);
+    assertTrue(results.contains("/2/idempotency_key"), results);
+    assertTrue(results.endsWith("\"created\":1,\"existing\":0,\"refused\":3}"), results);
+  }
+
+  @Test
+  void rejectsTooManyElementsAndConflictingOptions() {
+    String many = "[" + String.join(",", Collections.nCopies(1001, ELEMENT)) + "]";
+    assertEquals(413, server.post(PATH, many).statusCode());
+    assertEquals(400, server.post(PATH + "&atomic=true", "[" + ELEMENT + "]").statusCode());
+    assertEquals(400, server.post(PATH + "&dry_run=true", "[" + ELEMENT + "]").statusCode());
+    assertTrue(server.scheduling.drafts.isEmpty());
+  }
+}
