@@ -193,6 +193,13 @@ paths:
           in: query
           description: Validate each job and return its first scheduled time, without storing anything
           schema: {type: boolean, default: false}
+        - name: separate
+          in: query
+          description: |
+            For client libraries that combine concurrent calls. Each element is an object with the fields `job` and
+            `idempotency_key`, and is processed like a single request with that key. Each result includes the job.
+            At most 1,000 elements and 2 MB
+          schema: {type: boolean, default: false}
         - name: Idempotency-Key
           in: header
           description: Makes the whole batch safe to retry, as for a single job
@@ -2584,6 +2591,7 @@ components:
         id: {type: string}
         next_due: {type: string, format: date-time}
         revision: {type: integer, format: int64}
+        job: {$ref: '#/components/schemas/Job'}
         problem: {$ref: '#/components/schemas/Problem'}
     BatchResult:
       type: object

@@ -32,7 +32,8 @@ public final class AsyncJobs {
   }
 
   CompletableFuture<Job> create(NewJob job, boolean isAwaited, RequestOption... options) {
-    ApiRequest request = ApiRequest.post(JOBS).body(job.fields(requests.codec())).with(options).once();
+    ApiRequest request =
+        ApiRequest.post(JOBS).body(job.fields(requests.codec())).with(options).once();
     return batcher == null
         ? requests.send(request, AsyncJobs::job)
         : batcher.create(new PendingCreate(request, isAwaited));
@@ -63,7 +64,8 @@ public final class AsyncJobs {
   }
 
   private ApiRequest batch(Collection<NewJob> jobs) {
-    return ApiRequest.post("/jobs/batch").body(jobs.stream().map(job -> job.fields(requests.codec())).toList());
+    return ApiRequest.post("/jobs/batch")
+        .body(jobs.stream().map(job -> job.fields(requests.codec())).toList());
   }
 
   private static BatchResult result(ApiResponse response) {
@@ -106,13 +108,15 @@ public final class AsyncJobs {
 
   /** Runs {@link Jobs#replace} asynchronously. */
   public CompletableFuture<Job> replace(String id, NewJob job, RequestOption... options) {
-    return requests.send(ApiRequest.put(JOBS, id).body(job.fields(requests.codec())).with(options), AsyncJobs::job);
+    return requests.send(
+        ApiRequest.put(JOBS, id).body(job.fields(requests.codec())).with(options), AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#change} asynchronously. */
   public CompletableFuture<Job> change(String id, JobChange change, RequestOption... options) {
     return requests.send(
-        ApiRequest.patch(JOBS, id).body(change.fields(requests.codec())).with(options), AsyncJobs::job);
+        ApiRequest.patch(JOBS, id).body(change.fields(requests.codec())).with(options),
+        AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#pause(String, RequestOption...)} asynchronously. */

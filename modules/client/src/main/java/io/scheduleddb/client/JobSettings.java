@@ -108,8 +108,8 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /**
    * Sets the payload that the receiver gets.
    *
-   * @param value a map or {@link JsonObject}, a list, a string, a number, a boolean, or null; or any
-   *     object that the client's {@link PayloadCodec} can convert
+   * @param value a map or {@link JsonObject}, a list, a string, a number, a boolean, or null; or
+   *     any object that the client's {@link PayloadCodec} can convert
    */
   public T payload(@Nullable Object value) {
     return set("payload", value);

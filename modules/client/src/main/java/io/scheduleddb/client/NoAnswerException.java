@@ -31,7 +31,8 @@ public final class NoAnswerException extends RuntimeException {
   }
 
   static NoAnswerException of(ApiRequest request, HttpResult.Silence silence) {
-    boolean mayHaveSucceeded = (silence.mayHaveArrived() || request.mayHaveArrived()) && !request.isRead();
+    boolean mayHaveSucceeded =
+        (silence.mayHaveArrived() || request.mayHaveArrived()) && !request.isRead();
     String nodes =
         silence.failures().stream()
             .map(each -> each.node() + ": " + each.reason())

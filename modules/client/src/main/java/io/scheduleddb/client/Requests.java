@@ -1,6 +1,5 @@
 package io.scheduleddb.client;
 
-import java.util.function.Predicate;
 import io.scheduleddb.client.http.HttpCall;
 import io.scheduleddb.client.http.HttpResult;
 import io.scheduleddb.client.http.NodeClient;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests and converts their results to values or exceptions. */

@@ -240,7 +240,8 @@ public final class ScheduledDbClient {
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
       List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
       return new ScheduledDbClient(
-          new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit, codec), combinesCreates);
+          new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit, codec),
+          combinesCreates);
     }
   }
 }

@@ -214,7 +214,7 @@ class ClientRetryTest {
       AsyncJobs jobs = client(Duration.ofMinutes(1), node.url()).jobs().async();
       List<CompletableFuture<Job>> all = new ArrayList<>();
       for (int i = 0; i < 300; i++) {
-        all.add(jobs.create(ANY));
+        all.add(jobs.replace("a", ANY));
       }
       all.forEach(CompletableFuture::join);
       assertEquals(300, node.requests().size());
@@ -229,7 +229,7 @@ class ClientRetryTest {
       AsyncJobs jobs = client(Duration.ofMillis(500), node.url()).jobs().async();
       List<CompletableFuture<Job>> all = new ArrayList<>();
       for (int i = 0; i < 1000; i++) {
-        all.add(jobs.create(ANY));
+        all.add(jobs.replace("a", ANY));
       }
       for (CompletableFuture<Job> each : all) {
         Throwable thrown = assertThrows(CompletionException.class, each::join).getCause();

@@ -37,7 +37,11 @@ class CreateBatchingTest {
   private AsyncJobs busyClient(Function<Request, String> batches) throws Exception {
     node = new ScriptedNode(request -> isBatch(request) ? batches.apply(request) : single(request));
     AsyncJobs jobs =
-        ScheduledDbClient.builder(node.url()).timeLimit(Duration.ofMinutes(1)).build().jobs().async();
+        ScheduledDbClient.builder(node.url())
+            .timeLimit(Duration.ofMinutes(1))
+            .build()
+            .jobs()
+            .async();
     hanging.add(jobs.create(job("hangs")));
     hanging.add(jobs.create(job("hangs")));
     return jobs;
@@ -120,7 +124,8 @@ class CreateBatchingTest {
     assertOwnResults(createAll(jobs, "j"));
     for (CompletableFuture<Job> each : bad) {
       Throwable cause = assertThrows(CompletionException.class, each::join).getCause();
-      assertEquals("409: the ID is taken", assertInstanceOf(ApiException.class, cause).getMessage());
+      assertEquals(
+          "409: the ID is taken", assertInstanceOf(ApiException.class, cause).getMessage());
     }
   }
 

@@ -29,7 +29,8 @@ class PayloadCodecTest {
 
   @Test
   void everyRequestWithAPayloadUsesTheCodec() throws Exception {
-    try (ScriptedNode node = new ScriptedNode(ScriptedNode.response(200, "{\"payload\":{\"order\":7}}"))) {
+    try (ScriptedNode node =
+        new ScriptedNode(ScriptedNode.response(200, "{\"payload\":{\"order\":7}}"))) {
       Jobs jobs = ScheduledDbClient.builder(node.url()).payloadCodec(ORDERS).build().jobs();
       assertEquals(new Order(7), jobs.create(job).payload(Order.class, ORDERS));
       jobs.preview(job);
@@ -51,7 +52,8 @@ class PayloadCodecTest {
 
   @Test
   void withoutACodecTheErrorNamesTheRemedy() {
-    var thrown = assertThrows(IllegalArgumentException.class, () -> job.toJson(PayloadCodec.plain()));
+    var thrown =
+        assertThrows(IllegalArgumentException.class, () -> job.toJson(PayloadCodec.plain()));
     assertTrue(thrown.getMessage().contains("PayloadCodec"), thrown.getMessage());
     assertTrue(job.toString().contains("Order[id="), job.toString());
   }
@@ -60,6 +62,7 @@ class PayloadCodecTest {
   void thePlainCodecNeverRoundsAnInteger() {
     assertEquals(7, (Integer) Payloads.decode(7L, int.class, PayloadCodec.plain()));
     assertThrows(
-        IllegalArgumentException.class, () -> Payloads.decode(1L << 40, Integer.class, PayloadCodec.plain()));
+        IllegalArgumentException.class,
+        () -> Payloads.decode(1L << 40, Integer.class, PayloadCodec.plain()));
   }
 }

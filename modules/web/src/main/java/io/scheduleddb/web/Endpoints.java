@@ -47,7 +47,8 @@ final class Endpoints {
     Set<String> paged = Set.of("cursor", "limit", QueryParameters.CONSISTENCY);
     return List.of(
         Endpoint.post("/jobs", Set.of("dry_run"), JobWriteEndpoints::create),
-        Endpoint.post("/jobs/batch", Set.of("atomic", "dry_run"), BatchEndpoints::create),
+        Endpoint.post(
+            "/jobs/batch", Set.of("atomic", "dry_run", "separate"), BatchEndpoints::create),
         Endpoint.post("/jobs/bulk", BulkEndpoints.QUERY, BulkEndpoints::run),
         Endpoint.get("/jobs", JobListEndpoints.QUERY, JobListEndpoints::list),
         Endpoint.get("/jobs/{id}", consistency, JobReadEndpoints::job),

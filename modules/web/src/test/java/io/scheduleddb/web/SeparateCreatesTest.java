@@ -46,7 +46,9 @@ final class SeparateCreatesTest {
   void anInvalidElementDoesNotAffectTheOthers() {
     String results =
         server
-            .post(PATH, "[" + JOB + ",{},{\"idempotency_key\":\"a\\\\0\",\"job\":{}}," + ELEMENT + "]")
+            .post(
+                PATH,
+                "[" + JOB + ",{},{\"idempotency_key\":\"a\\\\0\",\"job\":{}}," + ELEMENT + "]")
             .body();
     assertTrue(results.contains("/1/job"), results);
     assertTrue(results.contains("/2/idempotency_key"), results);

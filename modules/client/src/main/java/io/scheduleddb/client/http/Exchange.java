@@ -161,7 +161,9 @@ final class Exchange {
     long left = Math.max(1, deadline - System.nanoTime());
     boolean canFailOver = call.isRepeatable() && client.nodes().size() > 1;
     return Duration.ofNanos(
-        canFailOver ? Math.min(left, call.timeLimit().toNanos() / ATTEMPTS_PER_TIME_LIMIT + 1) : left);
+        canFailOver
+            ? Math.min(left, call.timeLimit().toNanos() / ATTEMPTS_PER_TIME_LIMIT + 1)
+            : left);
   }
 
   private void responded(URI asked, HttpResponse<ResponseBody> response, long before) {

@@ -56,6 +56,9 @@ public final class BatchEndpoints {
   }
 
   public static ApiResponse create(ApiRequest exchange) {
+    if (exchange.query().bool("separate")) {
+      return new SeparateCreates(exchange).create();
+    }
     boolean dryRun = exchange.query().bool("dry_run");
     boolean atomic = exchange.query().bool("atomic");
     String value = exchange.qualifiedKey();

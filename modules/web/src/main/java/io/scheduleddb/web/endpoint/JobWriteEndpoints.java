@@ -54,6 +54,12 @@ public final class JobWriteEndpoints {
     return response.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
   }
 
+  /// Writes the job as the body of [#stored] has it.
+  static void write(JobService scheduling, Reply.Stored stored, JsonBuffer out) {
+    PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
+    JobWriter.write(stored.job(), outlook(scheduling, stored.job()), retry, out);
+  }
+
   /// Computes the job's upcoming scheduled times. If that is too expensive, computes only the next
   /// one instead of failing the request, because the job is already stored.
   private static Outlook outlook(JobService scheduling, Job job) {

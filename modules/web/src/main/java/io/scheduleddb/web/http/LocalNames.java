@@ -41,7 +41,7 @@ public final class LocalNames {
     return new JobDraft(values, draft.fingerprint(), draft.idempotencyKey(), namespaceName);
   }
 
-  static @Nullable String key(@Nullable String key, NamespaceName namespaceName) {
+  public static @Nullable String key(@Nullable String key, NamespaceName namespaceName) {
     return key == null || namespaceName.isDefault()
         ? key
         : namespaceName.value() + KEY_SEPARATOR + key;

@@ -8,6 +8,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ProblemWriter;
 import io.scheduleddb.web.json.JsonBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The response to a batch, with one result per job in request order. A result has the job's ID but
@@ -29,6 +30,20 @@ public final class BatchResponse {
   private @Nullable Problem unavailable;
 
   public void stored(int index, Reply.Stored stored) {
+    beginStored(index, stored);
+    out.close('}');
+  }
+
+  /// Adds a result that includes the whole job, unless the response has already become too large.
+  public void stored(int index, Reply.Stored stored, Consumer<JsonBuffer> job) {
+    beginStored(index, stored);
+    if (out.length() <= ABBREVIATE_AFTER_BYTES) {
+      job.accept(out.name("job"));
+    }
+    out.close('}');
+  }
+
+  private void beginStored(int index, Reply.Stored stored) {
     if (stored.created()) {
       created++;
     } else {
@@ -39,7 +54,7 @@ public final class BatchResponse {
     if (stored.job().nextDue() != null) {
       out.name("next_due").instant(stored.job().nextDue());
     }
-    out.name("revision").number(stored.job().revision()).close('}');
+    out.name("revision").number(stored.job().revision());
   }
 
   /// Adds the result of a dry run. Nothing is stored, so the result has an ID only if the client

@@ -44,7 +44,8 @@ public record KeyedJob(@Nullable String idempotencyKey, String json) {
   /// Accepts the same keys as the `Idempotency-Key` header.
   private static String key(JsonInput in) {
     String key = Scalars.text(in, MAX_KEY_LENGTH);
-    if (key.isBlank() || !key.chars().allMatch(c -> c >= ' ' && c < 0x7f && c != '"' && c != '\\')) {
+    if (key.isBlank()
+        || !key.chars().allMatch(c -> c >= ' ' && c < 0x7f && c != '"' && c != '\\')) {
       throw new InvalidFieldException(
           "must be 1 to 255 printable ASCII characters, without quotes or backslashes");
     }
