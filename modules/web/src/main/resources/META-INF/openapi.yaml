@@ -2276,8 +2276,8 @@ components:
           maxLength: 2048
           description: |
             The http or https URL to call. It must not contain credentials or a fragment. If it is
-            omitted, no call is made and each execution is `completed` when it is due. Required if
-            `queue` or another `webhook_` field is set
+            omitted, and the job has no `handler`, each execution is `completed` when it is due.
+            Required with the other `webhook_` fields. A job in a `queue` needs it or `handler`
         webhook_method: {type: string, description: 'The HTTP method (case-insensitive): `GET`, `POST`, `PUT`, `PATCH`, `DELETE` or `HEAD`. Default: `POST`'}
         webhook_headers:
           type: object
@@ -2315,7 +2315,29 @@ components:
             If set, each call carries an OpenID Connect token for this audience in
             `Authorization: Bearer`. Usually the receiver's URL
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
-        timeout: {type: string, description: 'The time limit for one attempt, from connecting to the end of the response. Range: 1 ms to 1 h. Default: `30s`'}
+        timeout: {type: string, description: 'The time limit for one call, from connecting to the end of the response. Range: 1 ms to 1 h. Default: `30s`'}
+        handler:
+          type: string
+          pattern: '^[A-Za-z0-9._~-]{1,128}$'
+          description: |
+            The name by which workers fetch the job from its `queue`, which is required. It replaces
+            `webhook_url` and the other settings of a call
+        completion:
+          type: string
+          enum: [response, callback]
+          description: |
+            What ends an attempt. `response`: the response to the call. `callback`: a 202 response
+            opens a lease, and the receiver reports the result later. Default: `response`
+        work_timeout:
+          type: string
+          description: |
+            The longest time that one lease lasts, `1h` by default. Requires `handler` or
+            `completion: callback`. Range: 1 s to 30 days
+        heartbeat_timeout:
+          type: string
+          description: |
+            A lease expires after this long without a heartbeat. The default is `1m` with `handler`,
+            and no limit with `completion: callback`. Requires one of the two. Range: 5 s to 24 h
         retry: {$ref: '#/components/schemas/RetryRequest'}
         delivery:
           type: string
@@ -2474,7 +2496,8 @@ components:
           description: |
             The failures to retry; any other failure is final. Accepts status codes (`404`), status
             classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
-            `connection_error`, `dns_error`, `tls_error`, `unknown`, 408, 425, 429 and `5xx`
+            `connection_error`, `dns_error`, `tls_error`, `unknown`, `lease_expired`, `work_failed`,
+            408, 425, 429 and `5xx`
     RetryPolicy:
       type: object
       additionalProperties: true
@@ -2525,7 +2548,11 @@ components:
         signing_secret: {type: string}
         oidc_audience: {type: string}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
-        timeout: {type: string, example: PT30S}
+        timeout: {type: string, example: PT30S, description: '`PT0S` if the job has a `handler`, because no call is made'}
+        handler: {type: string}
+        completion: {type: string, description: 'Omitted if the default applies'}
+        work_timeout: {type: string, example: PT30S}
+        heartbeat_timeout: {type: string, example: PT30S}
         retry: {$ref: '#/components/schemas/RetryPolicy'}
         delivery: {type: string}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
@@ -3413,7 +3440,7 @@ components:
         retry_after_ms: {type: integer, format: int64, description: The delay that the receiver requested with `Retry-After`}
         response_time_ms: {type: integer, format: int64}
         response_excerpt: {type: string}
-        error_type: {type: string, x-extensible-enum: [timeout, connection_error, dns_error, tls_error, http_error, blocked, cancelled, unknown], description: '`timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled` or `unknown`'}
+        error_type: {type: string, x-extensible-enum: [timeout, connection_error, dns_error, tls_error, http_error, blocked, cancelled, unknown, lease_expired, work_failed], description: '`timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled` or `unknown`'}
         error_message: {type: string}
     Probe:
       type: object

@@ -42,6 +42,7 @@ import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -390,7 +391,11 @@ public final class Commands {
             time(),
             random.nextInt(600),
             maybe(this::text),
-            maybe(() -> any(ErrorType.values())),
+            maybe(() ->
+                any(
+                    Arrays.stream(ErrorType.values())
+                        .filter(error -> !error.isOfLease())
+                        .toArray(ErrorType[]::new))),
             maybe(this::text),
             maybe(this::span)),
         span());

@@ -95,6 +95,17 @@ class LogFormatTest {
   }
 
   @Test
+  void retryingTheFailuresOfLeasesByNameRequiresFormat18() {
+    for (String cause : List.of("lease_expired", "work_failed")) {
+      assertEquals(
+          18,
+          LogFormat.of(
+              new Command.CreateJob(LogSamples.retrying(cause), Instant.EPOCH, null, null)),
+          cause);
+    }
+  }
+
+  @Test
   void aNamespaceDoesNotHideTheFormatOfNewerFields() {
     for (String sample : List.of("create-job-oauth", "create-job-binary")) {
       Command.CreateJob create = (Command.CreateJob) LogSamples.all().get(sample);

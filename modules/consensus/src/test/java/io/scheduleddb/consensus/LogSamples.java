@@ -16,6 +16,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeRule;
@@ -60,6 +61,8 @@ public final class LogSamples {
   private static final JobId ID = new JobId("order-17.retry~a_b");
   private static final SlotEntry ENTRY =
       new SlotEntry(179_000_000L, TIME, 42, TIME.minusMillis(7), 3);
+  private static final LeaseTerms LEASE =
+      new LeaseTerms(Duration.ofHours(2), Duration.ofSeconds(30));
   private static final Target.Http TARGET =
       new Target.Http(
           "https://receiver.example.com/hooks",
@@ -151,6 +154,27 @@ public final class LogSamples {
     all.put("create-job-retry-on-nothing", new Command.CreateJob(retrying(), TIME, null, null));
     all.put("create-job-uncalled", new Command.CreateJob(uncalled(), TIME, null, null));
     all.put("create-job-signed", new Command.CreateJob(signed(), TIME, null, null));
+    all.put(
+        "create-job-worker",
+        new Command.CreateJob(
+            inLine().with(new Target.Worker("resize", "{}", LEASE)), TIME, null, null));
+    all.put(
+        "create-job-callback",
+        new Command.CreateJob(
+            full()
+                .with(
+                    new Target.Http(
+                        TARGET.url(),
+                        "POST",
+                        List.of(),
+                        null,
+                        Target.Body.ENVELOPE,
+                        TARGET.timeout(),
+                        Target.Proof.NONE,
+                        LEASE)),
+            TIME,
+            null,
+            null));
     all.put("create-job-binary", new Command.CreateJob(binary(), TIME, null, null));
     all.put(
         "create-job-oauth",
@@ -597,7 +621,7 @@ public final class LogSamples {
         null);
   }
 
-  private static JobSpec retrying(String... causes) {
+  static JobSpec retrying(String... causes) {
     JobSpec full = full();
     return new JobSpec(
         ID,

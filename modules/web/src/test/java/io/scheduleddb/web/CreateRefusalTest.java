@@ -161,6 +161,10 @@ final class CreateRefusalTest {
         row("on_success", "[]", "a URL, or an object with url"),
         row("pause_after_failures", "0", "from 1 to 1000"),
         row("payload_base64", "\"a b\"", "not valid base64"),
+        row("handler", "1", "a string"),
+        row("completion", "\"later\"", "callback"),
+        row("work_timeout", "\"31d\"", "must be"),
+        row("heartbeat_timeout", "\"1s\"", "must be"),
         row("oauth2", "1", "an object with token_url"),
         row("oidc_audience", "\" \"", "must not be empty"),
         row("concurrency_key", "\" \"", "must not be empty"),
@@ -250,7 +254,7 @@ final class CreateRefusalTest {
             "32 levels"),
         List.of(
             "{\"timestamp\":1,\"queue\":\"q\"}",
-            "\"pointer\":\"/webhook_url\",\"detail\":\"is required for a job in a queue\""),
+            "\"pointer\":\"/webhook_url\",\"detail\":\"is required for a job in a queue, unless"),
         List.of(
             "{\"timestamp\":1,\"webhook_method\":\"PUT\"}",
             "\"pointer\":\"/webhook_url\",\"detail\":\"is required with webhook_method"),

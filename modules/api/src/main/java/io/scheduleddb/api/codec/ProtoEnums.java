@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Target.Body;
+import io.scheduleddb.api.job.Target.Completion;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
 import java.util.List;
@@ -25,6 +26,8 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(Guarantee.AT_LEAST_ONCE, Guarantee.AT_MOST_ONCE));
   public static final ProtoEnums<Body> BODY =
       new ProtoEnums<>(List.of(Body.ENVELOPE, Body.RAW, Body.BASE64));
+  public static final ProtoEnums<Completion> COMPLETION =
+      new ProtoEnums<>(List.of(Completion.RESPONSE, Completion.CALLBACK));
   public static final ProtoEnums<Dialect> DIALECT =
       new ProtoEnums<>(List.of(Dialect.UNIX, Dialect.QUARTZ, Dialect.SPRING));
   public static final ProtoEnums<DstRules.Gap> DST_GAP =
@@ -52,7 +55,9 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
               ErrorType.HTTP_ERROR,
               ErrorType.BLOCKED,
               ErrorType.CANCELLED,
-              ErrorType.UNKNOWN));
+              ErrorType.UNKNOWN,
+              ErrorType.LEASE_EXPIRED,
+              ErrorType.WORK_FAILED));
 
   public static final ProtoEnums<SlotEntry.Origin> ORIGIN =
       new ProtoEnums<>(

@@ -19,7 +19,16 @@ public enum ErrorType {
   /// The call was aborted, for example by a shutdown.
   CANCELLED,
   /// Any other error.
-  UNKNOWN;
+  UNKNOWN,
+  /// The lease reached its `work_timeout` or `heartbeat_timeout`.
+  LEASE_EXPIRED,
+  /// The holder of the lease reported a failure.
+  WORK_FAILED;
+
+  /// Returns whether only a lease can fail in this way.
+  public boolean isOfLease() {
+    return this == LEASE_EXPIRED || this == WORK_FAILED;
+  }
 
   /// Returns the name used in the API.
   public String text() {

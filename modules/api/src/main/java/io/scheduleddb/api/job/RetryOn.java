@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /// @param causes status codes (`404`), classes or ranges of them (`5xx`, `50x`, `500-504`), names
 ///   of [ErrorType]s, or [#USUAL]
 public record RetryOn(List<String> causes) {
-  /// The keyword for the default causes: calls without a complete response, 408, 425, 429 and 5xx.
+  /// The keyword for the default causes: calls without a complete response, 408, 425, 429, 5xx, and
+  /// leases that fail or expire.
   public static final String USUAL = "default";
 
   /// The error types that can be listed: those that have no status code and may be transient.
@@ -22,7 +23,9 @@ public record RetryOn(List<String> causes) {
               ErrorType.CONNECTION_ERROR,
               ErrorType.DNS_ERROR,
               ErrorType.TLS_ERROR,
-              ErrorType.UNKNOWN)
+              ErrorType.UNKNOWN,
+              ErrorType.LEASE_EXPIRED,
+              ErrorType.WORK_FAILED)
           .map(ErrorType::text)
           .collect(Collectors.toUnmodifiableSet());
 
@@ -35,6 +38,12 @@ public record RetryOn(List<String> causes) {
   public RetryOn {
     causes = List.copyOf(causes);
     causes.forEach(cause -> Invariant.check(isCause(cause), "cause of a retry", cause));
+  }
+
+  /// Returns whether a failure of a lease is listed by name.
+  public boolean namesLeaseError() {
+    return causes.contains(ErrorType.LEASE_EXPIRED.text())
+        || causes.contains(ErrorType.WORK_FAILED.text());
   }
 
   /// Returns the single-line form that is stored.
@@ -79,7 +88,8 @@ public record RetryOn(List<String> causes) {
 
   private static boolean isRetriedByDefault(ErrorType error, int status) {
     return switch (error) {
-      case TIMEOUT, CONNECTION_ERROR, DNS_ERROR, TLS_ERROR, UNKNOWN -> true;
+      case TIMEOUT, CONNECTION_ERROR, DNS_ERROR, TLS_ERROR, UNKNOWN, LEASE_EXPIRED, WORK_FAILED ->
+          true;
       case HTTP_ERROR -> status == 408 || status == 425 || status == 429 || status >= 500;
       case BLOCKED, CANCELLED -> false;
     };

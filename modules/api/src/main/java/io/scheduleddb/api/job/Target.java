@@ -15,7 +15,8 @@ public sealed interface Target {
   /// Returns the job's data, or null if it has none.
   @Nullable String payload();
 
-  /// Returns the limit for one call, from connecting to the end of the response; 1 ms to 1 h.
+  /// Returns the limit for one call, from connecting to the end of the response: 1 ms to 1 h, or
+  /// zero for a worker.
   Duration timeout();
 
   /// Returns the authentication settings. Their signing secret also signs the job's notifications.
@@ -29,6 +30,17 @@ public sealed interface Target {
   /// Returns the request headers, which are empty if the job makes no call.
   default List<Header> headers() {
     return List.of();
+  }
+
+  /// Returns the limits of the job's leases, or null if its attempts never become leases.
+  default @Nullable LeaseTerms lease() {
+    return null;
+  }
+
+  /// Returns the longest time that one attempt can take, including its lease.
+  default Duration attemptLimit() {
+    LeaseTerms lease = lease();
+    return lease == null ? timeout() : timeout().plus(lease.workTimeout());
   }
 
   /// Returns a copy without the payload and the headers.
@@ -47,11 +59,33 @@ public sealed interface Target {
     }
   }
 
+  /// A worker fetches each attempt from the job's queue.
+  ///
+  /// @param handler the name by which workers select the job
+  /// @param payload JSON text, or null if there is none
+  record Worker(String handler, @Nullable String payload, LeaseTerms lease) implements Target {
+    @Override
+    public Duration timeout() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public Proof proof() {
+      return Proof.NONE;
+    }
+
+    @Override
+    public Worker bare() {
+      return new Worker(handler, null, lease);
+    }
+  }
+
   /// The HTTP request that a job makes.
   ///
   /// @param url an absolute `http` or `https` URL with a host
   /// @param headers sent unchanged and in order; names and values never contain CR, LF or NUL
   /// @param payload JSON text, or base64 if `body` is [Body#BASE64]; null if there is none
+  /// @param lease the limits of the lease that a 202 response opens, or null if 202 is a success
   record Http(
       String url,
       String method,
@@ -59,11 +93,24 @@ public sealed interface Target {
       @Nullable String payload,
       Body body,
       Duration timeout,
-      Proof proof)
+      Proof proof,
+      @Nullable LeaseTerms lease)
       implements Target {
     public Http {
       headers = List.copyOf(headers);
       Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);
+    }
+
+    /// Creates a request whose response is its result.
+    public Http(
+        String url,
+        String method,
+        List<Header> headers,
+        @Nullable String payload,
+        Body body,
+        Duration timeout,
+        Proof proof) {
+      this(url, method, headers, payload, body, timeout, proof, null);
     }
 
     /// Creates a request with no authentication settings.
@@ -84,7 +131,7 @@ public sealed interface Target {
 
     /// Returns a copy with a different URL, headers and payload.
     public Http with(String url, List<Header> headers, @Nullable String payload) {
-      return new Http(url, method, headers, payload, body, timeout, proof);
+      return new Http(url, method, headers, payload, body, timeout, proof, lease);
     }
 
     /// Returns a copy with one more header.
@@ -95,7 +142,7 @@ public sealed interface Target {
     /// Returns a copy with these OAuth credentials.
     public Http with(@Nullable OAuthClient oauth) {
       Proof other = new Proof(proof.secret, proof.audience, oauth);
-      return new Http(url, method, headers, payload, body, timeout, other);
+      return new Http(url, method, headers, payload, body, timeout, other, lease);
     }
 
     @Override
@@ -169,6 +216,14 @@ public sealed interface Target {
     private static boolean isClean(String text) {
       return text.indexOf('\r') < 0 && text.indexOf('\n') < 0 && text.indexOf(0) < 0;
     }
+  }
+
+  /// What ends an attempt of an [Http] target.
+  enum Completion {
+    /// The response.
+    RESPONSE,
+    /// After a 202 response, a later report from the receiver. Any other response ends the attempt.
+    CALLBACK
   }
 
   /// The format of the request body.

@@ -139,8 +139,8 @@ public final class LogFormat {
   }
 
   private static int of(JobSpec spec) {
-    if (!spec.notices().isPlain()) {
-      return of(spec.notices());
+    if (!spec.notices().isPlain() || spec.retry().on().namesLeaseError()) {
+      return RELEASE_1_1;
     }
     boolean plain =
         spec.id().namespace().isDefault()

@@ -9,6 +9,7 @@ import static io.scheduleddb.api.schema.JobPart.TARGET;
 
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The single definition of every job field: its type, its description, and its location in a
@@ -325,8 +327,8 @@ public final class JobSchema {
               .reply("Omitted, like the other `webhook_` fields, if the job makes no call"),
           """
           The http or https URL to call. It must not contain credentials or a fragment. If it is
-          omitted, no call is made and each execution is `completed` when it is due. Required if
-          `queue` or another `webhook_` field is set\
+          omitted, and the job has no `handler`, each execution is `completed` when it is due.
+          Required with the other `webhook_` fields. A job in a `queue` needs it or `handler`\
           """);
 
   public static final JobField<String> WEBHOOK_METHOD =
@@ -420,8 +422,54 @@ public final class JobSchema {
           row("timeout", new FieldType.Span(MILLISECOND, HOUR))
               .from(spec -> spec.target().timeout())
               .required(TARGET, 6, 1)
-              .standard("30s"),
-          "The time limit for one attempt, from connecting to the end of the response");
+              .standard("30s")
+              .reply("`PT0S` if the job has a `handler`, because no call is made"),
+          "The time limit for one call, from connecting to the end of the response");
+
+  public static final JobField<String> HANDLER =
+      add(
+          row("handler", new FieldType.Name())
+              .from(spec -> spec.target() instanceof Target.Worker worker ? worker.handler() : null)
+              .optional(TARGET, 12, 18),
+          """
+          The name by which workers fetch the job from its `queue`, which is required. It replaces
+          `webhook_url` and the other settings of a call\
+          """);
+
+  public static final JobField<Target.Completion> COMPLETION =
+      add(
+          row("completion", new FieldType.Choice<>(ProtoEnums.COMPLETION))
+              .from(spec ->
+                  spec.target() instanceof Target.Http http && http.lease() != null
+                      ? Target.Completion.CALLBACK
+                      : null)
+              .optional(TARGET, 13, 18)
+              .standard("response")
+              .reply("Omitted if the default applies"),
+          """
+          What ends an attempt. `response`: the response to the call. `callback`: a 202 response
+          opens a lease, and the receiver reports the result later\
+          """);
+
+  public static final JobField<Duration> WORK_TIMEOUT =
+      add(
+          row("work_timeout", new FieldType.Span(Duration.ofSeconds(1), Duration.ofDays(30)))
+              .from(spec -> lease(spec, LeaseTerms::workTimeout))
+              .optional(TARGET, 14, 18),
+          """
+          The longest time that one lease lasts, `1h` by default. Requires `handler` or
+          `completion: callback`\
+          """);
+
+  public static final JobField<Duration> HEARTBEAT_TIMEOUT =
+      add(
+          row("heartbeat_timeout", new FieldType.Span(Duration.ofSeconds(5), DAY))
+              .from(spec -> lease(spec, LeaseTerms::heartbeatTimeout))
+              .optional(TARGET, 15, 18),
+          """
+          A lease expires after this long without a heartbeat. The default is `1m` with `handler`,
+          and no limit with `completion: callback`. Requires one of the two\
+          """);
 
   public static final JobField<Long> MAX_ATTEMPTS =
       add(
@@ -489,7 +537,8 @@ public final class JobSchema {
           """
           The failures to retry; any other failure is final. Accepts status codes (`404`), status
           classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
-          `connection_error`, `dns_error`, `tls_error`, `unknown`, 408, 425, 429 and `5xx`\
+          `connection_error`, `dns_error`, `tls_error`, `unknown`, `lease_expired`, `work_failed`,
+          408, 425, 429 and `5xx`\
           """);
 
   public static final JobField<Guarantee> DELIVERY =
@@ -611,6 +660,12 @@ public final class JobSchema {
       case Schedule.EveryPeriod every -> every.dst();
       default -> DstRules.UNSPECIFIED;
     };
+  }
+
+  private static @Nullable Duration lease(
+      JobSpec spec, Function<LeaseTerms, @Nullable Duration> limit) {
+    LeaseTerms terms = spec.target().lease();
+    return terms == null ? null : limit.apply(terms);
   }
 
   private static Target.Body body(JobSpec spec) {

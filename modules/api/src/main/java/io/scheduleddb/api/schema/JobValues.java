@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -127,6 +128,11 @@ public final class JobValues {
   }
 
   private Target target() {
+    String handler = get(JobSchema.HANDLER);
+    if (handler != null) {
+      return new Target.Worker(
+          handler, get(JobSchema.PAYLOAD), lease(LeaseTerms.DEFAULT_HEARTBEAT_TIMEOUT));
+    }
     String url = get(JobSchema.WEBHOOK_URL);
     Duration timeout = required(JobSchema.TIMEOUT);
     if (url == null) {
@@ -140,7 +146,15 @@ public final class JobValues {
         base64 == null ? get(JobSchema.PAYLOAD) : base64,
         base64 == null ? required(JobSchema.WEBHOOK_BODY) : Target.Body.BASE64,
         timeout,
-        proof());
+        proof(),
+        get(JobSchema.COMPLETION) == Target.Completion.CALLBACK ? lease(null) : null);
+  }
+
+  private LeaseTerms lease(@Nullable Duration defaultHeartbeatTimeout) {
+    Duration heartbeatTimeout = get(JobSchema.HEARTBEAT_TIMEOUT);
+    return new LeaseTerms(
+        get(JobSchema.WORK_TIMEOUT, LeaseTerms.DEFAULT_WORK_TIMEOUT),
+        heartbeatTimeout == null ? defaultHeartbeatTimeout : heartbeatTimeout);
   }
 
   private Target.Proof proof() {

@@ -285,7 +285,9 @@ public final class DueEntryProcessor {
     boolean delivers =
         decision instanceof DispatchDecision.Deliver
             || decision instanceof DispatchDecision.CatchUp;
-    if (delivers && standing != null && !QueueGate.isAdmitted(standing, job, now)) {
+    if (delivers && job.spec().target() instanceof Target.Worker) {
+      entries.block(entry);
+    } else if (delivers && standing != null && !QueueGate.isAdmitted(standing, job, now)) {
       enqueue(entry, job, grant, index);
     } else if (delivers && job.spec().target() instanceof Target.None) {
       complete(entry, job, grant, index);

@@ -58,7 +58,7 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
   private @Nullable Instant before(
       Instant following, Instant at, JobSpec spec, Attempt.Result result) {
     Instant now = result.endedAt();
-    Instant latest = following.minus(spec.target().timeout());
+    Instant latest = following.minus(spec.target().attemptLimit());
     if (!at.isAfter(latest)) {
       return at;
     }

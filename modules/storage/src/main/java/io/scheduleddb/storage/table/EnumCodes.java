@@ -104,6 +104,8 @@ final class EnumCodes<E extends Enum<E>> {
                 case BLOCKED -> 5;
                 case CANCELLED -> 6;
                 case UNKNOWN -> 7;
+                case LEASE_EXPIRED -> 8;
+                case WORK_FAILED -> 9;
               });
 
   static final EnumCodes<QueueTicket.Stage> STAGE =

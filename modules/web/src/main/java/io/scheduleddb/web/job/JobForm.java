@@ -1,7 +1,5 @@
 package io.scheduleddb.web.job;
 
-import io.scheduleddb.api.job.OAuthClient;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -16,6 +14,7 @@ import io.scheduleddb.web.json.LocalInstants;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.json.TimeValue;
+import jakarta.json.stream.JsonParser.Event;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,10 +38,19 @@ public final class JobForm {
 
   private String interval = "";
 
+  /// Whether `timeout` is `PT0S`, which responses show for a job with a handler.
+  private boolean hasZeroTimeout;
+
   /// Reads the input's current value into `field`.
   <T> void take(JobField<T> field, JsonInput in) {
     if (field.type() instanceof FieldType.Moment) {
       times.put(field, Scalars.time(in));
+      return;
+    }
+    if (field == JobSchema.TIMEOUT
+        && in.event() == Event.VALUE_STRING
+        && in.text().equals("PT0S")) {
+      hasZeroTimeout = true;
       return;
     }
     values.set(field, JobValueReader.read(field.type(), in));
@@ -105,9 +113,7 @@ public final class JobForm {
     } else {
       deferredErrors.forEach(errors::add);
     }
-    checkCall(errors);
-    checkBinaryPayload(errors);
-    checkOAuth(errors);
+    new TargetValidator(values, errors).run(hasZeroTimeout);
     if (times.get(JobSchema.TIMESTAMP) instanceof TimeValue.Day) {
       errors.add("/timestamp", "is a date without a time; add one, such as T09:00");
     }
@@ -153,51 +159,6 @@ public final class JobForm {
     if (!values.get(JobSchema.TYPE, true)) {
       values.set(JobSchema.CRON_EXPRESSION, null);
       times.remove(JobSchema.LAST_DATE);
-    }
-  }
-
-  private void checkOAuth(FieldErrors errors) {
-    if (!isSet(JobSchema.OAUTH2)) {
-      return;
-    }
-    if (isSet(JobSchema.OIDC_AUDIENCE)) {
-      errors.add("/oauth2", "can't be combined with oidc_audience; set only one of them");
-    } else if (OAuthClient.hasAuthorization(values.get(JobSchema.WEBHOOK_HEADERS, List.of()))) {
-      errors.add("/oauth2", "can't be combined with an Authorization header in webhook_headers");
-    }
-  }
-
-  private void checkBinaryPayload(FieldErrors errors) {
-    if (!isSet(JobSchema.PAYLOAD_BASE64)) {
-      return;
-    }
-    // Generated clients send `payload: null` for a payload that isn't set.
-    if (!values.get(JobSchema.PAYLOAD, JobPatch.JSON_NULL).equals(JobPatch.JSON_NULL)) {
-      errors.add("/payload_base64", "can't be combined with payload; set only one of them");
-    }
-    if (values.get(JobSchema.WEBHOOK_BODY) == Target.Body.ENVELOPE) {
-      errors.add(
-          "/webhook_body", "must be raw or omitted, because payload_base64 is the whole body");
-    }
-  }
-
-  /// A job without a URL makes no calls. Other call settings would then have no effect, so the URL
-  /// was most likely forgotten.
-  private void checkCall(FieldErrors errors) {
-    if (isSet(JobSchema.WEBHOOK_URL) || errors.hasError("webhook_url")) {
-      return;
-    }
-    if (isSet(JobSchema.QUEUE)) {
-      errors.add("/webhook_url", "is required for a job in a queue");
-    } else if (isSet(JobSchema.OAUTH2)) {
-      errors.add("/webhook_url", "is required with oauth2");
-    } else if (isSet(JobSchema.PAYLOAD_BASE64)) {
-      errors.add("/webhook_url", "is required with payload_base64");
-    } else if (isSet(JobSchema.WEBHOOK_METHOD)
-        || isSet(JobSchema.WEBHOOK_BODY)
-        || !values.get(JobSchema.WEBHOOK_HEADERS, List.of()).isEmpty()) {
-      errors.add(
-          "/webhook_url", "is required with webhook_method, webhook_headers or webhook_body");
     }
   }
 }

@@ -32,16 +32,33 @@ public final class JobPatch {
     job.keySet().removeIf(name -> !JobFields.TABLE.containsKey(name) || name.equals("type"));
     Map<String, Object> changes = read(patch);
     SchedulePatch.removeReplacedSchedule(job, changes);
-    if (JSON_NULL.equals(changes.get("webhook_url"))) {
-      // Removing the URL also removes the other call settings.
-      job.keySet().removeIf(name -> name.startsWith("webhook_"));
-      job.remove("payload_base64");
-      job.remove("oauth2");
-    }
+    removeReplacedTarget(job, changes);
     removeReplacedPayload(job, changes);
     StringBuilder merged = new StringBuilder();
     write(merge(job, changes), merged);
     return merged.toString();
+  }
+
+  /// Removes the settings that no longer apply if the patch removes the URL, or switches between a
+  /// call, a callback and a worker.
+  private static void removeReplacedTarget(Map<String, Object> job, Map<String, Object> changes) {
+    if (JSON_NULL.equals(changes.get("webhook_url"))) {
+      job.keySet().removeIf(name -> name.startsWith("webhook_"));
+      job.keySet().removeAll(List.of("payload_base64", "oauth2", "completion"));
+    }
+    if (!JSON_NULL.equals(changes.getOrDefault("handler", JSON_NULL))) {
+      TargetValidator.CALL_FIELDS.forEach(field -> job.remove(field.name()));
+    } else if (job.containsKey("handler")
+        && (changes.containsKey("handler")
+            || !JSON_NULL.equals(changes.getOrDefault("webhook_url", JSON_NULL)))) {
+      job.keySet().removeAll(List.of("handler", "timeout"));
+    }
+    Object handler = changes.getOrDefault("handler", job.getOrDefault("handler", JSON_NULL));
+    Object completion =
+        changes.getOrDefault("completion", job.getOrDefault("completion", JSON_NULL));
+    if (JSON_NULL.equals(handler) && !completion.toString().equalsIgnoreCase("\"callback\"")) {
+      TargetValidator.LEASE_FIELDS.forEach(field -> job.remove(field.name()));
+    }
   }
 
   /// A job has one payload, so setting either kind removes the other.

@@ -45,7 +45,7 @@ final class RetryOnParser {
     if (!RetryOn.isCause(cause)) {
       throw new InvalidFieldException(
           "must be a status from 300 to 599 (404), a class (\"5xx\") or a range (\"500-504\"), timeout, "
-              + "connection_error, dns_error, tls_error, unknown or default, not \""
+              + "connection_error, dns_error, tls_error, unknown, lease_expired, work_failed or default, not \""
               + text
               + "\"");
     }

@@ -97,6 +97,7 @@ final class BinaryPayloadTest {
     assertEquals("[1]", json.payload());
     assertEquals(Target.Body.RAW, json.body());
     assertNull(patched(field("QQ=="), "\"payload_base64\":null").payload());
-    assertNull(patched(field("QQ=="), "\"webhook_url\":null").payload());
+    String uncalled = JobPatch.apply("{\"webhook_url\":null}", stored(job(field("QQ=="))));
+    assertNull(stored(uncalled).target().payload());
   }
 }
