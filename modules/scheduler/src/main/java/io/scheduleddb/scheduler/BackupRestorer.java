@@ -1,7 +1,9 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
+import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -79,7 +81,7 @@ public final class BackupRestorer {
       // Recording an outcome can store the job's next occurrence, which may be overdue too, or
       // release a waiting occurrence. Repeat until nothing changes.
       boolean past = settles(() -> forEachSlot(this::settle));
-      more = past || settles(() -> settle(options.slots().of(FarFuture.PARKED)));
+      more = past || settles(() -> settle(options.slots().of(PARKED.encoded())));
     }
     return unknown;
   }
@@ -145,7 +147,7 @@ public final class BackupRestorer {
   private boolean mayHaveStarted(SlotEntry entry, Job job) {
     boolean soon = !entry.at().isAfter(now.plus(QueuePromoter.AHEAD));
     boolean planned = entry.at().equals(job.spec().startOf(entry.due()));
-    return !entry.at().isAfter(now) || (soon && !planned) || entry.isParked() || entry.isInLine();
+    return !entry.at().isAfter(now) || (soon && !planned) || entry.state() instanceof Untimed;
   }
 
   /// Returns the command that records `unknown` for an entry, and for up to 1,000 later due times

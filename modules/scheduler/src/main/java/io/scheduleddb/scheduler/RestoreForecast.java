@@ -1,8 +1,10 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -87,7 +89,7 @@ public final class RestoreForecast {
     RestoreForecast forecast = new RestoreForecast(store, now);
     Slots slots = new Slots(slotGap.toMillis());
     forecast.scan(Long.MIN_VALUE, now);
-    forecast.scan(slots.of(FarFuture.IN_LINE), FarFuture.PARKED);
+    forecast.scan(slots.of(QUEUED.encoded()), PARKED.encoded());
     return forecast;
   }
 
@@ -133,7 +135,8 @@ public final class RestoreForecast {
       Policies policies = job.spec().policies();
       Duration late = lateness(job, entry.due());
       boolean skipped = policies.misfire() == Policies.Misfire.SKIP && MisfireRules.isBacklog(late);
-      boolean missed = (skipped && !entry.isInLine()) || MisfireRules.isTooOld(policies, late);
+      boolean missed =
+          (skipped && entry.state() != QUEUED) || MisfireRules.isTooOld(policies, late);
       add(missed ? Kind.MISSED : Kind.ONE_TIME, job, 1);
     }
   }

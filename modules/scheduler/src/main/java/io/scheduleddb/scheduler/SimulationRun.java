@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -177,7 +179,7 @@ final class SimulationRun {
   private Instant idleUntil(long job) {
     Instant start =
         store.reader().entries(job).stream()
-            .map(entry -> entry.isInLine() ? nextQueueStart(job) : entry.at())
+            .map(entry -> entry.state() == QUEUED ? nextQueueStart(job) : entry.at())
             .filter(at -> at.isAfter(now))
             .min(Instant::compareTo)
             .orElse(Instant.MAX);

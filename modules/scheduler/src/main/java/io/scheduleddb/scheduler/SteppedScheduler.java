@@ -1,11 +1,12 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
@@ -200,7 +201,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
 
   private @Nullable DueJob upcomingEntries() {
     SlotEntry last =
-        new SlotEntry(slots.of(now), now, Long.MAX_VALUE, FarFuture.PARKED, Integer.MAX_VALUE);
+        new SlotEntry(slots.of(now), now, Long.MAX_VALUE, PARKED.encoded(), Integer.MAX_VALUE);
     List<DueJob> nextAttempt = store.reader().upcomingEntries(last, 1, 1);
     return nextAttempt.isEmpty() ? null : nextAttempt.getFirst();
   }

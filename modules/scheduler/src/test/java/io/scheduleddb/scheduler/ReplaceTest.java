@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -79,7 +80,7 @@ class ReplaceTest {
   /// These instants are also the placeholders for parked and queued entries.
   @Test
   void aJobThatIsDueAtTheEndOfTimeDoesNotStartWhenItIsReplaced() {
-    for (Instant end : List.of(FarFuture.PARKED, FarFuture.IN_LINE)) {
+    for (Instant end : List.of(PARKED.encoded(), QUEUED.encoded())) {
       simulation.apply(JobSamples.once("r", end));
       replace(JobSamples.draft("r", end));
       simulation.advance(seconds(5));

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.storage.StoreSamples.T0;
 import static io.scheduleddb.storage.StoreSamples.at;
 import static io.scheduleddb.storage.StoreSamples.attempt;
@@ -15,7 +16,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -34,8 +34,8 @@ class RedeliveryStoreTest extends StoreContract {
     insert(hourly(1));
     SlotEntry.Cause cause = new SlotEntry.Cause(SlotEntry.Origin.BACKFILLED, null, 0, null);
     SlotEntry later = new SlotEntry(6, at(60), 1, at(20), 1, cause);
-    SlotEntry first = new SlotEntry(9, FarFuture.PARKED, 1, at(10), 1, cause);
-    SlotEntry second = new SlotEntry(9, FarFuture.PARKED, 1, at(15), 1, cause);
+    SlotEntry first = new SlotEntry(9, PARKED.encoded(), 1, at(10), 1, cause);
+    SlotEntry second = new SlotEntry(9, PARKED.encoded(), 1, at(15), 1, cause);
     write(writer -> {
       writer.put(entry(6, 1));
       writer.put(second);

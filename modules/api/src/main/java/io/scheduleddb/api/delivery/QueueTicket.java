@@ -45,6 +45,13 @@ public record QueueTicket(
     }
   }
 
+  /// Returns the ticket of an entry that isn't queued yet.
+  public static QueueTicket ahead(
+      SlotEntry entry, QueuePlacement placement, Instant since, boolean tried) {
+    return new QueueTicket(
+        entry.job(), entry.due(), placement, since, entry.at(), Stage.AHEAD, tried);
+  }
+
   /// Returns the sort key among waiting occurrences; the lowest starts first. Each priority level
   /// is worth [#STEP] of waiting, so low priorities can't starve.
   public long rank() {

@@ -1,7 +1,6 @@
 package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.Invariant;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Policies.Overlap;
 import java.time.Instant;
 import java.util.Locale;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param slot the slot that contains `at`
 /// @param at the planned start. This is the scheduled time plus jitter, or the time of a retry, or
 ///   the time when the entry was written if the attempt was already due. While the start is
-///   unknown, it is [FarFuture#PARKED] or [FarFuture#IN_LINE].
+///   unknown, it encodes the [#state].
 /// @param job the job's number
 /// @param due the scheduled time; together with `job`, it identifies the occurrence
 /// @param attempt 1 for the first attempt
@@ -95,14 +94,13 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     return attempt == cause.before() + 1;
   }
 
-  /// Returns whether the entry is waiting for an earlier occurrence of its job to end.
-  public boolean isParked() {
-    return at.equals(FarFuture.PARKED);
+  public OccurrenceState state() {
+    return OccurrenceState.decode(at);
   }
 
-  /// Returns whether the entry is waiting for its queue or concurrency key.
-  public boolean isInLine() {
-    return at.equals(FarFuture.IN_LINE);
+  /// Returns a copy with the given cause.
+  public SlotEntry with(Cause cause) {
+    return new SlotEntry(slot, at, job, due, attempt, cause);
   }
 
   /// Defines the order in which entries are stored and delivered.

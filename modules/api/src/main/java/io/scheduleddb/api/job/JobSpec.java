@@ -31,6 +31,8 @@ public record JobSpec(
     JobExclusions exclude,
     QueuePlacement placement,
     JobNotices notices) {
+  /// The latest start time. Later instants encode the states of waiting occurrences.
+  public static final Instant LAST_START = Instant.parse("9999-12-31T23:59:59.997Z");
 
   public JobSpec {
     Invariant.check(jitter == null || jitter.toMillis() >= 1, "jitter below 1 ms", id);
@@ -119,12 +121,10 @@ public record JobSpec(
         notices);
   }
 
-  /// Returns the planned start of the occurrence scheduled for `due`. The result is capped just
-  /// before [FarFuture#IN_LINE], so that a start at the end of the year 9999 can't be mistaken for
-  /// a sentinel.
+  /// Returns the planned start of the occurrence scheduled for `due`, at most [#LAST_START].
   public Instant startOf(Instant due) {
     Instant start = due.plus(offset());
-    return start.isBefore(FarFuture.IN_LINE) ? start : FarFuture.IN_LINE.minusMillis(1);
+    return start.isBefore(LAST_START) ? start : LAST_START;
   }
 
   /// Returns whether this spec and `other` have the same scheduled times.

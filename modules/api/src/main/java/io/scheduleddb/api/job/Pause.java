@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///   and none was specified
 public record Pause(Instant until, @Nullable Misfire misfire) {
   /// The `until` of a pause that lasts until a user resumes the job.
-  public static final Instant OPEN = FarFuture.PARKED;
+  public static final Instant OPEN = Instant.parse("9999-12-31T23:59:59.999Z");
 
   /// The reason that is recorded when an occurrence isn't delivered because it was due during a
   /// pause.

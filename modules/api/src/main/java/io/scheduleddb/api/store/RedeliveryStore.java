@@ -23,6 +23,6 @@ public interface RedeliveryStore {
   /// Returns a job's entries that aren't parked.
   List<SlotEntry> started(long job);
 
-  /// Returns a job's oldest parked entry (`FarFuture.PARKED`), or null.
+  /// Returns a job's oldest parked entry, or null.
   @Nullable SlotEntry waiting(long job);
 }

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.policy;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -14,7 +16,8 @@ public record FollowingOccurrences(JobStore.Reader reader, DueTimes dueTimes) {
     return reader.entries(entry.job()).stream()
         .filter(other -> other.due().isAfter(entry.due()))
         .filter(other -> !other.cause().origin().isRepair())
-        .anyMatch(other -> other.isParked() || (other.isFirst() && !other.at().isAfter(now)));
+        .anyMatch(
+            other -> other.state() == PARKED || (other.isFirst() && !other.at().isAfter(now)));
   }
 
   /// Returns the start time of the first occurrence after `now`, or null if there is none or the

@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.policy;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -97,10 +100,10 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
       return false;
     }
     boolean earlier = other.due().isBefore(entry.due());
-    if (other.isParked()) {
+    if (other.state() == PARKED) {
       return earlier && job.status() != JobStatus.PAUSED;
     }
-    return !other.isFirst() || other.isInLine() || (earlier && !other.at().isAfter(now));
+    return !other.isFirst() || other.state() == QUEUED || (earlier && !other.at().isAfter(now));
   }
 
   /// Postpones a call while another call of the job is in flight. This covers the attempts that

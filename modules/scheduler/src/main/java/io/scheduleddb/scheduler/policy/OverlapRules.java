@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.policy;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -114,8 +117,8 @@ public final class OverlapRules {
   }
 
   private static boolean isInLongBackoff(SlotEntry open, Instant now) {
-    boolean soon = open.isInLine() || !open.at().isAfter(now.plus(MisfireRules.GRACE));
-    return !open.isFirst() && !open.isParked() && (hasUsedQuickAttempts(open) || !soon);
+    boolean soon = open.state() == QUEUED || !open.at().isAfter(now.plus(MisfireRules.GRACE));
+    return !open.isFirst() && open.state() != PARKED && (hasUsedQuickAttempts(open) || !soon);
   }
 
   /// Returns whether the occurrence has used up its first few attempts, which have short delays.
@@ -125,7 +128,7 @@ public final class OverlapRules {
 
   private String describeEarlier(SlotEntry entry, Job job) {
     return reader.entries(job.number()).stream()
-        .filter(open -> open.isInLine() && open.due().isBefore(entry.due()))
+        .filter(open -> open.state() == QUEUED && open.due().isBefore(entry.due()))
         .findFirst()
         .map(open ->
             reader.queues().standing(job.spec().placement(), open.job(), open.due()).ticket())

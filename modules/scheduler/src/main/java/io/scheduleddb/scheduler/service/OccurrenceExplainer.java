@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.service;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
@@ -131,7 +134,7 @@ public final class OccurrenceExplainer {
     attempted(execution, reasons);
     boolean deliveriesPaused =
         !jobLocks.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
-    if (entry.isParked()) {
+    if (entry.state() == PARKED) {
       boolean held = job.status() == JobStatus.PAUSED;
       reasons.add(
           held
@@ -139,7 +142,7 @@ public final class OccurrenceExplainer {
               : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
       return Verdict.OPEN;
     }
-    if (entry.isInLine()) {
+    if (entry.state() == QUEUED) {
       queueExplainer.inLine(job, entry, now, reasons);
       return Verdict.OPEN;
     }

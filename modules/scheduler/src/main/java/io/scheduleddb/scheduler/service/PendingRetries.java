@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -26,7 +27,7 @@ final class PendingRetries {
   /// Returns when the backoff of a retry ends. The start time of a queued or parked entry is only a
   /// placeholder, so for such an entry the time is read from its queue ticket.
   private static Instant backoffEnd(Job job, SlotEntry entry, JobStore.Reader reader) {
-    if (!entry.isInLine() && !entry.isParked()) {
+    if (entry.state() instanceof Timed) {
       return entry.at();
     }
     QueueTicket ticket =

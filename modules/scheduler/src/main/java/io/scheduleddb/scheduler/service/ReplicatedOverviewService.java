@@ -1,10 +1,11 @@
 package io.scheduleddb.scheduler.service;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -62,7 +63,7 @@ public final class ReplicatedOverviewService implements OverviewService {
       int limit,
       Consistency consistency) {
     commandClient.catchUp(consistency);
-    Instant end = to.isBefore(FarFuture.IN_LINE) ? to : FarFuture.IN_LINE;
+    Instant end = to.isBefore(QUEUED.encoded()) ? to : QUEUED.encoded();
     DuePlace place = after == null ? new DuePlace(from, Long.MIN_VALUE, Instant.EPOCH) : after;
     List<Job> found = new ArrayList<>();
     long room = PageBuilder.FIRST_READ_BYTES;

@@ -44,7 +44,7 @@ public final class EarlyPurgeTransitions {
         && execution.at().equals(context.writer().redeliveries().recordedAt(job.number(), due))
         && (next == null || due.isBefore(next))
         && due.isBefore(context.now())
-        && context.writer().entry(job.number(), due) == null;
+        && context.entry(job, due) == null;
   }
 
   private static void remove(Job job, Command.Recorded execution, ApplyContext context) {
@@ -56,7 +56,7 @@ public final class EarlyPurgeTransitions {
     }
     if (job.status() == JobStatus.COMPLETED
         && !job.spec().schedule().recurring()
-        && context.writer().entries(job.number()).isEmpty()) {
+        && context.entries(job).isEmpty()) {
       store.removeIfWithoutHistory(job);
     }
   }

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -45,7 +47,7 @@ final class JobTransitions {
             null,
             create.trace());
     context.writer().insert(job, create.fingerprint());
-    context.schedule(job, create.firstDue());
+    context.occurrences().schedule(job, create.firstDue());
     if (create.idempotencyKey() != null) {
       IdempotencyTransitions.put(
           create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
@@ -83,7 +85,7 @@ final class JobTransitions {
       return notFound(cancel.id());
     }
     if (job.status() == JobStatus.CANCELLED) {
-      return new Reply.Cancelled(job, !context.writer().entries(job.number()).isEmpty());
+      return new Reply.Cancelled(job, !context.entries(job).isEmpty());
     }
     if (job.status().isFinal()) {
       return refused(
@@ -92,7 +94,7 @@ final class JobTransitions {
     }
     boolean open = dropPending(job, cancel.inFlight(), cancel.reason(), context);
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !hasNext(job, open, context)) {
-      context.settle(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
+      context.occurrences().pass(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
     }
     settlePassed(job, cancel, context);
     Job after = job.moved(JobStatus.CANCELLED, null, context.now()).because(cancel.reason());
@@ -104,7 +106,7 @@ final class JobTransitions {
   /// first format, any entry of the job counts.
   private static boolean hasNext(Job job, boolean open, ApplyContext context) {
     return context.has(LogFeature.PAUSE_OUTCOMES)
-        ? job.nextDue() != null && context.writer().entry(job.number(), job.nextDue()) != null
+        ? context.entry(job, job.nextDue()) != null
         : open;
   }
 
@@ -114,7 +116,8 @@ final class JobTransitions {
     if (newest != null && job.status() != JobStatus.PAUSED) {
       cancel.passed().stream()
           .filter(due -> due.isAfter(newest) && !due.isAfter(context.now()))
-          .forEach(due -> context.settle(job.number(), due, Outcome.CANCELLED, cancel.reason()));
+          .forEach(due ->
+              context.occurrences().pass(job.number(), due, Outcome.CANCELLED, cancel.reason()));
     }
   }
 
@@ -123,20 +126,19 @@ final class JobTransitions {
   private static boolean dropPending(
       Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
     boolean open = false;
-    for (SlotEntry entry : context.writer().entries(job.number())) {
+    for (SlotEntry entry : context.entries(job)) {
       // A parked redelivery can't be in flight. If `inFlight` lists its due time, that refers to an
       // earlier call, which ended before the occurrence was reopened.
       boolean waits =
           context.has(LogFeature.REOPENED_OCCURRENCES)
-              && entry.isParked()
+              && entry.state() == PARKED
               && entry.cause().origin().isRepair();
       boolean isInFlight = inFlight.contains(entry.due()) && !waits;
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
         context.changed(entry);
       } else {
-        context.unschedule(entry);
-        context.settle(entry, Outcome.CANCELLED, reason);
+        context.occurrences().drop(entry, Outcome.CANCELLED, reason);
       }
     }
     return open;
@@ -148,7 +150,7 @@ final class JobTransitions {
     if (job == null) {
       return purged ? new Reply.Deleted() : notFound(delete.id());
     }
-    for (SlotEntry entry : context.writer().entries(job.number())) {
+    for (SlotEntry entry : context.entries(job)) {
       context.effects().add(new Inbox.Message.Removed(entry));
       QueueTicketTransitions.leave(entry, context);
     }

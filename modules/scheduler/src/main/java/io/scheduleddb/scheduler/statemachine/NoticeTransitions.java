@@ -33,11 +33,12 @@ import org.jspecify.annotations.Nullable;
 final class NoticeTransitions {
   private NoticeTransitions() {}
 
-  /// Called after an occurrence has ended and its job has advanced.
-  static void ended(
-      SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
-    Job job = context.has(LogFeature.NOTICES) ? context.writer().job(entry.job()) : null;
-    if (job == null || isExpectedMiss(job, outcome, reason, context)) {
+  /// Reports a concluded occurrence. Its job has already advanced.
+  static void ended(OccurrenceEvents.Ended event, ApplyContext context) {
+    Outcome outcome = event.outcome();
+    boolean counts = event.concluded() && context.has(LogFeature.NOTICES);
+    Job job = counts ? context.writer().job(event.job()) : null;
+    if (job == null || isExpectedMiss(job, outcome, event.reason(), context)) {
       return;
     }
     if (job.id().isNotice()) {
@@ -49,11 +50,11 @@ final class NoticeTransitions {
         recurring
             && (job.streak().last() != null || context.has(LogFeature.STREAK_WITHOUT_OUTCOME));
     Streak before = hasStreak ? job.streak() : Streak.NONE;
-    Streak after = before.then(outcome, entry.cause().origin().isRepair());
+    Streak after = before.then(outcome, event.cause().origin().isRepair());
     if (outcome == Outcome.COMPLETED) {
-      completed(job, entry.due(), before, context);
+      completed(job, event.due(), before, context);
     } else if (after.failures() > before.failures() && !after.notified()) {
-      after = failed(job, entry.due(), after, context) ? after.asNotified() : after;
+      after = failed(job, event.due(), after, context) ? after.asNotified() : after;
     }
     if (recurring && !after.equals(before)) {
       context.writer().update(job, job.withStreak(after));

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -47,9 +48,8 @@ final class OccurrenceTransitions {
     if (next == null && mayFollow(after, context)) {
       CalendarTransitions.markForRescheduling(after, context);
     }
-    boolean open = next != null && context.writer().entry(job.number(), next) != null;
-    if (next != null && !open && job.status() != JobStatus.PAUSED) {
-      context.schedule(after, next);
+    if (next != null && context.entry(job, next) == null && job.status() != JobStatus.PAUSED) {
+      context.occurrences().schedule(after, next);
     }
     return after;
   }
@@ -65,7 +65,7 @@ final class OccurrenceTransitions {
   /// stale, because the current holder repeats the attempt.
   static Reply attempt(Command.RecordAttempt command, ApplyContext context) {
     SlotEntry entry = command.entry();
-    if (!isCurrent(command.attempt(), entry, context) || !context.unschedule(entry)) {
+    if (!isCurrent(command.attempt(), entry, context) || !context.occurrences().remove(entry)) {
       return new Reply.Stale();
     }
     Job job = context.writer().job(entry.job());
@@ -114,7 +114,7 @@ final class OccurrenceTransitions {
     Instant least = entry.at().plusMillis(1);
     Instant at = retry.at().isBefore(least) ? least : retry.at();
     QueueTicketTransitions.suspendForRetry(entry, context);
-    context.move(job, entry, at, entry.attempt() + 1);
+    context.occurrences().restore(job, entry, entry.attempt() + 1, new Timed(at));
     OneTimeOverlapTransitions.startNext(job, context);
     if (!job.spec().schedule().recurring() && job.status() == JobStatus.PENDING) {
       context.writer().update(job, job.moved(JobStatus.IN_PROGRESS, job.nextDue(), context.now()));
@@ -145,7 +145,7 @@ final class OccurrenceTransitions {
     Job job = context.writer().job(entry.job());
     // Commands from earlier versions carry no fence.
     boolean grantIsCurrent = skip.fence() == 0 || isUnder(skip.fence(), entry, context);
-    if (job == null || !grantIsCurrent || !context.unschedule(entry)) {
+    if (job == null || !grantIsCurrent || !context.occurrences().remove(entry)) {
       return new Reply.Stale();
     }
     // A missed occurrence doesn't count toward `max_occurrences`, so the count stays the same when
@@ -159,7 +159,8 @@ final class OccurrenceTransitions {
     // advanced, the first of them has its own entry and is decided separately.
     if (moved.revision() != job.revision()) {
       skip.others()
-          .forEach(due -> context.settle(job.number(), due, skip.outcome(), skip.reason()));
+          .forEach(
+              due -> context.occurrences().pass(job.number(), due, skip.outcome(), skip.reason()));
     } else if (uncounted
         && context.has(LogFeature.MISSED_NOT_COUNTED)
         && hasAdvancedPast(entry, job)) {
@@ -195,19 +196,16 @@ final class OccurrenceTransitions {
   /// one was open.
   static void end(
       Job job, SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
-    context.settle(entry, outcome, reason);
+    context.occurrences().end(entry, outcome, reason, true);
     if (!job.spec().schedule().recurring()) {
       endOnce(job, entry.due(), outcome, reason, context);
-    } else if (!job.status().isFinal()
-        && job.nextDue() == null
-        && context.writer().entries(job.number()).isEmpty()) {
+    } else if (!job.status().isFinal() && job.nextDue() == null && context.entries(job).isEmpty()) {
       context.writer().update(job, job.moved(JobStatus.COMPLETED, null, context.now()));
     } else {
       OverlapTransitions.startParked(job.number(), context);
     }
     OneTimeOverlapTransitions.startNext(job, context);
-    RedeliveryTransitions.ended(entry, context);
-    NoticeTransitions.ended(entry, outcome, reason, context);
+    context.events().publish(context);
   }
 
   private static void endOnce(
@@ -215,7 +213,7 @@ final class OccurrenceTransitions {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
       return;
     }
-    boolean last = context.writer().entries(job.number()).isEmpty();
+    boolean last = context.entries(job).isEmpty();
     Job after = job.moved(last ? status(job, outcome) : job.status(), null, context.now());
     context.writer().update(job, last && reason != null ? after.because(reason) : after);
   }
@@ -243,7 +241,7 @@ final class OccurrenceTransitions {
       return;
     }
     Instant next = job.nextDue();
-    SlotEntry entry = next == null ? null : context.writer().entry(number, next);
+    SlotEntry entry = context.entry(job, next);
     if (entry != null
         && !entry.cause().origin().isRepair()
         // Keep an entry that is waiting for a retry. Such an entry belongs to the job's next
@@ -251,7 +249,7 @@ final class OccurrenceTransitions {
         && (entry.attempt() == 1 || !context.has(LogFeature.PAUSE_KEEPS_PROGRESS))
         && entry.at().isAfter(context.now())
         && !GrantTransitions.mayHaveStarted(entry, context)) {
-      context.unschedule(entry);
+      context.occurrences().remove(entry);
     }
     Job after = job.moved(JobStatus.PAUSED, next, context.now()).because(reason).with(null);
     context.writer().update(job, after);

@@ -1,5 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -8,6 +12,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
+import java.time.Instant;
 import java.util.List;
 
 /// Parks and starts the waiting executions of one-time jobs; see [OneTimeOverlapRules].
@@ -24,8 +29,7 @@ final class OneTimeOverlapTransitions {
   /// Parks `entry`, which has just been removed from its slot.
   static void defer(Job job, SlotEntry entry, ApplyContext context) {
     Cause cause = entry.cause().origin() == Origin.SCHEDULED ? Cause.DEFERRED : entry.cause();
-    context.park(
-        job, context.slots().entry(entry.at(), entry.job(), entry.due(), entry.attempt(), cause));
+    context.occurrences().restore(job, entry.with(cause), entry.attempt(), PARKED);
     startNext(job, context);
   }
 
@@ -35,14 +39,14 @@ final class OneTimeOverlapTransitions {
     if (!applyTo(job, context)) {
       return;
     }
-    List<SlotEntry> open = context.writer().entries(job.number());
+    List<SlotEntry> open = context.entries(job);
     if (open.stream().noneMatch(entry -> isActive(entry, context))) {
       open.stream()
           .filter(OverlapTransitions::waits)
           .filter(entry ->
               job.status() != JobStatus.PAUSED || entry.cause().origin() == Origin.TRIGGERED)
           .findFirst()
-          .ifPresent(next -> OverlapTransitions.start(job, next, context));
+          .ifPresent(next -> context.occurrences().start(job, next));
     }
   }
 
@@ -52,14 +56,13 @@ final class OneTimeOverlapTransitions {
     if (!applyTo(job, context)) {
       return;
     }
-    for (SlotEntry entry : context.writer().entries(job.number())) {
+    for (SlotEntry entry : context.entries(job)) {
       if (entry.cause().equals(Cause.DEFERRED)
           && entry.isFirst()
-          && !entry.isParked()
+          && entry.state() != PARKED
           && entry.at().isAfter(context.now())
           && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.unschedule(entry);
-        context.park(job, entry);
+        context.occurrences().move(job, entry, PARKED);
       }
     }
     startNext(job, context);
@@ -69,8 +72,12 @@ final class OneTimeOverlapTransitions {
   /// show it as due, and stays active until it ends. A redelivery isn't active while it waits for a
   /// retry.
   private static boolean isActive(SlotEntry entry, ApplyContext context) {
-    return entry.isInLine()
-        || !entry.at().isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))
-        || (!entry.isFirst() && !entry.isParked() && !entry.cause().origin().isRepair());
+    return switch (entry.state()) {
+      case Untimed.QUEUED -> true;
+      case Untimed.PARKED -> false;
+      case Timed(Instant at) ->
+          !at.isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))
+              || (!entry.isFirst() && !entry.cause().origin().isRepair());
+    };
   }
 }

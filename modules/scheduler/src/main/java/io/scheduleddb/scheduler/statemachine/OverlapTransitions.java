@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
@@ -13,11 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Handles occurrences that become due while an earlier occurrence of their job is open.
-///
-/// A waiting occurrence has a parked entry (`FarFuture.PARKED`). Its slot is never granted, so no
-/// leader starts it and a failover can't make it uncertain. When the earlier occurrence ends, the
-/// entry moves to the current time.
+/// Handles occurrences that become due while an earlier occurrence of their job is open. A waiting
+/// occurrence is parked, and moves to the current time when the earlier one ends.
 final class OverlapTransitions {
   private OverlapTransitions() {}
 
@@ -26,7 +26,7 @@ final class OverlapTransitions {
     Job job = context.writer().job(entry.job());
     if (job == null
         || !OccurrenceTransitions.isUnder(defer.fence(), entry, context)
-        || !context.unschedule(entry)) {
+        || !context.occurrences().remove(entry)) {
       return new Reply.Stale();
     }
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
@@ -39,13 +39,12 @@ final class OverlapTransitions {
       // The earlier occurrence has ended, or the policy has changed, so the dispatcher decides
       // again. The new entry is later than the old one, so that the two never have the same sort
       // key.
-      Instant least = entry.at().plusMillis(1);
-      Instant at = context.now().isBefore(least) ? least : context.now();
-      context.move(moved, entry, at, entry.attempt());
-    } else if (earlier.stream().anyMatch(SlotEntry::isParked)) {
+      Instant at = entry.at().plusMillis(1);
+      context.occurrences().restore(moved, entry, entry.attempt(), new Timed(at));
+    } else if (earlier.stream().anyMatch(each -> each.state() == PARKED)) {
       OccurrenceTransitions.end(moved, entry, Outcome.SKIPPED, defer.reason(), context);
     } else {
-      context.park(moved, entry);
+      context.occurrences().restore(moved, entry, entry.attempt(), PARKED);
     }
     return new Reply.Done(0);
   }
@@ -74,8 +73,9 @@ final class OverlapTransitions {
       if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
         QueueTicketTransitions.inherit(open, entry, context);
-        context.unschedule(open);
-        context.settle(open, unknown ? Outcome.UNKNOWN : Outcome.CANCELLED, replace.reason());
+        context
+            .occurrences()
+            .drop(open, unknown ? Outcome.UNKNOWN : Outcome.CANCELLED, replace.reason());
       }
     }
     return new Reply.Done(0);
@@ -85,7 +85,7 @@ final class OverlapTransitions {
     if (!OneTimeOverlapTransitions.applyTo(job, context)) {
       return earlier(entry, context);
     }
-    return context.writer().entries(job.number()).stream()
+    return context.entries(job).stream()
         .filter(other -> OneTimeOverlapRules.replaces(job, entry, other))
         .toList();
   }
@@ -94,17 +94,9 @@ final class OverlapTransitions {
   static void startParked(long number, ApplyContext context) {
     Job job = context.writer().job(number);
     SlotEntry first = job == null || !queues(job) ? null : oldest(number, context);
-    if (job != null && first != null && first.isParked()) {
-      start(job, first, context);
+    if (job != null && first != null && first.state() == PARKED) {
+      context.occurrences().start(job, first);
     }
-  }
-
-  /// Schedules a parked entry for just after now. The new start time ensures that the entry differs
-  /// from the one that was parked. Otherwise a duplicate `DeferOccurrence` in the log would match
-  /// the entry and park it again while its call is in flight.
-  static void start(Job job, SlotEntry parked, ApplyContext context) {
-    context.unschedule(parked);
-    context.move(job, parked, context.now().plusMillis(1), parked.attempt());
   }
 
   /// Starts the parked occurrences that the job's new policies no longer hold back.
@@ -112,9 +104,9 @@ final class OverlapTransitions {
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
       OneTimeOverlapTransitions.startNext(job, context);
     } else if (!queues(job)) {
-      for (SlotEntry open : context.writer().entries(job.number())) {
+      for (SlotEntry open : context.entries(job)) {
         if (waits(open)) {
-          start(job, open, context);
+          context.occurrences().start(job, open);
         }
       }
     }
@@ -130,10 +122,9 @@ final class OverlapTransitions {
   /// Skips the parked occurrences of a job that is being paused.
   static void skipParked(Job job, ApplyContext context) {
     if (queues(job)) {
-      for (SlotEntry open : context.writer().entries(job.number())) {
+      for (SlotEntry open : context.entries(job)) {
         if (waits(open)) {
-          context.unschedule(open);
-          context.settle(open, Outcome.SKIPPED, "the job was paused while it waited");
+          context.occurrences().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
         }
       }
     }
@@ -141,7 +132,7 @@ final class OverlapTransitions {
 
   /// Returns whether an entry is parked because of overlap, and not as a redelivery or backfill.
   static boolean waits(SlotEntry entry) {
-    return entry.isParked() && !entry.cause().origin().isRepair();
+    return entry.state() == PARKED && !entry.cause().origin().isRepair();
   }
 
   private static boolean queues(Job job) {

@@ -61,13 +61,13 @@ final class PauseTransitions {
   /// started its call.
   private static void dropNext(Job job, List<Instant> inFlight, ApplyContext context) {
     Instant next = job.nextDue();
-    SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
+    SlotEntry entry = context.entry(job, next);
     if (entry != null
         && !entry.cause().origin().isRepair()
         && entry.attempt() == 1
         && !inFlight.contains(next)
         && !GrantTransitions.mayHaveStarted(entry, context)) {
-      context.unschedule(entry);
+      context.occurrences().remove(entry);
     }
   }
 
@@ -82,21 +82,21 @@ final class PauseTransitions {
       return new Reply.Changed(job);
     }
     Instant next = job.nextDue();
-    boolean open = next != null && context.writer().entry(job.number(), next) != null;
+    boolean open = context.entry(job, next) != null;
     // Subtract the job's jitter offset, so that an occurrence whose delayed start is still in the
     // future doesn't count as missed.
     Instant until = context.now().minus(job.spec().offset());
     boolean missed = next != null && !open && !next.isAfter(until);
     // If the job's last occurrence was waiting when the pause began, the pause skipped that
     // occurrence, so the job is now finished.
-    boolean over = next == null && context.writer().entries(job.number()).isEmpty();
+    boolean over = next == null && context.entries(job).isEmpty();
     Job after =
         job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())
             .because(end.reason())
             .with(missed ? new Pause(until, misfire(job, end)) : null);
     context.writer().update(job, after);
     if (next != null && !open) {
-      context.schedule(after, next);
+      context.occurrences().schedule(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
@@ -119,11 +119,13 @@ final class PauseTransitions {
         job != null
             && job.status() == JobStatus.PAUSED
             && pass.missed().getFirst().equals(job.nextDue())
-            && context.writer().entry(job.number(), pass.missed().getFirst()) == null;
+            && context.entry(job, pass.missed().getFirst()) == null;
     if (job == null || !pausedAtFirst) {
       return new Reply.Stale();
     }
-    pass.missed().forEach(due -> context.settle(job.number(), due, Outcome.MISSED, Pause.REASON));
+    pass.missed()
+        .forEach(
+            due -> context.occurrences().pass(job.number(), due, Outcome.MISSED, Pause.REASON));
     context.writer().update(job, job.standing(pass.nextDue()));
     return new Reply.Done(0);
   }
@@ -139,14 +141,12 @@ final class PauseTransitions {
     }
     Instant next = next(job, resume.nextDue(), context);
     boolean over =
-        next == null
-            && context.has(LogFeature.PAUSE_OUTCOMES)
-            && context.writer().entries(job.number()).isEmpty();
+        next == null && context.has(LogFeature.PAUSE_OUTCOMES) && context.entries(job).isEmpty();
     JobStatus status = over ? JobStatus.COMPLETED : JobStatus.PENDING;
     Job after = job.moved(status, next, context.now()).because(null).with(null);
     context.writer().update(job, after);
-    if (next != null && context.writer().entry(job.number(), next) == null) {
-      context.schedule(after, next);
+    if (next != null && context.entry(job, next) == null) {
+      context.occurrences().schedule(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
@@ -159,7 +159,7 @@ final class PauseTransitions {
   /// occurrence.
   private static @Nullable Instant next(Job job, Instant proposed, ApplyContext context) {
     Instant reached = job.nextDue();
-    boolean open = reached != null && context.writer().entry(job.number(), reached) != null;
+    boolean open = context.entry(job, reached) != null;
     return reached == null || open || reached.isAfter(proposed) ? reached : proposed;
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -54,7 +55,7 @@ public final class QueuePromoter {
 
   /// Promotes occurrences into the capacity that the current command has released.
   void run() {
-    var lines = context.freed().lines();
+    var lines = context.events().freed;
     for (QueuePlacement free = lines.poll(); free != null; free = lines.poll()) {
       int moved = free.key() == null ? 0 : promote(free.name(), free.key());
       proceed(free.name(), 1 + moved);
@@ -177,7 +178,7 @@ public final class QueuePromoter {
   private void release(QueueTicket ticket, Queue queue, Instant start) {
     Job job = Objects.requireNonNull(context.writer().job(ticket.job()), "a turn without its job");
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
-    context.unschedule(entry);
+    context.occurrences().remove(entry);
     if (isTooOld(job, entry)) {
       queues.remove(ticket);
       context.free(ticket.placement());
@@ -203,7 +204,8 @@ public final class QueuePromoter {
     queues.put(ticket.at(Stage.UP));
     Instant at = inMillis(start);
     Instant least = earliest(ticket);
-    context.move(job, entry, at.isBefore(least) ? least : at, entry.attempt());
+    Timed next = new Timed(at.isBefore(least) ? least : at);
+    context.occurrences().restore(job, entry, entry.attempt(), next);
   }
 
   /// Returns the earliest start time for a released occurrence. It is later than the start time of

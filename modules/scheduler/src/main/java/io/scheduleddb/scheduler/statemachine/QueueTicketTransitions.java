@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -17,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds occurrences to queues and removes them.
 ///
-/// An occurrence that waits for its queue or key has a [QueueTicket], and an entry in a slot that
-/// is never granted (`FarFuture.IN_LINE`). When it is released, the entry moves to its start time.
-/// A waiting occurrence therefore uses no memory, blocks no slot and isn't affected by a failover.
+/// An occurrence that waits for its queue or key is queued and has a [QueueTicket]. When it is
+/// released, it gets a start time.
 ///
 /// # Releasing tickets
 ///
@@ -30,31 +32,17 @@ final class QueueTicketTransitions {
 
   /// Stores a ticket when the entry for a first attempt is stored. Once that entry is due, the
   /// ticket makes later occurrences with the same concurrency key wait for it.
-  static void expect(Job job, SlotEntry entry, ApplyContext context) {
-    expect(job, entry, false, context);
-  }
-
-  /// Stores a ticket for an occurrence that isn't queued yet.
   ///
   /// @param tried see [QueueTicket]; if true, a ticket is stored even without a key
-  private static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
+  static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
     boolean first = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
     boolean counts =
         job.spec().placement().key() != null || (tried && job.spec().placement().waits());
-    if (counts && first && context.writer().queues().turn(job.number(), entry.due()) == null) {
-      QueuePlacement placement = job.spec().placement();
+    if (counts && first && context.ticket(entry) == null) {
       context
           .writer()
           .queues()
-          .put(
-              new QueueTicket(
-                  job.number(),
-                  entry.due(),
-                  placement,
-                  entry.at(),
-                  entry.at(),
-                  Stage.AHEAD,
-                  tried));
+          .put(QueueTicket.ahead(entry, job.spec().placement(), entry.at(), tried));
     }
   }
 
@@ -63,22 +51,22 @@ final class QueueTicketTransitions {
     Job job = context.writer().job(entry.job());
     if (job == null
         || !OccurrenceTransitions.isUnder(lineUp.fence(), entry, context)
-        || !context.unschedule(entry)) {
+        || !context.occurrences().remove(entry)) {
       return new Reply.Stale();
     }
-    QueueTicket before = context.writer().queues().turn(entry.job(), entry.due());
+    QueueTicket before = context.ticket(entry);
     boolean tried =
         GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before, context);
     QueueTicket ticket = ticketFor(job, entry, before, tried);
     context.writer().queues().put(ticket);
-    context.line(job, entry);
+    context.occurrences().restore(job, entry, entry.attempt(), QUEUED);
     if (before != null && !before.isIn(ticket.placement())) {
       context.free(before.placement());
     }
     context.free(ticket.placement());
     releaseTickets(context);
     SlotEntry after = context.writer().entry(entry.job(), entry.due());
-    if (after != null && after.isInLine()) {
+    if (after != null && after.state() == QUEUED) {
       // Read the job again, because releasing tickets may have ended another of its occurrences as
       // too old.
       Job current =
@@ -119,7 +107,7 @@ final class QueueTicketTransitions {
   /// Called between attempts. The occurrence keeps its concurrency key, so that later occurrences
   /// with that key can't overtake it, but releases its share of the queue's concurrency.
   static void suspendForRetry(SlotEntry entry, ApplyContext context) {
-    QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
+    QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
       if (ticket.placement().key() == null) {
         context.writer().queues().remove(ticket);
@@ -133,21 +121,12 @@ final class QueueTicketTransitions {
   /// Passes the queue position of a replaced occurrence to its replacement. Otherwise, a job whose
   /// occurrences keep replacing each other would never reach the front.
   static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {
-    QueueTicket ticket =
-        from.isInLine() ? context.writer().queues().turn(from.job(), from.due()) : null;
+    QueueTicket ticket = from.state() == QUEUED ? context.ticket(from) : null;
     if (ticket != null) {
       context
           .writer()
           .queues()
-          .put(
-              new QueueTicket(
-                  to.job(),
-                  to.due(),
-                  ticket.placement(),
-                  ticket.since(),
-                  to.at(),
-                  Stage.AHEAD,
-                  false));
+          .put(QueueTicket.ahead(to, ticket.placement(), ticket.since(), false));
     }
   }
 
@@ -159,10 +138,10 @@ final class QueueTicketTransitions {
     if (!job.spec().placement().waits() || !job.spec().schedule().recurring()) {
       return;
     }
-    for (SlotEntry open : context.writer().entries(job.number())) {
-      QueueTicket ticket = context.writer().queues().turn(open.job(), open.due());
+    for (SlotEntry open : context.entries(job)) {
+      QueueTicket ticket = context.ticket(open);
       boolean notStarted =
-          open.isInLine()
+          open.state() == QUEUED
               || (inFlight != null
                   && !inFlight.contains(open.due())
                   && !GrantTransitions.mayHaveStarted(open, context));
@@ -173,9 +152,10 @@ final class QueueTicketTransitions {
           && open.isFirst()
           && open.cause().origin() == Origin.SCHEDULED
           && !open.due().equals(job.nextDue())) {
-        context.unschedule(open);
-        context.settle(
-            open, Outcome.SKIPPED, "the job was paused while it waited for " + ticket.reason());
+        context
+            .occurrences()
+            .drop(
+                open, Outcome.SKIPPED, "the job was paused while it waited for " + ticket.reason());
       }
     }
   }
@@ -186,13 +166,13 @@ final class QueueTicketTransitions {
     if (before.spec().placement().equals(after.spec().placement())) {
       return;
     }
-    for (SlotEntry open : context.writer().entries(after.number())) {
+    for (SlotEntry open : context.entries(after)) {
       move(open, after, context);
     }
   }
 
   private static void move(SlotEntry open, Job after, ApplyContext context) {
-    QueueTicket ticket = context.writer().queues().turn(open.job(), open.due());
+    QueueTicket ticket = context.ticket(open);
     if (ticket != null && ticket.isIn(after.spec().placement())) {
       context.writer().queues().put(ticket.in(after.spec().placement()));
       return;
@@ -203,13 +183,12 @@ final class QueueTicketTransitions {
     }
     boolean tried =
         context.has(LogFeature.PAUSE_KEEPS_PROGRESS) && ticket != null && ticket.tried();
-    if (open.isInLine()) {
+    if (open.state() == QUEUED) {
       Instant at = context.now().plusMillis(1);
       SlotEntry moved =
           context.slots().entry(at, open.job(), open.due(), open.attempt(), open.cause());
-      context.unschedule(open);
       expect(after, moved, tried, context);
-      context.put(after, moved);
+      context.occurrences().start(after, open);
     } else {
       // The occurrence wasn't queued before, so its call may already be in flight.
       boolean begun =
@@ -221,7 +200,7 @@ final class QueueTicketTransitions {
 
   /// Releases the capacity of an entry whose job is being deleted.
   static void leave(SlotEntry entry, ApplyContext context) {
-    QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
+    QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
       context.free(ticket.placement());
     }
@@ -232,19 +211,14 @@ final class QueueTicketTransitions {
     return new Reply.Done(0);
   }
 
-  /// Called when a queue's settings change.
-  static void changed(String queue, ApplyContext context) {
-    QueuePromoter.changed(queue, context);
-  }
-
   /// Removes the tickets of the entries that the last command removed or parked, and promotes
   /// waiting occurrences.
   static void releaseTickets(ApplyContext context) {
-    var gone = context.freed().gone();
+    var gone = context.events().removed;
     for (SlotEntry entry = gone.poll(); entry != null; entry = gone.poll()) {
-      QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
+      QueueTicket ticket = context.ticket(entry);
       SlotEntry left = ticket == null ? null : context.writer().entry(entry.job(), entry.due());
-      if (ticket != null && (left == null || left.isParked())) {
+      if (ticket != null && (left == null || left.state() == PARKED)) {
         context.writer().queues().remove(ticket);
         context.free(ticket.placement());
       }

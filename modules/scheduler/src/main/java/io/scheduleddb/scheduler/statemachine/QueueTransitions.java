@@ -53,7 +53,7 @@ final class QueueTransitions {
     if (before != null && !Objects.equals(before.rate(), after.rate())) {
       queues.nextStart(after.name(), 0);
     }
-    QueueTicketTransitions.changed(after.name(), context);
+    QueuePromoter.changed(after.name(), context);
     return new Reply.QueueSet(after, before == null);
   }
 
@@ -72,7 +72,7 @@ final class QueueTransitions {
       return new Reply.Refused(
           Problem.of(Problem.Kind.NOT_FOUND, "queue \"" + delete.name() + "\" has no settings"));
     }
-    QueueTicketTransitions.changed(delete.name(), context);
+    QueuePromoter.changed(delete.name(), context);
     return new Reply.Deleted();
   }
 }

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -80,7 +82,7 @@ public final class RedeliveryTransitions {
     if (job.status() == JobStatus.CANCELLED) {
       return cancelled(job);
     }
-    if (context.writer().entry(job.number(), due) != null) {
+    if (context.entry(job, due) != null) {
       return Problem.of(Problem.Kind.CONFLICT, which + " is still open");
     }
     if (context.writer().outcome(job.number(), due) == null) {
@@ -110,7 +112,7 @@ public final class RedeliveryTransitions {
     Instant purgedThrough = context.writer().earlyPurge().purgedThrough(job.id());
     int taken = 0;
     for (Instant due : wanted.dues()) {
-      SlotEntry open = context.writer().entry(job.number(), due);
+      SlotEntry open = context.entry(job, due);
       Outcome outcome = context.writer().outcome(job.number(), due);
       Outcome presumed = EarlyPurgeTransitions.presumedOutcome(outcome, due, purgedThrough);
       boolean past = !due.isAfter(context.now());
@@ -138,7 +140,7 @@ public final class RedeliveryTransitions {
   /// any earlier attempts.
   private static Job open(Job job, Instant due, Cause cause, ApplyContext context) {
     Job after = revived(job, due, context);
-    context.park(after, context.slots().entry(due, job.number(), due, cause.before() + 1, cause));
+    context.occurrences().open(after, due, cause, PARKED);
     return after;
   }
 
@@ -157,8 +159,9 @@ public final class RedeliveryTransitions {
   }
 
   /// Starts the next waiting occurrence if the one that ended was a redelivery or backfill.
-  static void ended(SlotEntry entry, ApplyContext context) {
-    Job job = entry.cause().origin().isRepair() ? context.writer().job(entry.job()) : null;
+  static void ended(OccurrenceEvents.Ended event, ApplyContext context) {
+    boolean repair = event.concluded() && event.cause().origin().isRepair();
+    Job job = repair ? context.writer().job(event.job()) : null;
     if (job != null) {
       fill(job, context);
     }
@@ -172,10 +175,7 @@ public final class RedeliveryTransitions {
     int started = context.writer().redeliveries().started(job.number()).size();
     SlotEntry next = context.writer().redeliveries().waiting(job.number());
     while (next != null && started < concurrency(job, next)) {
-      context.unschedule(next);
-      // Use a new start time, so that a late command about the occurrence's earlier entry doesn't
-      // match the new one.
-      context.move(job, next, context.now().plusMillis(1), next.attempt());
+      context.occurrences().start(job, next);
       started++;
       next = context.writer().redeliveries().waiting(job.number());
     }
@@ -193,8 +193,7 @@ public final class RedeliveryTransitions {
       if (entry.isFirst()
           && !inFlight.contains(entry.due())
           && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.unschedule(entry);
-        context.park(job, entry);
+        context.occurrences().move(job, entry, PARKED);
       }
     }
   }

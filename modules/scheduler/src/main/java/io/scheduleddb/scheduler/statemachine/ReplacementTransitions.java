@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -61,7 +63,7 @@ final class ReplacementTransitions {
       Job job, Command.CreateJob create, ApplyContext context) {
     Job after = job.replaced(create.spec(), job.nextDue(), job.occurrences(), context.now());
     context.writer().replace(job, after, create.fingerprint());
-    context.writer().entries(job.number()).forEach(context::changed);
+    context.entries(job).forEach(context::changed);
     QueueTicketTransitions.move(job, after, context);
     OverlapTransitions.release(after, context);
     return new Reply.Stored(after, false);
@@ -72,7 +74,7 @@ final class ReplacementTransitions {
     boolean over =
         context.writer().outcome(job.number(), first) != null
             || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
-    SlotEntry same = context.writer().entry(job.number(), first);
+    SlotEntry same = context.entry(job, first);
     boolean open = same != null && isKept(same, replace, context);
     if (replace.job().spec().schedule().recurring()
         && (over || collidesWithKeptEntry(first, job, replace, context))) {
@@ -106,7 +108,8 @@ final class ReplacementTransitions {
       settlePaused(job, replace, context);
     }
     if (after.status() != JobStatus.PAUSED && !open) {
-      context.schedule(after, startOf(after.spec().startOf(first), same, context), first);
+      Timed start = new Timed(startOf(after.spec().startOf(first), same, context));
+      context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
     }
     return new Reply.Stored(after, false);
   }
@@ -115,7 +118,7 @@ final class ReplacementTransitions {
   /// produce the same instant.
   private static boolean collidesWithKeptEntry(
       Instant first, Job job, Command.ReplaceJob replace, ApplyContext context) {
-    return context.writer().entries(job.number()).stream()
+    return context.entries(job).stream()
         .anyMatch(entry -> !entry.due().isBefore(first) && isKept(entry, replace, context));
   }
 
@@ -127,8 +130,7 @@ final class ReplacementTransitions {
     if (before == null) {
       return start;
     }
-    boolean waits =
-        context.has(LogFeature.UNIQUE_START_TIMES) && (before.isParked() || before.isInLine());
+    boolean waits = context.has(LogFeature.UNIQUE_START_TIMES) && before.state() instanceof Untimed;
     Instant taken = waits ? context.now() : before.at();
     return taken.isBefore(start) ? start : taken.plusMillis(1);
   }
@@ -149,11 +151,11 @@ final class ReplacementTransitions {
   /// Removes the entries that aren't kept; returns their number.
   private static long removeUnkept(Job job, Command.ReplaceJob replace, ApplyContext context) {
     long removed = 0;
-    for (SlotEntry entry : context.writer().entries(job.number())) {
+    for (SlotEntry entry : context.entries(job)) {
       if (isKept(entry, replace, context)) {
         context.changed(entry);
       } else {
-        context.unschedule(entry);
+        context.occurrences().remove(entry);
         removed++;
       }
     }
@@ -164,7 +166,7 @@ final class ReplacementTransitions {
   /// without ever having had an entry. Otherwise, returns 0.
   private static int uncounted(Job job, Command.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
-    SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
+    SlotEntry entry = context.entry(job, next);
     boolean missed =
         job.status() == JobStatus.PAUSED
             ? next != null && entry == null
@@ -192,10 +194,8 @@ final class ReplacementTransitions {
   /// recorded the earlier due times of the pause.
   private static void settlePaused(Job job, Command.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
-    if (next != null
-        && !next.isAfter(replace.from())
-        && context.writer().entry(job.number(), next) == null) {
-      context.settle(job.number(), next, Outcome.MISSED, Pause.REASON);
+    if (next != null && !next.isAfter(replace.from()) && context.entry(job, next) == null) {
+      context.occurrences().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
     }
   }
 
@@ -204,21 +204,21 @@ final class ReplacementTransitions {
   private static void settleOverdue(
       Job job, Job after, Command.ReplaceJob replace, ApplyContext context) {
     for (Instant missed : replace.missed()) {
-      SlotEntry entry = context.writer().entry(job.number(), missed);
+      SlotEntry entry = context.entry(job, missed);
       if (entry != null && !mayHaveStarted(entry, replace, context)) {
-        context.unschedule(entry);
+        context.occurrences().remove(entry);
       }
       if (isAhead(job, missed, replace)
           || (entry != null && !mayHaveStarted(entry, replace, context))) {
         String reason = job.missedAt(missed) == null ? MisfireRules.LEFT_BEHIND : Pause.REASON;
-        context.settle(job.number(), missed, Outcome.MISSED, reason);
+        context.occurrences().pass(job.number(), missed, Outcome.MISSED, reason);
       }
     }
     replace.due().stream()
         .filter(due -> isAhead(job, due, replace))
         // Skip an instant that already has an entry. That happens if its occurrence was cancelled
         // before it was due and is now being redelivered.
-        .filter(due -> context.writer().entry(job.number(), due) == null)
-        .forEach(due -> context.schedule(after, due));
+        .filter(due -> context.entry(job, due) == null)
+        .forEach(due -> context.occurrences().schedule(after, due));
   }
 }

@@ -61,7 +61,7 @@ final class ReschedulingTransitions {
     // otherwise complete as soon as it has no open occurrence.
     return due == null
         ? context.has(LogFeature.FOLLOW_CALENDAR_CHANGES) && job.spec().schedule().recurring()
-        : due.isAfter(context.now()) && context.writer().entry(job.number(), due) == null;
+        : due.isAfter(context.now()) && context.entry(job, due) == null;
   }
 
   private static boolean isAhead(Job job, Command.RescheduleJob command, ApplyContext context) {
@@ -69,7 +69,7 @@ final class ReschedulingTransitions {
     if (due == null || job.status() == JobStatus.PAUSED) {
       return true;
     }
-    SlotEntry pending = context.writer().entry(job.number(), due);
+    SlotEntry pending = context.entry(job, due);
     return pending != null
         && pending.attempt() == 1
         && due.isAfter(context.now())
@@ -82,7 +82,7 @@ final class ReschedulingTransitions {
     return next == null
         || (next.isAfter(context.now())
             && context.writer().outcome(job.number(), next) == null
-            && context.writer().entry(job.number(), next) == null);
+            && context.entry(job, next) == null);
   }
 
   /// Returns the status of a completed job that is due again: paused if its pause hasn't ended, and
@@ -103,20 +103,20 @@ final class ReschedulingTransitions {
 
   private static void move(Job job, @Nullable Instant next, ApplyContext context) {
     Instant before = job.nextDue();
-    SlotEntry pending = before == null ? null : context.writer().entry(job.number(), before);
+    SlotEntry pending = context.entry(job, before);
     if (pending != null) {
-      context.unschedule(pending);
+      context.occurrences().remove(pending);
     }
     long occurrences = job.occurrences() + (next == null ? 0 : 1) - (before == null ? 0 : 1);
     Job after = job.replaced(job.spec(), next, occurrences, context.now());
-    if (next == null && context.writer().entries(job.number()).isEmpty()) {
+    if (next == null && context.entries(job).isEmpty()) {
       after = after.as(JobStatus.COMPLETED);
     } else if (job.status() == JobStatus.COMPLETED) {
       after = after.as(revived(job, context));
     }
     context.writer().update(job, after);
     if (next != null && after.status() != JobStatus.PAUSED) {
-      context.schedule(after, next);
+      context.occurrences().schedule(after, next);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -31,7 +32,7 @@ final class RetryTransitions {
       return JobTransitions.notFound(retry.id());
     }
     List<SlotEntry> waiting =
-        context.writer().entries(job.number()).stream()
+        context.entries(job).stream()
             .filter(entry -> !entry.isFirst() && !retry.inFlight().contains(entry.due()))
             .toList();
     if (job.status() == JobStatus.CANCELLED || waiting.isEmpty()) {
@@ -47,8 +48,7 @@ final class RetryTransitions {
               .formatted(job.id()));
     }
     for (SlotEntry entry : movable) {
-      context.unschedule(entry);
-      context.put(job, moved(entry, context));
+      context.occurrences().move(job, entry, moved(entry, context).state());
     }
     IdempotencyTransitions.note(retry.key(), job, null, context);
     return new Reply.Changed(job);
@@ -68,10 +68,9 @@ final class RetryTransitions {
   /// Returns whether a retry is still waiting for its backoff to end. Returns false if the retry is
   /// already due, if it is waiting for its queue, or if a deposed leader may be starting it.
   private static boolean isInBackoff(SlotEntry entry, ApplyContext context) {
-    QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
+    QueueTicket ticket = context.ticket(entry);
     boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
-    return !entry.isInLine()
-        && !entry.isParked()
+    return entry.state() instanceof Timed
         && !pacedByQueue
         && entry.at().isAfter(moved(entry, context).at())
         && !GrantTransitions.mayHaveStarted(entry, context);

@@ -125,14 +125,14 @@ public final class SchedulerStateMachine implements StateMachine {
     for (LogEntry entry : entries) {
       ApplyContext context =
           new ApplyContext(
-              writer, slots, entry, effects, telemetry, new ReleasedCapacity(), deliveries);
+              writer, slots, entry, effects, telemetry, new OccurrenceEvents(), deliveries);
       if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
       }
       List<Reply> entryReplies = new ArrayList<>(entry.commands().size());
       for (Command command : entry.commands()) {
         entryReplies.add(compact(apply(command, context)));
-        QueueTicketTransitions.releaseTickets(context);
+        context.events().finish(context);
         if (JobLocks.takes(command)) {
           effects.add(new Inbox.Message.Settled(command));
         }

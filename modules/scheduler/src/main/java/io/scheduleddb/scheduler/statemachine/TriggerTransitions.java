@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -57,7 +58,7 @@ final class TriggerTransitions {
       if (isSkipped(pending, trigger, context)) {
         return skip(job, trigger, context);
       }
-      context.unschedule(pending);
+      context.occurrences().remove(pending);
     }
     Instant due = free(job, afterStarted(job, trigger.at(), context), context);
     Job after = job;
@@ -66,7 +67,7 @@ final class TriggerTransitions {
       context.writer().update(job, after);
     }
     Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
-    context.put(after, context.slots().entry(due, job.number(), due, 1, cause));
+    context.occurrences().open(after, due, cause, new Timed(due));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
   }
@@ -94,7 +95,7 @@ final class TriggerTransitions {
     Instant due = free(job, trigger.at(), context);
     Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
     SlotEntry entry = context.slots().entry(due, job.number(), due, 1, cause);
-    context.settle(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN);
+    context.occurrences().end(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN, false);
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(job, due, Origin.TRIGGERED);
   }
@@ -102,7 +103,7 @@ final class TriggerTransitions {
   /// Returns the entry of a one-time job's occurrence if no attempt is recorded yet, or null.
   private static @Nullable SlotEntry pending(Job job, ApplyContext context) {
     Instant next = job.spec().schedule().recurring() ? null : job.nextDue();
-    SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
+    SlotEntry entry = context.entry(job, next);
     return entry == null || entry.attempt() > 1 ? null : entry;
   }
 
@@ -116,7 +117,7 @@ final class TriggerTransitions {
   /// Otherwise the trigger would count as the earlier occurrence, and an occurrence that a deposed
   /// leader has delivered would be recorded as skipped.
   private static Instant afterStarted(Job job, Instant at, ApplyContext context) {
-    return context.writer().entries(job.number()).stream()
+    return context.entries(job).stream()
         .filter(entry ->
             !entry.due().isAfter(context.now()) || GrantTransitions.mayHaveStarted(entry, context))
         .map(entry -> entry.due().plusMillis(1))
@@ -128,8 +129,7 @@ final class TriggerTransitions {
   /// Returns the first millisecond at or after `at` at which the job has no occurrence.
   private static Instant free(Job job, Instant at, ApplyContext context) {
     Instant due = at;
-    while (context.writer().entry(job.number(), due) != null
-        || context.writer().outcome(job.number(), due) != null) {
+    while (context.entry(job, due) != null || context.writer().outcome(job.number(), due) != null) {
       due = due.plusMillis(1);
     }
     return due;

@@ -1,7 +1,8 @@
 package io.scheduleddb.storage.table;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -60,11 +61,11 @@ public final class RedeliveryTable implements RedeliveryStore {
 
   @Override
   public List<SlotEntry> started(long job) {
-    return session.sql(STARTED).number(job).instant(FarFuture.PARKED).all(SlotTable::read);
+    return session.sql(STARTED).number(job).instant(PARKED.encoded()).all(SlotTable::read);
   }
 
   @Override
   public @Nullable SlotEntry waiting(long job) {
-    return session.sql(WAITING).number(job).instant(FarFuture.PARKED).first(SlotTable::read);
+    return session.sql(WAITING).number(job).instant(PARKED.encoded()).first(SlotTable::read);
   }
 }

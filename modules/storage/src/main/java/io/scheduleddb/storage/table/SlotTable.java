@@ -1,9 +1,10 @@
 package io.scheduleddb.storage.table;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
-import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
@@ -128,7 +129,7 @@ public final class SlotTable {
             .number(job)
             .instant(due)
             .instant(now)
-            .instant(FarFuture.IN_LINE)
+            .instant(QUEUED.encoded())
             .first(Row::number)
         != null;
   }

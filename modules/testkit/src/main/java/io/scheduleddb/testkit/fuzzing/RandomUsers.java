@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.fuzzing;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -297,7 +298,7 @@ final class RandomUsers {
         .map(draft -> reader.job(id(draft)))
         .filter(Objects::nonNull)
         .flatMap(job -> reader.entries(job.number()).stream())
-        .filter(entry -> !entry.isFirst() && !entry.isParked() && !entry.isInLine())
+        .filter(entry -> !entry.isFirst() && entry.state() instanceof Timed)
         .map(SlotEntry::at)
         .filter(at -> at.isAfter(leader.clock()))
         .max(Comparator.naturalOrder())

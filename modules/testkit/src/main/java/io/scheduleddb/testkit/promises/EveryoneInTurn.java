@@ -1,5 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -93,7 +95,8 @@ final class EveryoneInTurn extends Promise {
     Instant releasedAt = started.at().minus(AHEAD);
     Instant hasKeySince = firstEnqueuedAt.getOrDefault(new Turn(started), Instant.MAX);
     for (SlotEntry entry : reader.entries(waiting.number())) {
-      @Nullable QueueTicket other = entry.isInLine() ? ticket(reader, waiting, entry.due()) : null;
+      @Nullable QueueTicket other =
+          entry.state() == QUEUED ? ticket(reader, waiting, entry.due()) : null;
       Instant since =
           enqueuedAt.getOrDefault(new Occurrence(waiting.number(), entry.due()), Instant.MAX);
       boolean hadItsKey =

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -279,7 +280,7 @@ final class MemoryReader implements JobStore.Reader {
         job,
         entry ->
             isRepair(entry)
-                ? entry.due().isBefore(due) && !entry.isParked() && !entry.isInLine()
+                ? entry.due().isBefore(due) && entry.state() instanceof Timed
                 : !entry.at().isAfter(now));
   }
 

@@ -1,5 +1,7 @@
 package io.scheduleddb.testkit.store;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
@@ -36,11 +38,11 @@ record MemoryRedeliveries(Tables tables, MemoryWriter writer) implements Redeliv
 
   @Override
   public List<SlotEntry> started(long job) {
-    return entries(job).filter(entry -> !entry.isParked()).sorted().toList();
+    return entries(job).filter(entry -> entry.state() != PARKED).sorted().toList();
   }
 
   @Override
   public @Nullable SlotEntry waiting(long job) {
-    return entries(job).filter(SlotEntry::isParked).findFirst().orElse(null);
+    return entries(job).filter(entry -> entry.state() == PARKED).findFirst().orElse(null);
   }
 }

@@ -1,0 +1,55 @@
+package io.scheduleddb.api.delivery;
+
+import io.scheduleddb.api.job.JobSpec;
+import java.time.Instant;
+
+/// The stored state of an open occurrence. An occurrence that has ended has an outcome instead.
+public sealed interface OccurrenceState {
+  /// Returns the state's encoding in [SlotEntry#at], by which entries are stored and sorted.
+  Instant encoded();
+
+  /// The next attempt starts at this time. Starts aren't logged, so the call may be in flight.
+  record Timed(Instant encoded) implements OccurrenceState {}
+
+  /// The occurrence waits for something other than the clock. These states are encoded as instants
+  /// after [JobSpec#LAST_START], whose slots are never granted. So no leader starts such an
+  /// occurrence, it uses no memory, and a failover can't make it uncertain.
+  enum Untimed implements OccurrenceState {
+    /// Waiting for its queue or concurrency key; see [QueueTicket].
+    QUEUED(1),
+    /// Waiting for another occurrence of its job to end, or for the job to be resumed.
+    PARKED(2);
+
+    private static final Untimed[] ALL = values();
+
+    private final long millis;
+
+    Untimed(int offsetMillis) {
+      millis = JobSpec.LAST_START.toEpochMilli() + offsetMillis;
+    }
+
+    @Override
+    public Instant encoded() {
+      return Instant.ofEpochMilli(millis);
+    }
+  }
+
+  /// Returns the state that is encoded as `at`.
+  static OccurrenceState decode(Instant at) {
+    for (Untimed state : Untimed.ALL) {
+      if (state.millis == at.toEpochMilli()) {
+        return state;
+      }
+    }
+    return new Timed(at);
+  }
+
+  /// Returns whether an occurrence may go from this state to `next`. It can end in any state.
+  default boolean leadsTo(OccurrenceState next) {
+    return switch (this) {
+      case Timed _ -> true;
+      case Untimed.QUEUED -> next instanceof Timed || next == Untimed.PARKED;
+      case Untimed.PARKED -> next instanceof Timed;
+    };
+  }
+}

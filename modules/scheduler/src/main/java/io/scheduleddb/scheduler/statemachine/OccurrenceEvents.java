@@ -1,0 +1,64 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.QueuePlacement;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The events that the current command has raised, and their subscribers.
+///
+/// Subscribers run in the command's transaction, but only where no transition is holding an
+/// unwritten copy of a job: after [OccurrenceTransitions#end], and after the command. They may end
+/// further occurrences, whose events are published in the same loop.
+final class OccurrenceEvents {
+  /// An occurrence has received its outcome.
+  ///
+  /// @param concluded true if an attempt or a policy decided on this very occurrence, and false if
+  ///   it was dropped by an operation on its job, or passed over together with others
+  record Ended(
+      long job,
+      Instant due,
+      SlotEntry.Cause cause,
+      Outcome outcome,
+      @Nullable String reason,
+      boolean concluded) {}
+
+  private static final List<BiConsumer<Ended, ApplyContext>> SUBSCRIBERS =
+      List.of(RedeliveryTransitions::ended, NoticeTransitions::ended);
+
+  final Deque<Ended> ended = new ArrayDeque<>();
+
+  /// The entries that were removed, with or without an outcome. Some may have been restored.
+  final Deque<SlotEntry> removed = new ArrayDeque<>();
+
+  /// The queues and keys in which an occurrence may be promoted.
+  final Deque<QueuePlacement> freed = new ArrayDeque<>();
+
+  private boolean publishing;
+
+  /// Passes the [Ended] events to their subscribers.
+  void publish(ApplyContext context) {
+    if (!publishing) {
+      publishing = true;
+      for (Ended event = ended.poll(); event != null; event = ended.poll()) {
+        for (BiConsumer<Ended, ApplyContext> subscriber : SUBSCRIBERS) {
+          subscriber.accept(event, context);
+        }
+      }
+      publishing = false;
+    }
+  }
+
+  /// Called after each command. Publishes its remaining events and releases queue capacity.
+  void finish(ApplyContext context) {
+    do {
+      publish(context);
+      QueueTicketTransitions.releaseTickets(context);
+    } while (!ended.isEmpty());
+  }
+}
