@@ -110,7 +110,12 @@
     </dependency>
     <dependency>
       <groupId>io.scheduleddb</groupId>
-      <artifactId>scheduled-db-schedule</artifactId>
+      <artifactId>scheduled-db-scheduler</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-storage</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

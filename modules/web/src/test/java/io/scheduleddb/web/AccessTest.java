@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.access.AccessMode;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.testkit.cluster.Await;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -129,8 +130,9 @@ final class AccessTest {
   void aKeyIsShownWithoutALeader() {
     String body = "{\"name\":\"ci\",\"scopes\":[\"read\"]}";
     String path = ask(ADMIN, "POST", "/keys", body).headers().firstValue("Location").orElse("");
-    server.keys.loseLeader();
+    server.replicator.readable = false;
     assertEquals(200, get(ADMIN, path + "?consistency=local"));
+    assertEquals(Consistency.LOCAL, server.spy.last("key").argument(Consistency.class));
   }
 
   @ParameterizedTest
@@ -360,6 +362,7 @@ final class AccessTest {
   @Test
   void receiversOfOtherTeamsAreNotNamed() {
     String reader = key("{\"name\":\"ci\",\"scopes\":[\"read\"]}");
+    ask(ADMIN, "POST", "/jobs", "{\"timestamp\":1,\"webhook_url\":\"http://h\"}");
     assertTrue(ask(reader, "GET", "/activity", null).body().contains("\"host\":"));
     ask(ADMIN, "PUT", "/namespaces/billing", null);
     assertFalse(ask(reader, "GET", "/activity", null).body().contains("\"host\":"));

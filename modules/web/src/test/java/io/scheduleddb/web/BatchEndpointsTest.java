@@ -125,7 +125,7 @@ final class BatchEndpointsTest {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       for (String body :
           List.of("[" + job("a") + "," + job("b") + "]", job("a") + "\n\uFEFF" + job("b"))) {
-        server.scheduling.jobs.clear();
+        List.of("a", "b").forEach(id -> server.send(server.request("/jobs/" + id).DELETE()));
         String type = body.startsWith("[") ? "application/json" : "application/x-ndjson";
         var response =
             server.send(
@@ -154,7 +154,7 @@ final class BatchEndpointsTest {
             "/jobs/batch?atomic=true", "[" + job("a") + ",{\"webhook_url\":\"http://h\",\"x\":1}]");
     assertEquals(400, refused.statusCode());
     assertTrue(refused.body().contains("\"pointer\":\"/1/x\""), refused.body());
-    assertEquals(0, server.scheduling.jobs.size());
+    assertEquals(0, server.jobCount());
     var stored = server.post("/jobs/batch?atomic=true", "[" + job("a") + "," + job("b") + "]");
     assertEquals(201, stored.statusCode());
     assertEquals(
@@ -179,7 +179,7 @@ final class BatchEndpointsTest {
         response
             .body()
             .contains("{\"pointer\":\"/1\",\"detail\":\"the body must be a JSON object\"}"));
-    assertEquals(0, server.scheduling.jobs.size());
+    assertEquals(0, server.jobCount());
     assertEquals(400, server.post("/jobs/batch?dry_run=true&atomic=true", "[7]").statusCode());
   }
 
@@ -198,7 +198,7 @@ final class BatchEndpointsTest {
         }) {
       assertEquals(400, server.post("/jobs/batch", body).statusCode(), body);
     }
-    assertEquals(0, server.scheduling.jobs.size());
+    assertEquals(0, server.jobCount());
   }
 
   @Test
@@ -228,7 +228,7 @@ final class BatchEndpointsTest {
             .mapToObj(i -> job("j" + i).replace("\"timestamp", payload + "\"timestamp"))
             .collect(Collectors.joining(","));
     assertEquals(200, server.post("/jobs/batch", "[" + jobs + "]").statusCode());
-    assertEquals(20, server.scheduling.jobs.size());
+    assertEquals(20, server.jobCount());
     var whole = server.post("/jobs/batch?atomic=true", "[" + jobs + "]");
     assertEquals(413, whole.statusCode());
     assertTrue(whole.body().contains("3080192 bytes"), whole.body());
@@ -245,8 +245,8 @@ final class BatchEndpointsTest {
 
   @Test
   void isUnavailableAsAWholeWhenNoJobCanBeStoredNow() {
-    server.scheduling.failure =
-        new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader");
+    server.spy.fail(
+        "propose", new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader"));
     var refused = server.post("/jobs/batch", "[" + job("a") + "," + job("b") + "]");
     assertEquals(503, refused.statusCode(), refused.body());
     assertEquals("1", refused.headers().firstValue("Retry-After").orElse(""));
@@ -257,7 +257,7 @@ final class BatchEndpointsTest {
   void anIdempotencyKeyCoversTheWholeBatch() {
     String body = "[" + job("a") + "," + job("b") + "]";
     assertEquals(200, keyed("/jobs/batch", "k", body).statusCode());
-    assertEquals("k\\1", server.scheduling.drafts.getLast().idempotencyKey());
+    assertEquals("k\\1", server.drafts().getLast().idempotencyKey());
     var again = keyed("/jobs/batch", "k", body.replace(",", " , "));
     assertTrue(again.body().endsWith("\"created\":0,\"existing\":2,\"refused\":0}"), again.body());
     assertEquals(422, keyed("/jobs/batch", "k", "[" + job("a") + "]").statusCode());

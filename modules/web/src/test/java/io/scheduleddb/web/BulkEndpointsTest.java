@@ -64,11 +64,13 @@ final class BulkEndpointsTest {
 
   @Test
   void aDryRunOfARedeliveryCountsExecutionsWithoutRedeliveringThem() {
-    create("a", "mail");
+    server.scheduler.receiver.respondWith(400, null);
+    server.create("{\"timestamp\":1,\"webhook_url\":\"http://h\",\"retry\":{\"max_attempts\":1}}");
     var response = server.post("/executions/redeliver?dry_run", "{}");
     assertEquals(200, response.statusCode());
     assertTrue(response.body().startsWith("{\"taken\":1,\"left\":0,"), response.body());
-    assertEquals("first 1000", server.redeliveries.last());
+    assertEquals(1000, server.spy.last("settled").arguments().get(2));
+    assertEquals(1, server.scheduler.receiver.calls.size());
   }
 
   @Test

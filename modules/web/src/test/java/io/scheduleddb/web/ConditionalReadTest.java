@@ -3,9 +3,6 @@ package io.scheduleddb.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Streak;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +17,8 @@ final class ConditionalReadTest {
 
   @BeforeEach
   void createAJob() {
-    server.create("{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}");
+    server.create(
+        "{\"id\":\"a\",\"interval\":\"1d\",\"retry\":{\"max_attempts\":1},\"webhook_url\":\"http://h\"}");
   }
 
   @AfterEach
@@ -65,8 +63,9 @@ final class ConditionalReadTest {
   /// A failure isn't a new revision, so a client can change the job without having seen it.
   @Test
   void anotherFailureChangesTheTagButNotTheRevision() {
-    Job job = server.scheduling.jobs.get("a");
-    server.scheduling.jobs.put("a", job.withStreak(new Streak(Outcome.FAILED, 2, false)));
+    server.scheduler.receiver.respondWith(500, null);
+    server.post("/jobs/a/trigger", "");
+    server.post("/jobs/a/trigger", "");
     assertEquals("\"1.2\"", read("/jobs/a", "\"1\"").headers().firstValue("ETag").orElse(""));
     assertEquals(304, read("/jobs/a", "\"1.2\"").statusCode());
     assertEquals(200, read("/jobs/a", "\"1.1\"").statusCode());

@@ -217,7 +217,7 @@ final class CreateRefusalTest {
     String text = new String(pointer.toBytes(), StandardCharsets.UTF_8);
     assertTrue(response.body().contains("{\"pointer\":" + text), response.body());
     assertTrue(response.body().contains(row.detail), response.body());
-    assertTrue(server.scheduling.drafts.isEmpty(), "the scheduler was asked");
+    assertTrue(server.drafts().isEmpty(), "the scheduler was asked");
   }
 
   @Test
@@ -233,7 +233,7 @@ final class CreateRefusalTest {
     var response = server.create(row.getFirst());
     assertEquals(400, response.statusCode(), response.body());
     assertTrue(response.body().contains(row.get(1)), response.body());
-    assertTrue(server.scheduling.drafts.isEmpty(), "the scheduler was asked");
+    assertTrue(server.drafts().isEmpty(), "the scheduler was asked");
   }
 
   static List<List<String>> bodies() {
@@ -322,7 +322,7 @@ final class CreateRefusalTest {
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(bytes))));
     assertEquals(413, chunked.statusCode());
-    assertTrue(server.scheduling.drafts.isEmpty());
+    assertTrue(server.drafts().isEmpty());
   }
 
   @Test

@@ -6,18 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.ErrorType;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.Fingerprint;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +69,7 @@ final class JobEndpointsTest {
     assertEquals(409, other.statusCode());
     assertEquals(
         "{\"type\":\"/problems/conflict\",\"title\":\"The request conflicts with the state of the"
-            + " resource\",\"status\":409,\"detail\":\"job a exists and differs\","
+            + " resource\",\"status\":409,\"detail\":\"job \\\"a\\\" already exists with different content\","
             + "\"instance\":\"/jobs\"}",
         other.body());
   }
@@ -98,7 +92,7 @@ final class JobEndpointsTest {
     assertEquals(201, created.statusCode(), created.body());
     assertEquals(
         "{\"id\":\"b\",\"type\":\"recurring\",\"cron_expression\":\"0 9 * * MON-FRI\","
-            + "\"cron_dialect\":\"unix\",\"time_zone\":\"Europe/Berlin\",\"dst_overlap\":\"once\","
+            + "\"cron_dialect\":\"unix\",\"time_zone\":\"Europe/Berlin\","
             + "\"start_date\":\"2030-01-01T00:00:00.000Z\","
             + "\"last_date\":\"2031-01-01T00:00:00.500Z\",\"max_occurrences\":7,"
             + "\"misfire_policy\":\"fire_last\",\"misfire_max_age\":\"PT36H\","
@@ -111,11 +105,19 @@ final class JobEndpointsTest {
             + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":2,"
             + "\"max_backoff\":\"PT5M\",\"jitter\":\"none\"},\"delivery\":\"at_most_once\","
             + "\"labels\":{\"team/x\":\"A \\\"b\\\"\",\"z\":\"1\"},"
-            + "\"description\":\"Tägliches\",\"cron_normalized\":\"normal form\","
-            + "\"dst_gap\":\"run_after\","
-            + "\"next\":[{\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-            + "\"local_time\":\"2026-01-02T04:04:05.006+01:00\"}],\"status\":\"pending\","
-            + "\"next_due\":\"2026-01-02T03:04:05.006Z\","
+            + "\"description\":\"Tägliches\","
+            + "\"cron_normalized\":\"0 9 * * 1-5\",\"dst_gap\":\"run_after\","
+            + "\"dst_overlap\":\"once\",\"next\":[{\"scheduled_at\":\"2030-01-01T08:00:00.000Z\","
+            + "\"local_time\":\"2030-01-01T09:00:00.000+01:00\"},"
+            + "{\"scheduled_at\":\"2030-01-02T08:00:00.000Z\","
+            + "\"local_time\":\"2030-01-02T09:00:00.000+01:00\"},"
+            + "{\"scheduled_at\":\"2030-01-03T08:00:00.000Z\","
+            + "\"local_time\":\"2030-01-03T09:00:00.000+01:00\"},"
+            + "{\"scheduled_at\":\"2030-01-04T08:00:00.000Z\","
+            + "\"local_time\":\"2030-01-04T09:00:00.000+01:00\"},"
+            + "{\"scheduled_at\":\"2030-01-07T08:00:00.000Z\","
+            + "\"local_time\":\"2030-01-07T09:00:00.000+01:00\"}],\"status\":\"pending\","
+            + "\"next_due\":\"2030-01-01T08:00:00.000Z\","
             + STATE
             + "\"revision\":1,\"paused\":false}",
         created.body());
@@ -169,7 +171,7 @@ final class JobEndpointsTest {
     String kept =
         "{\"n\":[1.0,-0,1e400,123456789012345678901234567890],"
             + "\"t\":\"a\\\\b\\\"c\\u0001\\ud800/é€\ud83d\ude00\",\"x\":null}";
-    assertEquals(kept, server.scheduling.drafts.getLast().get(JobSchema.PAYLOAD));
+    assertEquals(kept, server.drafts().getLast().get(JobSchema.PAYLOAD));
     assertTrue(server.get("/jobs/p").body().contains("\"payload\":" + kept + ","));
     String large = '"' + "é".repeat(131_071) + '"';
     var big =
@@ -188,7 +190,7 @@ final class JobEndpointsTest {
     assertEquals(
         "{\"job\":{"
             + ONCE_SPEC.replace("\"a\"", "\"z\"")
-            + "},\"next\":[\"2026-01-02T03:04:05.006Z\",\"2026-01-02T03:05:05.006Z\"]}",
+            + "},\"next\":[\"2030-01-01T00:00:00.000Z\"]}",
         preview.body());
     assertEquals(404, server.get("/jobs/z").statusCode());
     assertEquals(400, server.post("/jobs?dry_run=yes", ONCE).statusCode());
@@ -198,7 +200,7 @@ final class JobEndpointsTest {
   void fingerprintsOnlyRepeatableRequests() {
     String keyless = "{\"timestamp\":1,\"webhook_url\":\"http://h\"}";
     server.create(keyless);
-    assertEquals(null, server.scheduling.drafts.getLast().fingerprint());
+    assertEquals(null, server.drafts().getLast().fingerprint());
     for (String key : List.of("\"k-1\"", "k-1")) {
       var sent =
           server.send(
@@ -207,9 +209,9 @@ final class JobEndpointsTest {
                   .header("Content-Type", "application/json")
                   .header("Idempotency-Key", key)
                   .POST(BodyPublishers.ofString(keyless)));
-      assertEquals(201, sent.statusCode(), sent.body());
-      assertEquals("k-1", server.scheduling.drafts.getLast().idempotencyKey());
-      assertEquals(64, String.valueOf(server.scheduling.drafts.getLast().fingerprint()).length());
+      assertEquals(key.equals("k-1") ? 200 : 201, sent.statusCode(), sent.body());
+      assertEquals("k-1", server.drafts().getLast().idempotencyKey());
+      assertEquals(64, String.valueOf(server.drafts().getLast().fingerprint()).length());
     }
     assertNotEquals(Fingerprint.of("{\"a\":1}"), Fingerprint.of("{\"a\":2}"));
     assertEquals(
@@ -225,16 +227,16 @@ final class JobEndpointsTest {
     var resumed = server.post("/jobs/a/resume", "{}");
     assertTrue(resumed.body().contains("\"status\":\"pending\""), resumed.body());
     assertEquals(400, server.post("/jobs/a/resume", "{\"until\":\"1h\"}").statusCode());
-    server.scheduling.inFlight = true;
-    assertEquals(
-        "{\"job_id\":\"a\",\"status\":\"in_flight\"," + STATE + "\"revision\":4,\"paused\":false}",
-        server.post("/jobs/a/cancel", "").body());
-    server.scheduling.inFlight = false;
     assertEquals(
         "{\"job_id\":\"a\",\"status\":\"cancelled\","
             + STATE
-            + "\"revision\":5,\"paused\":false,\"reason\":\"no\"}",
+            + "\"revision\":4,\"paused\":false,\"reason\":\"no\"}",
         server.post("/jobs/a/cancel", "{\"reason\":\"no\"}").body());
+    server.scheduler.callsTake("http://slow", Duration.ofSeconds(5));
+    server.create("{\"id\":\"b\",\"timestamp\":1,\"webhook_url\":\"http://slow\"}");
+    assertEquals(
+        "{\"job_id\":\"b\",\"status\":\"in_flight\"," + STATE + "\"revision\":2,\"paused\":false}",
+        server.post("/jobs/b/cancel", "").body());
     var deleted = server.send(server.request("/jobs/a").DELETE());
     assertEquals(204, deleted.statusCode());
     assertEquals("", deleted.body());
@@ -305,69 +307,63 @@ final class JobEndpointsTest {
     assertNull(server.replicator.asked);
   }
 
+  private long fence(int call) {
+    return server.scheduler.receiver.calls.get(call).fence();
+  }
+
   @Test
   void showsTheHistory() {
-    Instant due = InMemoryScheduling.NOW;
-    var failed =
-        new Attempt.Result(
-            due.plusMillis(3),
-            due.plusMillis(53),
-            500,
-            "oops \"x\"",
-            ErrorType.HTTP_ERROR,
-            "status 500",
-            null);
-    var refused =
-        new Attempt.Result(
-            due.plusMillis(3),
-            due.plusMillis(4),
-            0,
-            null,
-            ErrorType.CONNECTION_ERROR,
-            "refused",
-            null);
-    List<Attempt> attempts =
-        List.of(
-            new Attempt(1, "n1", 9, Duration.ofMillis(3), failed),
-            new Attempt(2, "n2", 11, Duration.ZERO, refused));
-    server.scheduling.executions.add(
-        new Execution(due, Outcome.FAILED, due.plusSeconds(1), null, attempts));
-    server.scheduling.executions.add(
-        new Execution(
-            due.minusSeconds(60), null, null, "late", List.of(), SlotEntry.Origin.REDELIVERED));
-    String first =
-        "{\"scheduled_at\":\"2026-01-02T03:04:05.006Z\",\"webhook_id\":\"a@1767323045006\","
+    server.scheduler.callsTake("http://h", Duration.ofMillis(50));
+    server.scheduler.receiver.respondWith(500, "oops \"x\"");
+    server.create(
+        "{\"id\":\"h\",\"interval\":\"1m\",\"webhook_url\":\"http://h/x\","
+            + "\"retry\":{\"max_attempts\":2,\"jitter\":false}}");
+    server.scheduler.advance(Duration.ofMillis(60_500));
+    server.scheduler.receiver.refuseConnections();
+    server.scheduler.advance(Duration.ofSeconds(1));
+    assertEquals(
+        "{\"job_id\":\"h\",\"status\":\"pending\","
+            + "\"next_due\":\"2026-01-02T03:06:05.006Z\","
+            + "\"created_at\":\"2026-01-02T03:04:05.006Z\","
+            + "\"updated_at\":\"2026-01-02T03:05:05.006Z\",\"revision\":2,\"paused\":false,"
+            + "\"attempts\":2,\"scheduled_at\":\"2026-01-02T03:05:05.006Z\","
+            + "\"last_started_at\":\"2026-01-02T03:05:06.056Z\","
+            + "\"last_ended_at\":\"2026-01-02T03:05:06.106Z\",\"outcome\":\"failed\"}",
+        server.get("/jobs/h/status").body());
+    server.post("/jobs/h/trigger", "");
+    server.scheduler.advance(Duration.ofMillis(100));
+    String triggered =
+        "{\"scheduled_at\":\"2026-01-02T03:05:06.506Z\",\"webhook_id\":\"h@1767323106506\","
+            + "\"origin\":\"triggered\",\"attempts\":[{\"attempt\":1,\"node_id\":\"n1\",\"fence\":"
+            + fence(2)
+            + ","
+            + "\"started_at\":\"2026-01-02T03:05:06.506Z\",\"ended_at\":\"2026-01-02T03:05:06.556Z\","
+            + "\"lateness_ms\":0,\"response_time_ms\":50,\"error_type\":\"connection_error\","
+            + "\"error_message\":\"refused\"}]}";
+    String failed =
+        "{\"scheduled_at\":\"2026-01-02T03:05:05.006Z\",\"webhook_id\":\"h@1767323105006\","
             + "\"origin\":\"scheduled\","
-            + "\"outcome\":\"failed\",\"recorded_at\":\"2026-01-02T03:04:06.006Z\",\"attempts\":["
-            + "{\"attempt\":1,\"node_id\":\"n1\",\"fence\":9,"
-            + "\"started_at\":\"2026-01-02T03:04:05.009Z\",\"ended_at\":\"2026-01-02T03:04:05.059Z\","
-            + "\"lateness_ms\":3,\"http_status\":500,\"response_time_ms\":50,"
+            + "\"outcome\":\"failed\",\"recorded_at\":\"2026-01-02T03:05:06.106Z\",\"attempts\":["
+            + "{\"attempt\":1,\"node_id\":\"n1\",\"fence\":"
+            + fence(0)
+            + ","
+            + "\"started_at\":\"2026-01-02T03:05:05.006Z\",\"ended_at\":\"2026-01-02T03:05:05.056Z\","
+            + "\"lateness_ms\":0,\"http_status\":500,\"response_time_ms\":50,"
             + "\"response_excerpt\":\"oops \\\"x\\\"\",\"error_type\":\"http_error\","
             + "\"error_message\":\"status 500\"},"
-            + "{\"attempt\":2,\"node_id\":\"n2\",\"fence\":11,"
-            + "\"started_at\":\"2026-01-02T03:04:05.009Z\",\"ended_at\":\"2026-01-02T03:04:05.010Z\","
-            + "\"lateness_ms\":0,\"response_time_ms\":1,\"error_type\":\"connection_error\","
+            + "{\"attempt\":2,\"node_id\":\"n1\",\"fence\":"
+            + fence(1)
+            + ","
+            + "\"started_at\":\"2026-01-02T03:05:06.056Z\",\"ended_at\":\"2026-01-02T03:05:06.106Z\","
+            + "\"lateness_ms\":0,\"response_time_ms\":50,\"error_type\":\"connection_error\","
             + "\"error_message\":\"refused\"}]}";
-    String second =
-        "{\"scheduled_at\":\"2026-01-02T03:03:05.006Z\",\"webhook_id\":\"a@1767322985006\","
-            + "\"origin\":\"redelivered\","
-            + "\"reason\":\"late\",\"attempts\":[]}";
     assertEquals(
-        "{\"job_id\":\"a\",\"executions\":[" + first + "," + second + "]}",
-        server.get("/jobs/a/executions").body());
-    var page = server.get("/jobs/a/executions?limit=1");
-    String link = header(page, "Link");
+        "{\"job_id\":\"h\",\"executions\":[" + triggered + "," + failed + "]}",
+        server.get("/jobs/h/executions").body());
+    String link = header(server.get("/jobs/h/executions?limit=1"), "Link");
     assertEquals(
-        "{\"job_id\":\"a\",\"executions\":[" + second + "]}",
+        "{\"job_id\":\"h\",\"executions\":[" + failed + "]}",
         server.get(link.substring(1, link.indexOf('>'))).body());
-    assertEquals(
-        "{\"job_id\":\"a\",\"status\":\"pending\",\"next_due\":\"2030-01-01T00:00:00.000Z\","
-            + STATE
-            + "\"revision\":1,\"paused\":false,\"attempts\":2,"
-            + "\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-            + "\"last_started_at\":\"2026-01-02T03:04:05.009Z\","
-            + "\"last_ended_at\":\"2026-01-02T03:04:05.010Z\",\"outcome\":\"failed\"}",
-        server.get("/jobs/a/status").body());
   }
 
   @Test
@@ -376,15 +372,15 @@ final class JobEndpointsTest {
         "{\"id\":\"b\",\"cron_expression\":\"@daily\",\"time_zone\":\"America/New_York\","
             + "\"webhook_url\":\"http://h/x\"}");
     assertEquals(
-        "{\"job_id\":\"b\",\"time_zone\":\"America/New_York\",\"next\":["
-            + "{\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-            + "\"local_time\":\"2026-01-01T22:04:05.006-05:00\"},"
-            + "{\"scheduled_at\":\"2026-01-02T04:04:05.006Z\","
-            + "\"local_time\":\"2026-01-01T23:04:05.006-05:00\"}]}",
+        "{\"job_id\":\"b\",\"time_zone\":\"America/New_York\","
+            + "\"next\":[{\"scheduled_at\":\"2026-01-02T05:00:00.000Z\","
+            + "\"local_time\":\"2026-01-02T00:00:00.000-05:00\"},"
+            + "{\"scheduled_at\":\"2026-01-03T05:00:00.000Z\","
+            + "\"local_time\":\"2026-01-03T00:00:00.000-05:00\"}]}",
         server.get("/jobs/b/next?count=2").body());
     assertEquals(
         "{\"slots\":[{\"start\":\"2030-01-01T00:00:00.000Z\",\"end\":\"2030-01-01T00:00:10.000Z\","
-            + "\"entries\":3}]}",
+            + "\"entries\":1}]}",
         server.get("/slots?from=2030-01-01T00:00:00Z&to=1893459600").body());
     assertEquals(400, server.get("/slots?from=1").statusCode());
     assertEquals(400, server.get("/slots?from=2&to=1").statusCode());

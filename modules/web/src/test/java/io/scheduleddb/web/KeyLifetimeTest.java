@@ -36,7 +36,11 @@ final class KeyLifetimeTest {
   void aNodeThatHasNotAppliedTheDeletionRejectsTheKey(String method, String path) {
     admin.expect(201, "POST", "/jobs", "{'id':'j','delay':'1h'}");
     KeyedClient deleted = admin.issue("'role':'admin'");
-    admin.server().replicator.unapplied.set(() -> admin.server().keys.delete(deleted.id()));
+    admin
+        .server()
+        .replicator
+        .unapplied
+        .set(() -> admin.server().scheduler.services().keys().delete(deleted.id()));
     deleted.expect(401, method, path, "");
     admin.expect(200, "GET", "/jobs/j", "");
   }

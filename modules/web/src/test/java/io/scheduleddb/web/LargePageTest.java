@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.ResultPage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +32,7 @@ final class LargePageTest {
           201,
           server
               .create(
-                  "{\"id\":\"j%d\",\"timestamp\":1,\"webhook_url\":\"http://h\",\"payload\":%s}"
+                  "{\"id\":\"j%d\",\"delay\":\"1h\",\"webhook_url\":\"http://h\",\"payload\":%s}"
                       .formatted(i, payload))
               .statusCode());
     }
@@ -40,10 +43,28 @@ final class LargePageTest {
     server.close();
   }
 
+  /// Streams pages of jobs that can't be read beyond the first `readable` items.
+  private void failAfter(int readable) {
+    server.spy.intercept(
+        "jobs",
+        invocation -> {
+          ResultPage<?, ?> page = (ResultPage<?, ?>) invocation.proceed();
+          Stream<Object> items =
+              IntStream.range(0, 4)
+                  .mapToObj(i -> {
+                    if (i >= readable) {
+                      throw new IllegalStateException("can't be read any more");
+                    }
+                    return page.items().next();
+                  });
+          return new ResultPage<>(items.iterator(), false, page.next());
+        });
+  }
+
   @Test
   void matchPagesThatAreInMemory() {
     var whole = server.get(PATH);
-    server.scheduling.large = true;
+    server.spy.streamPages();
     var read = server.get(PATH);
     assertEquals(whole.body(), read.body());
     assertTrue(read.body().contains("\"total\":6,\"next_cursor\""));
@@ -58,8 +79,7 @@ final class LargePageTest {
 
   @Test
   void areAbortedIfALaterItemCannotBeRead() throws IOException {
-    server.scheduling.large = true;
-    server.scheduling.readable = 3;
+    failAfter(3);
     assertThrows(
         IOException.class,
         () -> server.client.send(server.request(PATH).build(), BodyHandlers.ofString()));
@@ -75,8 +95,7 @@ final class LargePageTest {
 
   @Test
   void returnAnErrorIfTheFirstItemCannotBeRead() {
-    server.scheduling.large = true;
-    server.scheduling.readable = 0;
+    failAfter(0);
     assertEquals(500, server.get(PATH).statusCode());
   }
 }

@@ -9,6 +9,8 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests `GET /metrics`.
 final class MetricsTest {
-  private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
+  private static final String JOB = "{\"id\":\"a\",\"delay\":\"1h\",\"webhook_url\":\"http://h\"}";
   private static final String JSON = "application/json";
   private static final String SILENCE = "scheduled_db_raft_member_silence_seconds";
 
@@ -83,7 +85,7 @@ final class MetricsTest {
   }
 
   private static Attempt timeout() {
-    Instant now = InMemoryScheduling.NOW;
+    Instant now = InProcessScheduler.NOW;
     return new Attempt(
         1,
         "n1",
@@ -92,10 +94,17 @@ final class MetricsTest {
         new Attempt.Result(now, now.plusMillis(30), 0, null, ErrorType.TIMEOUT, "x", null));
   }
 
+  /// Reports a different value for each field, so that a gauge can't read the wrong one unnoticed.
+  private void reportOldestDue(Instant due) {
+    server.spy.intercept(
+        "vitals", _ -> new Telemetry.Vitals(2, 9, 7, List.of(5L), due, 3, 4, null));
+  }
+
   @Test
   void readsTheNode() {
     server.create(JOB);
-    server.clock = InMemoryScheduling.NOW.plusMillis(2500);
+    reportOldestDue(InProcessScheduler.NOW.minusMillis(2500));
+    server.spy.intercept("backlog", _ -> new JobService.Backlog(3, 4, 5));
     expect(
         Map.ofEntries(
             Map.entry("scheduled_db_build_info{version=\"1.2.3\"}", 1.0),
@@ -132,12 +141,12 @@ final class MetricsTest {
   @Test
   void readsTheNodeOnceForAllGauges() {
     Scrape.of(server);
-    assertEquals(1, server.scheduling.backlogs.get());
+    assertEquals(1, server.spy.invocations("backlog").size());
   }
 
   @Test
   void reportsNoAgeForFutureEntries() {
-    server.clock = InMemoryScheduling.NOW.minusMillis(1);
+    reportOldestDue(InProcessScheduler.NOW.plusMillis(1));
     expect(Map.of("scheduled_db_oldest_due_age_seconds", 0.0));
   }
 
@@ -199,7 +208,8 @@ final class MetricsTest {
 
   @Test
   void reportsEachMonitoredQueue() {
-    server.put("/queues/mail", JSON, "{\"concurrency\":2,\"paused\":true}");
+    server.fillQueue("mail");
+    server.post("/queues/mail/pause", "");
     server.put("/queues/sms", JSON, "{}");
     expect(
         Map.of(
@@ -217,16 +227,18 @@ final class MetricsTest {
     for (String name : List.of("a", "b", "c")) {
       server.put("/queues/" + name, JSON, "{}");
     }
+    server.spy.intercept(
+        "monitored", _ -> server.scheduler.services().queues().queues("", 2, Consistency.LOCAL));
     expect(
         Map.of(
-            "scheduled_db_queue_waiting{queue=\"a\"}", 3.0,
+            "scheduled_db_queue_waiting{queue=\"a\"}", 0.0,
             "scheduled_db_queue_waiting{queue=\"c\"}", Double.NaN,
             "scheduled_db_queues_left_out", 1.0));
     server.send(server.request("/queues/a").DELETE());
     expect(
         Map.of(
             "scheduled_db_queue_waiting{queue=\"a\"}", Double.NaN,
-            "scheduled_db_queue_waiting{queue=\"c\"}", 3.0,
+            "scheduled_db_queue_waiting{queue=\"c\"}", 0.0,
             "scheduled_db_queues_left_out", 0.0));
   }
 

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.namespace.Usage;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -86,7 +89,7 @@ final class NamespaceEndpointsTest {
             null,
             null,
             null),
-        server.redeliveries.asked().getFirst());
+        server.spy.last("settled").arguments().getFirst());
   }
 
   private static long count(String part, String text) {
@@ -168,10 +171,24 @@ final class NamespaceEndpointsTest {
   void itShowsItsByteQuotaAndUsageAndAcceptsThemBack() {
     assertEquals(400, ask("PUT", "/namespaces/billing", "{\"max_bytes\":0}").statusCode());
     ask("PUT", "/namespaces/billing", "{\"max_bytes\":5000000000}");
+    ask("POST", "/namespaces/billing/jobs", "{\"timestamp\":1}");
+    Usage usage =
+        server
+            .scheduler
+            .services()
+            .namespaces()
+            .namespace(new NamespaceName("billing"), Consistency.LOCAL)
+            .usage();
+    long jobs = usage.bytes(Usage.Kind.JOBS);
+    long history = usage.bytes(Usage.Kind.HISTORY);
+    assertTrue(jobs > 0 && history > 0, usage.toString());
     String shown = body("/namespaces/billing");
     assertTrue(shown.contains("\"max_bytes\":5000000000"), shown);
     assertTrue(
-        shown.contains("\"bytes\":420,\"bytes_by_kind\":{\"jobs\":300,\"history\":120"), shown);
+        shown.contains(
+            "\"bytes\":%d,\"bytes_by_kind\":{\"jobs\":%d,\"history\":%d"
+                .formatted(jobs + history, jobs, history)),
+        shown);
     assertEquals(200, ask("PUT", "/namespaces/billing", shown).statusCode());
   }
 }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.service.NoticeService.Subject;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The fields of notification rules, their masking, and requests for test notifications.
@@ -19,6 +20,11 @@ final class NoticeEndpointsTest {
   private static final String TEST = "/notifications/test";
 
   private final KeyedClient admin = KeyedClient.administrator();
+
+  @BeforeEach
+  void refuseNotifications() {
+    admin.server().scheduler.receiver.respondWith(403, "invalid_token");
+  }
 
   @AfterEach
   void stop() {
@@ -94,12 +100,15 @@ final class NoticeEndpointsTest {
 
   @Test
   void aTestReturnsTheResponseOfTheService() {
-    admin.expect(200, "POST", TEST, "", "'delivered':false,'format':'slack'");
+    createRules();
+    admin.expect(200, "POST", TEST, "", "'delivered':false,'format':'pagerduty'");
     admin.expect(
         200, "POST", TEST, "{'job':'j'}", "'http_status':403,'response_excerpt':'invalid_token'");
     assertEquals(
         List.of(new Subject.Inherited(), new Subject.OfJob(new JobId("j"))),
-        admin.server().notices.tested);
+        admin.server().spy.invocations("test").stream()
+            .map(each -> each.argument(Subject.class))
+            .toList());
     admin.expect(400, "POST", TEST, "{'job':'j','url':'http://a.test/'}", "at most one");
     admin.expect(400, "POST", TEST, "{'job':'j','format':'slack'}", "/url");
     admin.expect(400, "POST", TEST, "{'url':'none'}", "/url");
@@ -108,6 +117,7 @@ final class NoticeEndpointsTest {
   @Test
   void aRestrictedKeySeesOnlyTheResponseOfADestinationThatItGives() {
     createRules();
+    admin.expect(201, "PUT", "/queues/mine", "{'on_failure':" + RULE + "}");
     KeyedClient bound = admin.issue("'scopes':['read','write'],'queues':['mine']");
     bound.expect(
         201,
@@ -123,6 +133,7 @@ final class NoticeEndpointsTest {
   @Test
   void aRestrictedKeyUsesNeitherSecretsNorOtherRules() {
     createRules();
+    admin.expect(201, "PUT", "/queues/mine", "{'on_failure':" + RULE + "}");
     KeyedClient bound = admin.issue("'scopes':['read','write'],'queues':['mine']");
     for (String options :
         List.of(

@@ -168,17 +168,17 @@ final class OpenApiEndpointTest {
       String once =
           server.create("{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}").body();
       fits("Job", once);
+      fits("Calendar", server.put("/calendars/c", "application/json", "{}").body());
       fits(
           "Job",
           server
               .create(
                   "{\"id\":\"b\",\"cron_expression\":\"@daily\",\"webhook_url\":\"http://h\","
                       + "\"exclude_calendars\":[\"c\"],\"exclude\":{\"yearly\":[\"12-25\"]},"
-                      + "\"start_date\":1,\"last_date\":2,\"max_occurrences\":1,\"payload\":[],"
+                      + "\"start_date\":1,\"last_date\":2e9,\"max_occurrences\":1,\"payload\":[],"
                       + "\"webhook_headers\":{\"a\":\"b\"},\"labels\":{\"a\":\"b\"},"
                       + "\"description\":\"d\"}")
               .body());
-      fits("Calendar", server.put("/calendars/c", "application/json", "{}").body());
       fits("CalendarPage", server.get("/calendars").body());
       fits("BatchResult", server.post("/jobs/batch", "[7]").body());
       fits("JobState", server.get("/jobs/a/status").body());
@@ -207,8 +207,8 @@ final class OpenApiEndpointTest {
       fits("Placed", server.post("/jobs/a/trigger", "").body());
       fits("SettledPage", server.get("/executions?limit=1").body());
       fits("Redelivered", server.post("/executions/redeliver", "").body());
-      fits("Backfilled", server.post("/jobs/a/backfill", "{\"from\":1}").body());
-      fits("Cancelled", server.post("/jobs/a/cancel", "{\"reason\":\"r\"}").body());
+      fits("Backfilled", server.post("/jobs/b/backfill", "{\"from\":1767225600}").body());
+      fits("Cancelled", server.post("/jobs/b/cancel", "{\"reason\":\"r\"}").body());
       assertEquals(OpenApiEndpoint.text(), server.get("/openapi.yaml").body());
     }
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the HTTP behavior that all endpoints share.
 final class ProtocolTest {
-  private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
+  private static final String JOB = "{\"id\":\"a\",\"delay\":\"1h\",\"webhook_url\":\"http://h\"}";
 
   private final RunningServer server = RunningServer.serving();
 
@@ -127,7 +127,7 @@ final class ProtocolTest {
         }
       }
       assertEquals(200, strict.get("/health").statusCode());
-      assertTrue(strict.scheduling.drafts.isEmpty());
+      assertTrue(strict.drafts().isEmpty());
     }
   }
 
@@ -223,12 +223,11 @@ final class ProtocolTest {
 
   @Test
   void hidesTheDetailsOfInternalErrors() {
-    server.scheduling.failure = new IllegalStateException("secret of the house");
+    server.spy.fail("create", new IllegalStateException("secret of the house"));
     var failed = server.create(JOB);
     assertEquals(500, failed.statusCode());
     assertFalse(failed.body().contains("secret"), failed.body());
-    server.scheduling.failure =
-        new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader");
+    server.spy.fail("job", new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader"));
     var refused = server.get("/jobs/a");
     assertEquals(503, refused.statusCode());
     assertEquals("1", refused.headers().firstValue("Retry-After").orElse(""));

@@ -42,19 +42,26 @@ final class QueueEndpointsTest {
         "{\"name\":\"mail\",\"rate\":{\"starts\":100,\"per\":\"PT1M\"},\"concurrency\":10,"
             + "\"key_concurrency\":1,\"paused\":true";
     assertEquals(settings + "}", created.body());
-    assertEquals(
-        settings + ",\"waiting\":3,\"waiting_since\":\"2026-01-02T03:02:35.006Z\",\"in_flight\":2}",
-        server.get("/queues/mail").body());
+    assertEquals(settings + ",\"waiting\":0,\"in_flight\":0}", server.get("/queues/mail").body());
     assertEquals(200, put("mail", "{}").statusCode());
     assertEquals(204, delete("mail"));
     assertEquals(404, delete("mail"));
   }
 
   @Test
-  void omitsCountsThatAreNotTracked() {
+  void showsWaitingExecutionsAndCallsInFlight() {
+    server.fillQueue("mail");
     assertEquals(
-        "{\"name\":\"new\",\"key_concurrency\":1,\"paused\":false,\"waiting\":3,"
-            + "\"waiting_since\":\"2026-01-02T03:02:35.006Z\"}",
+        "{\"name\":\"mail\",\"concurrency\":2,\"key_concurrency\":1,\"paused\":false,\"waiting\":3,"
+            + "\"waiting_since\":\"2026-01-02T03:04:06.006Z\",\"in_flight\":2}",
+        server.get("/queues/mail").body());
+  }
+
+  @Test
+  void omitsCountsThatAreNotTracked() {
+    server.create("{\"delay\":\"1h\",\"queue\":\"new\"}");
+    assertEquals(
+        "{\"name\":\"new\",\"key_concurrency\":1,\"paused\":false,\"waiting\":0}",
         server.get("/queues/new").body());
   }
 

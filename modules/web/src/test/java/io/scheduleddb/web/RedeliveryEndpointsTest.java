@@ -10,7 +10,10 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +26,15 @@ final class RedeliveryEndpointsTest {
 
   @BeforeEach
   void create() {
-    server.create("{\"id\":\"a\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\"}");
+    server.scheduler.receiver.respondWith(400, null);
+    server.create(
+        "{\"id\":\"a\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\","
+            + "\"retry\":{\"max_attempts\":1},\"labels\":{\"team\":\"x\"}}");
+    server.scheduler.advance(Duration.ofHours(3));
+  }
+
+  private List<Object> lastArguments(String method) {
+    return server.spy.last(method).arguments();
   }
 
   @AfterEach
@@ -40,19 +51,23 @@ final class RedeliveryEndpointsTest {
   void redeliversAnExecutionByItsInstantOrItsId() {
     var redelivered =
         server.post(
-            "/jobs/a/executions/2026-01-02T03:04:05.006Z/redeliver", "{\"reason\":\"mended\"}");
+            "/jobs/a/executions/2026-01-02T04:04:05.006Z/redeliver", "{\"reason\":\"mended\"}");
     assertEquals(202, redelivered.statusCode(), redelivered.body());
     assertEquals(
-        "{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-            + "\"webhook_id\":\"a@1767323045006\",\"origin\":\"redelivered\"}",
+        "{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T04:04:05.006Z\","
+            + "\"webhook_id\":\"a@1767326645006\",\"origin\":\"redelivered\"}",
         redelivered.body());
-    assertEquals("2026-01-02T03:04:05.006Z mended  None[]", server.redeliveries.last());
+    assertEquals(
+        "[a, 2026-01-02T04:04:05.006Z, mended, null, None[]]",
+        lastArguments("redeliver").toString());
     for (String name :
         new String[] {
-          "a@1767323045006", "a%401767323045006", "2026-01-02T04%3A04%3A05.006%2B01%3A00"
+          "a@1767326645006", "a%401767326645006", "2026-01-02T05%3A04%3A05.006%2B01%3A00"
         }) {
       assertEquals(202, server.post("/jobs/a/executions/" + name + "/redeliver", "").statusCode());
-      assertEquals("2026-01-02T03:04:05.006Z null  None[]", server.redeliveries.last());
+      assertEquals(
+          "[a, 2026-01-02T04:04:05.006Z, null, null, None[]]",
+          lastArguments("redeliver").toString());
     }
   }
 
@@ -68,12 +83,21 @@ final class RedeliveryEndpointsTest {
 
   @Test
   void listsFailedExecutionsAcrossJobs() {
-    var list = server.get("/executions");
+    server.get("/executions");
+    assertEquals(100, lastArguments("settled").get(2));
+    var list = server.get("/executions?limit=1");
     assertEquals(
-        "{\"executions\":[{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-            + "\"webhook_id\":\"a@1767323045006\",\"origin\":\"scheduled\",\"outcome\":\"failed\","
-            + "\"recorded_at\":\"2026-01-02T03:04:06.006Z\",\"reason\":\"why\",\"attempts\":[]}],"
-            + "\"next_cursor\":\"AAABm3ypkHYAAAAAAAAABwAAAZt8qYyO\"}",
+        "{\"executions\":[{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T06:04:05.006Z\","
+            + "\"webhook_id\":\"a@1767333845006\",\"origin\":\"scheduled\","
+            + "\"outcome\":\"failed\",\"recorded_at\":\"2026-01-02T06:04:05.006Z\","
+            + "\"attempts\":[{\"attempt\":1,\"node_id\":\"n1\",\"fence\":"
+            + server.scheduler.receiver.calls.getLast().fence()
+            + ","
+            + "\"started_at\":\"2026-01-02T06:04:05.006Z\","
+            + "\"ended_at\":\"2026-01-02T06:04:05.006Z\",\"lateness_ms\":0,\"http_status\":400,"
+            + "\"response_time_ms\":0,\"error_type\":\"http_error\","
+            + "\"error_message\":\"status 400\"}]}],"
+            + "\"next_cursor\":\"AAABm31OWA4AAAAAAAAAAQAAAZt9TlgO\"}",
         list.body());
     assertEquals(
         new LedgerEntry.Filter(
@@ -84,37 +108,33 @@ final class RedeliveryEndpointsTest {
             null,
             null,
             NamespaceName.DEFAULT),
-        server.redeliveries.asked().getFirst());
-    assertEquals("first 100", server.redeliveries.last());
+        lastArguments("settled").getFirst());
     String next = list.headers().firstValue("Link").orElse("").replaceAll("^<|>.*", "");
-    assertEquals(200, server.get(next).statusCode());
-    Instant due = InMemoryScheduling.NOW;
-    assertEquals(new LedgerEntry.Place(due.plusSeconds(1), 7, due), server.redeliveries.last());
+    String second = server.get(next).body();
+    assertTrue(second.contains("\"scheduled_at\":\"2026-01-02T05:04:05.006Z\""), second);
   }
 
   @Test
   void filtersBothTheListAndTheRedelivery() {
-    String filter = "?status=missed,skipped&job=a&label=team:x&from=1&to=1970-01-01T00:01:00Z";
+    String filter = "?status=failed,skipped&job=a&label=team:x&from=1&to=2026-01-02T06:00:00Z";
     LedgerEntry.Filter read =
         new LedgerEntry.Filter(
-            Set.of(Outcome.MISSED, Outcome.SKIPPED),
+            Set.of(Outcome.FAILED, Outcome.SKIPPED),
             Set.of(new JobId("a")),
             Map.of("team", "x"),
             Set.of(),
             Instant.ofEpochSecond(1),
-            Instant.ofEpochSecond(60),
+            Instant.parse("2026-01-02T06:00:00Z"),
             NamespaceName.DEFAULT);
-    var list = server.get("/executions" + filter + "&limit=7");
-    assertEquals(read, server.redeliveries.asked().getFirst());
+    var list = server.get("/executions" + filter + "&limit=1");
+    assertEquals(read, lastArguments("settled").getFirst());
     assertTrue(list.headers().firstValue("Link").orElse("").contains("job=a"));
-    server.redeliveries.asked().clear();
+    String first = server.post("/executions/redeliver" + filter + "&limit=1", "").body();
+    assertTrue(first.startsWith("{\"taken\":1,\"left\":0,\"next_cursor\":\""), first);
     var redelivered = server.post("/executions/redeliver" + filter, "{\"reason\":\"r\"}");
     assertEquals(202, redelivered.statusCode(), redelivered.body());
-    assertEquals(
-        "{\"taken\":3,\"left\":1,\"next_cursor\":\"AAABm3ypkHYAAAAAAAAABwAAAZt8qYyO\"}",
-        redelivered.body());
-    assertEquals(read, server.redeliveries.asked().getFirst());
-    assertEquals("1000 r", server.redeliveries.last());
+    assertEquals("{\"taken\":1,\"left\":0}", redelivered.body());
+    assertEquals(Arrays.asList(read, null, 1000, "r"), lastArguments("redeliver"));
   }
 
   @Test
@@ -131,26 +151,30 @@ final class RedeliveryEndpointsTest {
 
   @Test
   void backfillsASpan() {
+    Instant from = InProcessScheduler.NOW;
+    var plan = server.post("/jobs/a/backfill?dry_run=true", "{\"from\":\"" + from + "\"}");
+    assertEquals(200, plan.statusCode(), plan.body());
+    assertEquals(
+        "{\"job_id\":\"a\",\"taken\":3,\"left\":0,\"first\":[\"2026-01-02T03:04:05.006Z\","
+            + "\"2026-01-02T04:04:05.006Z\",\"2026-01-02T05:04:05.006Z\"]}",
+        plan.body());
+    assertEquals(
+        new Backfill(from, server.scheduler.now(), null, false, null),
+        lastArguments("plan").get(1));
+    server.create("{\"id\":\"b\",\"cron_expression\":\"* * * * *\"}");
     var taken =
         server.post(
-            "/jobs/a/backfill",
-            "{\"from\":1,\"to\":2,\"overlap_policy\":\"allow\",\"include_completed\":true,"
+            "/jobs/b/backfill",
+            "{\"from\":60,\"to\":864000,\"overlap_policy\":\"allow\",\"include_completed\":true,"
                 + "\"reason\":\"r\"}");
     assertEquals(202, taken.statusCode(), taken.body());
     assertEquals(
-        "{\"job_id\":\"a\",\"taken\":5,\"left\":2,\"next_from\":\"2026-01-02T03:04:05.006Z\"}",
+        "{\"job_id\":\"b\",\"taken\":10000,\"left\":0,\"next_from\":\"1970-01-07T22:41:00.000Z\"}",
         taken.body());
-    Instant from = Instant.ofEpochSecond(1);
     assertEquals(
-        new Backfill(from, Instant.ofEpochSecond(2), Overlap.ALLOW, true, "r"),
-        server.redeliveries.last());
-    var plan = server.post("/jobs/a/backfill?dry_run=true", "{\"from\":1}");
-    assertEquals(200, plan.statusCode(), plan.body());
-    assertEquals(
-        "{\"job_id\":\"a\",\"taken\":1,\"left\":0,\"first\":[\"2026-01-02T03:04:05.006Z\"]}",
-        plan.body());
-    assertEquals(
-        new Backfill(from, InMemoryScheduling.NOW, null, false, null), server.redeliveries.last());
+        new Backfill(
+            Instant.ofEpochSecond(60), Instant.ofEpochSecond(864_000), Overlap.ALLOW, true, "r"),
+        lastArguments("backfill").get(1));
   }
 
   @Test

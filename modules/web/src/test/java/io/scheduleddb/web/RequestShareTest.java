@@ -9,6 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 /// One namespace can use at most half of a node's request slots.
@@ -21,13 +22,13 @@ final class RequestShareTest {
       createNamespace(server, "busy");
       createNamespace(server, "other");
       CountDownLatch release = new CountDownLatch(1);
-      server.scheduling.holding = release;
+      Semaphore blocked = server.spy.block("job", release);
       List<CompletableFuture<HttpResponse<String>>> held =
           List.of(
               server.client.sendAsync(server.request(JOB).build(), BodyHandlers.ofString()),
               server.client.sendAsync(server.request(JOB).build(), BodyHandlers.ofString()));
-      server.scheduling.held.acquire(2);
-      server.scheduling.holding = null;
+      blocked.acquire(2);
+      server.spy.restore("job");
       try {
         HttpResponse<String> rejected = server.get(JOB);
         assertEquals(503, rejected.statusCode());

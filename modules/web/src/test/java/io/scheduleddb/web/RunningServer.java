@@ -2,9 +2,9 @@ package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
-import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.checker.OpenApiValidator;
 import io.scheduleddb.web.endpoint.OpenApiEndpoint;
@@ -22,11 +22,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A server on an ephemeral port, with a client for it.
+/// A server on an ephemeral port, with the real scheduler behind it and a client for it. Only the
+/// cluster is simulated. [#send] returns after the scheduler has done all work that is due.
 public final class RunningServer implements AutoCloseable {
   private static final OpenApiValidator CONTRACT = new OpenApiValidator(OpenApiEndpoint.text());
 
@@ -41,12 +41,8 @@ public final class RunningServer implements AutoCloseable {
     }
   }
 
-  public final InMemoryScheduling scheduling = new InMemoryScheduling();
-  final InMemoryApiKeys keys = new InMemoryApiKeys();
-  final StubRedeliveries redeliveries = new StubRedeliveries(scheduling);
-  public final InMemoryInsight insight = new InMemoryInsight(scheduling);
-  public final InMemoryCalendars calendars = new InMemoryCalendars();
-  final StubNotices notices = new StubNotices();
+  public final InProcessScheduler scheduler = new InProcessScheduler();
+  public final ServiceSpy spy = new ServiceSpy();
   public final StubReplicator replicator = new StubReplicator();
   public final RestServer rest;
   public final HttpClient client = HttpClient.newHttpClient();
@@ -59,13 +55,8 @@ public final class RunningServer implements AutoCloseable {
 
   public final StubCluster cluster = new StubCluster();
 
-  /// The node's current time.
-  volatile Instant clock = InMemoryScheduling.NOW;
-
   /// The settings that [#serve] passes on.
   private CallSettings calls = CallSettings.NONE;
-
-  private boolean streamsPages;
 
   private RunningServer(WebOptions.Access access, WebOptions.Limits limits, Tracing tracing) {
     this(options(access, limits), tracing);
@@ -87,7 +78,7 @@ public final class RunningServer implements AutoCloseable {
   static RunningServer streaming(WebOptions.@Nullable Tls tls) {
     WebOptions options = options(WebOptions.Access.open(TOKEN), WebOptions.Limits.DEFAULT);
     RunningServer server = new RunningServer(options.over(tls), Tracing.NONE);
-    server.streamsPages = true;
+    server.spy.streamPages();
     return server.serve();
   }
 
@@ -162,29 +153,14 @@ public final class RunningServer implements AutoCloseable {
 
   RunningServer serve() {
     rest.introduce(cluster);
-    Services services =
-        new Services(
-            scheduling,
-            insight,
-            scheduling,
-            redeliveries,
-            calendars,
-            new InMemoryQueues(),
-            keys,
-            new InMemorySecrets(),
-            new InMemoryAudit(),
-            new InMemoryOverview(scheduling),
-            new InMemoryNamespaces(scheduling),
-            new InMemoryDeliveries(scheduling),
-            notices);
     rest.serve(
         new NodeServices(
-            streamsPages ? StreamedPages.of(services) : services,
+            spy.wrap(scheduler.services()),
             replicator,
             () -> STORAGE,
             (topic, message) -> cluster.respond(topic, message),
             cluster,
-            () -> clock,
+            scheduler::now,
             calls));
     return this;
   }
@@ -208,6 +184,33 @@ public final class RunningServer implements AutoCloseable {
     return post("/jobs", json);
   }
 
+  /// Returns the jobs that the scheduler was asked to create or replace, oldest first.
+  public List<JobDraft> drafts() {
+    return spy.invocations("create", "propose", "replace").stream()
+        .flatMap(each -> each.arguments().stream())
+        .filter(JobDraft.class::isInstance)
+        .map(JobDraft.class::cast)
+        .toList();
+  }
+
+  /// Gives a queue a concurrency of 2, two calls in flight, and three executions that have been
+  /// waiting for 90 seconds.
+  void fillQueue(String name) {
+    put("/queues/" + name, "application/json", "{\"concurrency\":2}");
+    scheduler.callsTake("http://slow", Duration.ofMinutes(2));
+    for (int i = 0; i < 5; i++) {
+      create(
+          "{\"delay\":\"1s\",\"queue\":\"%s\",\"webhook_url\":\"http://slow\",\"timeout\":\"3m\"}"
+              .formatted(name));
+    }
+    scheduler.advance(Duration.ofSeconds(91));
+  }
+
+  /// Returns the number of stored jobs.
+  public long jobCount() {
+    return scheduler.services().jobs().counts().values().stream().mapToLong(n -> n).sum();
+  }
+
   public HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + rest.port() + path));
   }
@@ -224,6 +227,7 @@ public final class RunningServer implements AutoCloseable {
     try {
       HttpRequest request = builder.build();
       HttpResponse<String> response = client.send(request, RunningServer::withoutLastLineBreak);
+      scheduler.settle();
       assertEquals(List.of(), CONTRACT.violations(request, response));
       assertEquals(List.of(), clientIncompatibilities(request, response));
       return response;
@@ -246,5 +250,6 @@ public final class RunningServer implements AutoCloseable {
   public void close() {
     client.close();
     rest.close();
+    scheduler.close();
   }
 }

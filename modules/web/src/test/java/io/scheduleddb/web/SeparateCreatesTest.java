@@ -26,7 +26,7 @@ final class SeparateCreatesTest {
   @Test
   void anElementHasTheKeyTheFingerprintAndTheResultOfASingleRequest() {
     String results = server.post(PATH, "[" + ELEMENT + "]").body();
-    JobDraft combined = server.scheduling.drafts.getLast();
+    JobDraft combined = server.drafts().getLast();
     String single =
         server
             .send(
@@ -36,7 +36,7 @@ final class SeparateCreatesTest {
                     .header("Idempotency-Key", "k")
                     .POST(BodyPublishers.ofString(JOB)))
             .body();
-    JobDraft alone = server.scheduling.drafts.getLast();
+    JobDraft alone = server.drafts().getLast();
     assertEquals(alone.idempotencyKey(), combined.idempotencyKey());
     assertEquals(alone.fingerprint(), combined.fingerprint());
     assertTrue(results.contains("\"job\":" + single.strip()), results + single);
@@ -61,6 +61,6 @@ final class SeparateCreatesTest {
     assertEquals(413, server.post(PATH, many).statusCode());
     assertEquals(400, server.post(PATH + "&atomic=true", "[" + ELEMENT + "]").statusCode());
     assertEquals(400, server.post(PATH + "&dry_run=true", "[" + ELEMENT + "]").statusCode());
-    assertTrue(server.scheduling.drafts.isEmpty());
+    assertTrue(server.drafts().isEmpty());
   }
 }

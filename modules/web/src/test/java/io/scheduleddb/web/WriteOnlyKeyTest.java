@@ -34,7 +34,7 @@ final class WriteOnlyKeyTest {
     KeyedClient writer = writer(binding);
     String masked = "'Authorization':'********'";
     writer.expect(200, "PATCH", "/jobs/j", "{}", masked);
-    writer.expect(200, "POST", "/jobs", JOB, masked);
+    assertFalse(writer.expect(409, "POST", "/jobs", JOB).body().contains("cGFzcw"));
     writer.expect(200, "POST", "/jobs/bulk", "{'action':'move','by':'1h','ids':['j']}", "'done':1");
     writer.expect(200, "POST", "/jobs/j/pause", "", masked);
     writer.expect(200, "POST", "/jobs/j/resume", "", masked);

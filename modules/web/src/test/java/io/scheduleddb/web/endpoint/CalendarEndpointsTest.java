@@ -180,7 +180,7 @@ class CalendarEndpointsTest {
 
   @Test
   void namesTheLineOfARuleThatTheSchedulerRefuses() {
-    server.calendars.refusal = new ProblemException(Problem.field("/rules/1/rrule", "is too much"));
+    server.spy.fail("put", new ProblemException(Problem.field("/rules/1/rrule", "is too much")));
     try {
       assertRefused(
           file(
@@ -188,7 +188,7 @@ class CalendarEndpointsTest {
               event("DTSTART:20260101", "RRULE:FREQ=WEEKLY")),
           "line 9: RRULE \\\"FREQ=WEEKLY\\\" is too much");
     } finally {
-      server.calendars.refusal = null;
+      server.spy.restore("put");
     }
   }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -173,12 +174,12 @@ final class ClusterEndpointsTest {
   void nodesAreExemptFromTheClientLimit() throws Exception {
     try (RunningServer busy = RunningServer.withRequests(2)) {
       CountDownLatch release = new CountDownLatch(1);
-      busy.scheduling.holding = release;
+      Semaphore blocked = busy.spy.block("job", release);
       List<CompletableFuture<HttpResponse<String>>> held =
           List.of(
               busy.client.sendAsync(busy.request("/jobs/a").build(), BodyHandlers.ofString()),
               busy.client.sendAsync(busy.request("/jobs/a").build(), BodyHandlers.ofString()));
-      busy.scheduling.held.acquire(2);
+      blocked.acquire(2);
       assertEquals(503, busy.get("/jobs/a").statusCode());
       assertEquals(200, busy.get("/health/live").statusCode());
       assertEquals(200, busy.get("/cluster/self").statusCode());

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.PendingRetry;
-import io.scheduleddb.web.InMemoryScheduling;
 import io.scheduleddb.web.RunningServer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,16 +16,22 @@ import org.junit.jupiter.api.Test;
 /// "Retry now", the retry fields of a job, and the delivery pause over HTTP.
 final class DeliveryEndpointsTest {
   private static final String RETRY_FIELDS =
-      "\"retrying\":true,\"next_attempt_at\":\"2026-01-02T03:04:05.006Z\","
-          + "\"attempts_made\":7,\"attempts_limit\":14";
+      "\"retrying\":true,\"next_attempt_at\":\"2026-01-02T03:05:06.006Z\","
+          + "\"attempts_made\":1,\"attempts_limit\":14";
+  private static final String TARGET =
+      "\"webhook_url\":\"http://h/x\","
+          + "\"retry\":{\"max_attempts\":14,\"initial_backoff\":\"1m\",\"jitter\":false}";
 
   private final RunningServer server = RunningServer.serving();
 
   @BeforeEach
   void create() {
-    server.create("{\"id\":\"a\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\"}");
-    server.create("{\"id\":\"b\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\"}");
-    server.scheduling.retries.put("a", new PendingRetry(InMemoryScheduling.NOW, 7, 14));
+    server.scheduler.receiver.respondWith(500, null);
+    server.create("{\"id\":\"a\",\"interval\":\"1d\"," + TARGET + "}");
+    server.create("{\"id\":\"b\",\"interval\":\"1d\"," + TARGET + "}");
+    server.scheduler.advance(Duration.ofSeconds(1));
+    server.post("/jobs/a/trigger", "");
+    server.scheduler.advance(Duration.ofSeconds(1));
   }
 
   @AfterEach
@@ -57,7 +62,8 @@ final class DeliveryEndpointsTest {
   @Test
   void retriesAJob() {
     assertEquals(200, server.post("/jobs/a/retry", "").statusCode());
-    assertEquals("retry a", server.scheduling.requestedOperations.getLast());
+    server.scheduler.advance(Duration.ofSeconds(1));
+    assertEquals(2, server.scheduler.receiver.calls.size());
     assertEquals(409, server.post("/jobs/b/retry", "").statusCode());
     assertEquals(404, server.post("/jobs/none/retry", "").statusCode());
     assertEquals(400, server.post("/jobs/a/retry", "{\"at\":1}").statusCode());
@@ -65,9 +71,11 @@ final class DeliveryEndpointsTest {
 
   @Test
   void triggeringAOneTimeJobReportsItsPendingRetry() {
-    server.create("{\"id\":\"once\",\"delay\":\"1h\",\"webhook_url\":\"http://h/x\"}");
-    assertFalse(server.post("/jobs/once/trigger", "").body().contains("retry_pending"));
-    server.scheduling.retries.put("once", new PendingRetry(InMemoryScheduling.NOW, 1, 14));
+    server.scheduler.receiver.respondWith(200, null);
+    server.create("{\"id\":\"later\",\"delay\":\"1h\"," + TARGET + "}");
+    assertFalse(server.post("/jobs/later/trigger", "").body().contains("retry_pending"));
+    server.scheduler.receiver.respondWith(500, null);
+    server.create("{\"id\":\"once\",\"timestamp\":1," + TARGET + "}");
     assertTrue(server.post("/jobs/once/trigger", "").body().contains("\"retry_pending\":true"));
   }
 
@@ -78,13 +86,14 @@ final class DeliveryEndpointsTest {
       assertTrue(
           result.startsWith("{\"done\":1,\"refused\":1,\"refusals\":[{\"job_id\":\"b\""), result);
     }
-    assertEquals(List.of("retry a"), server.scheduling.requestedOperations);
+    server.scheduler.advance(Duration.ofSeconds(1));
+    assertEquals(2, server.scheduler.receiver.calls.size(), "the first attempt and one retry");
   }
 
   @Test
   void pausesAndResumesDeliveries() {
     String paused =
-        "{\"paused\":true,\"paused_at\":\"2026-01-02T03:04:05.006Z\",\"reason\":\"why\"}";
+        "{\"paused\":true,\"paused_at\":\"2026-01-02T03:04:07.006Z\",\"reason\":\"why\"}";
     assertEquals("{\"paused\":false}", server.get("/deliveries").body());
     assertEquals(401, server.post("/deliveries/pause", "").statusCode());
     assertEquals(paused, administer("/deliveries/pause", "{\"reason\":\"why\"}").body());

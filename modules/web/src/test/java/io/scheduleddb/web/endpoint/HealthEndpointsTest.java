@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.ZoneData;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.web.InProcessScheduler;
 import io.scheduleddb.web.RunningServer;
 import io.scheduleddb.web.StubReplicator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +40,10 @@ final class HealthEndpointsTest {
 
   @Test
   void reportsHealthAndClusterState() {
-    server.create("{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}");
+    server.create("{\"id\":\"a\",\"delay\":\"1h\",\"webhook_url\":\"http://h\"}");
+    server.spy.intercept(
+        "vitals",
+        _ -> new Telemetry.Vitals(2, 9, 7, List.of(), InProcessScheduler.NOW, 0, 0, null));
     assertEquals(
         "{\"status\":\"ok\",\"node_id\":\"n1\",\"version\":\"1.2.3\",\"role\":\"leader\","
             + "\"leader\":\"n1\",\"jobs\":{\"pending\":1,\"in_progress\":0,\"completed\":0,"

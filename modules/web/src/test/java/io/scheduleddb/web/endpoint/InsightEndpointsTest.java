@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.service.JobSimulation;
-import io.scheduleddb.web.InMemoryScheduling;
+import io.scheduleddb.web.InProcessScheduler;
 import io.scheduleddb.web.RunningServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,12 +36,13 @@ final class InsightEndpointsTest {
     assertEquals(
         "{\"job_id\":\"a\",\"at\":\"2026-06-01T10:00:00.000Z\","
             + "\"local_time\":\"2026-06-01T12:00:00.000+02:00\",\"verdict\":\"not_due\","
-            + "\"summary\":\"Job a isn't due at 2026-06-01T10:00:00Z: hour is 3, not 9.\","
-            + "\"due\":false,\"reasons\":[{\"code\":\"field\",\"text\":\"hour is 3, not 9\","
-            + "\"parameters\":{\"field\":\"hour\",\"count\":3,"
-            + "\"since\":\"2026-06-01T10:00:00.000Z\"}}],"
-            + "\"after\":{\"scheduled_at\":\"2026-06-01T10:01:00.000Z\","
-            + "\"local_time\":\"2026-06-01T12:01:00.000+02:00\"}}",
+            + "\"summary\":\"Job a isn't due at 2026-06-01T10:00:00Z: hour is 12, not 9.\","
+            + "\"due\":false,\"reasons\":[{\"code\":\"field\",\"text\":\"hour is 12, not 9\","
+            + "\"parameters\":{\"field\":\"hour\",\"value\":\"12\",\"wanted\":\"9\"}}],"
+            + "\"before\":{\"scheduled_at\":\"2026-06-01T07:00:00.000Z\","
+            + "\"local_time\":\"2026-06-01T09:00:00.000+02:00\"},"
+            + "\"after\":{\"scheduled_at\":\"2026-06-02T07:00:00.000Z\","
+            + "\"local_time\":\"2026-06-02T09:00:00.000+02:00\"}}",
         server.get("/jobs/a/explain?at=2026-06-01T12:00:00%2B02:00").body());
   }
 
@@ -52,6 +53,10 @@ final class InsightEndpointsTest {
     assertTrue(none.body().contains("?at: is required"), none.body());
     assertEquals(400, server.get("/jobs/a/explain?at=soon").statusCode());
     assertEquals(404, server.get("/jobs/none/explain?at=1").statusCode());
+  }
+
+  private JobSimulation.Script lastScript() {
+    return server.spy.last("simulate").argument(JobSimulation.Script.class);
   }
 
   private static String job(String more) {
@@ -68,13 +73,18 @@ final class InsightEndpointsTest {
                     + "\"outages\":[{\"from\":\"2026-06-01T01:00:00Z\",\"to\":\"2026-06-01T02:00:00Z\"}],"
                     + "\"receiver\":{\"response_time\":\"2s\",\"status\":204,\"failures\":3}"));
     assertEquals(200, played.statusCode(), played.body());
-    String end =
+    String start =
         "\"from\":\"2026-06-01T00:00:00.000Z\",\"until\":\"2026-06-02T00:00:00.000Z\","
-            + "\"end\":\"complete\",\"occurrences\":[{\"scheduled_at\":\"2026-06-01T00:00:00.000Z\","
-            + "\"local_time\":\"2026-06-01T00:00:00.000+00:00\","
-            + "\"called_at\":[\"2026-06-01T00:00:00.000Z\"],\"outcome\":\"skipped\","
-            + "\"recorded_at\":\"2026-06-01T00:00:00.000Z\",\"reason\":\"a reason\"}]}";
-    assertTrue(played.body().endsWith(end), played.body());
+            + "\"end\":\"complete\","
+            + "\"occurrences\":[{\"scheduled_at\":\"2026-06-01T01:00:00.000Z\","
+            + "\"local_time\":\"2026-06-01T01:00:00.000+00:00\",\"called_at\":[],"
+            + "\"outcome\":\"missed\",\"recorded_at\":\"2026-06-01T02:00:00.000Z\","
+            + "\"reason\":\"left behind by an outage\"},";
+    assertTrue(played.body().contains(start), played.body());
+    String completed =
+        "\"called_at\":[\"2026-06-01T03:00:00.000Z\"],\"outcome\":\"completed\","
+            + "\"recorded_at\":\"2026-06-01T03:00:02.000Z\"}";
+    assertTrue(played.body().contains(completed), played.body());
     Instant from = Instant.parse("2026-06-01T00:00:00Z");
     assertEquals(
         new JobSimulation.Script(
@@ -83,7 +93,7 @@ final class InsightEndpointsTest {
             List.of(new JobSimulation.Outage(from.plusSeconds(3600), from.plusSeconds(7200))),
             new JobSimulation.Receiver(Duration.ofSeconds(2), 204, 3),
             null),
-        server.insight.scripts().getLast());
+        lastScript());
   }
 
   @Test
@@ -101,8 +111,7 @@ final class InsightEndpointsTest {
     String more =
         "\"to\":\"2026-06-02T00:00:00Z\",\"queue_limits\":{\"concurrency\":2,\"paused\":true}";
     server.post("/simulate", job(more + ",\"queue\":\"q\""));
-    assertEquals(
-        new Queue("q", null, 2, 1, true, null), server.insight.scripts().getLast().limits());
+    assertEquals(new Queue("q", null, 2, 1, true, null), lastScript().limits());
     String refused = server.post("/simulate", job(more)).body();
     assertTrue(refused.contains("\"/queue_limits\""), refused);
   }
@@ -110,7 +119,7 @@ final class InsightEndpointsTest {
   @Test
   void startsASimulationNowByDefault() {
     server.post("/simulate", job("\"to\":\"2026-06-02T00:00:00Z\""));
-    assertEquals(InMemoryScheduling.NOW, server.insight.scripts().getLast().from());
+    assertEquals(InProcessScheduler.NOW, lastScript().from());
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.web.RunningServer;
+import io.scheduleddb.web.ServiceSpy;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.Objects;
@@ -37,8 +39,14 @@ final class JobControlEndpointsTest {
             .POST(BodyPublishers.ofString(body)));
   }
 
-  private String wish() {
-    return server.scheduling.requestedOperations.getLast();
+  /// Returns the policy and the reason that the scheduler last received for an operation.
+  private String requested(String operation, Class<?> policy) {
+    ServiceSpy.Invocation last = server.spy.last(operation);
+    return last.argument(policy) + " " + last.argument(String.class);
+  }
+
+  private IdempotencyKey lastKey() {
+    return Objects.requireNonNull(server.spy.last("trigger").argument(IdempotencyKey.class));
   }
 
   @Test
@@ -47,13 +55,13 @@ final class JobControlEndpointsTest {
         server.post("/jobs/a/trigger", "{\"overlap_policy\":\"allow\",\"reason\":\"now\"}");
     assertEquals(202, triggered.statusCode(), triggered.body());
     assertEquals(
-        "{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-            + "\"webhook_id\":\"a@1767323045006\",\"origin\":\"triggered\"}",
+        "{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T03:04:05.007Z\","
+            + "\"webhook_id\":\"a@1767323045007\",\"origin\":\"triggered\"}",
         triggered.body());
     assertEquals("\"1\"", triggered.headers().firstValue("ETag").orElse(""));
-    assertEquals("ALLOW now ", wish());
+    assertEquals("ALLOW now", requested("trigger", Policies.Overlap.class));
     assertEquals(202, server.post("/jobs/a/trigger", "").statusCode());
-    assertEquals("null null ", wish());
+    assertEquals("null null", requested("trigger", Policies.Overlap.class));
     assertEquals(404, server.post("/jobs/none/trigger", "").statusCode());
     var unknown = server.post("/jobs/a/trigger", "{\"at\":1}");
     assertEquals(400, unknown.statusCode());
@@ -85,12 +93,14 @@ final class JobControlEndpointsTest {
 
   @Test
   void resumesWithAPolicy() {
+    server.post("/jobs/a/pause", "");
     var resumed =
         server.post("/jobs/a/resume", "{\"misfire_policy\":\"fire_all\",\"reason\":\"done\"}");
     assertEquals(200, resumed.statusCode(), resumed.body());
-    assertEquals("FIRE_ALL done", wish());
+    assertEquals("FIRE_ALL done", requested("resume", Policies.Misfire.class));
+    server.post("/jobs/a/pause", "");
     assertEquals(200, server.post("/jobs/a/resume", "").statusCode());
-    assertEquals("null null", wish());
+    assertEquals("null null", requested("resume", Policies.Misfire.class));
     var bad = server.post("/jobs/a/resume", "{\"misfire_policy\":\"some\"}");
     assertTrue(bad.body().contains("\"pointer\":\"/misfire_policy\""), bad.body());
     assertEquals(400, server.post("/jobs/a/resume", "{\"until\":\"1h\"}").statusCode());
@@ -99,13 +109,13 @@ final class JobControlEndpointsTest {
   @Test
   void anIdempotencyKeyCoversThePathAndBody() {
     keyed("/jobs/a/trigger", "k", "{\"reason\":\"x\"}");
-    IdempotencyKey first = Objects.requireNonNull(server.scheduling.wishKeys.getLast());
+    IdempotencyKey first = lastKey();
     keyed("/jobs/a/trigger", "k", "{ \"reason\" : \"x\" }");
-    assertEquals(first, server.scheduling.wishKeys.getLast());
+    assertEquals(first, lastKey());
     keyed("/jobs/a/trigger", "k", "{}");
-    assertNotEquals(first, server.scheduling.wishKeys.getLast());
+    assertNotEquals(first, lastKey());
     server.create("{\"id\":\"b\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\"}");
     keyed("/jobs/b/trigger", "k", "{\"reason\":\"x\"}");
-    assertNotEquals(first, server.scheduling.wishKeys.getLast());
+    assertNotEquals(first, lastKey());
   }
 }

@@ -44,7 +44,7 @@ final class JobReplaceEndpointsTest {
   }
 
   private JobDraft draft() {
-    return server.scheduling.drafts.getLast();
+    return server.drafts().getLast();
   }
 
   @Test
@@ -66,12 +66,12 @@ final class JobReplaceEndpointsTest {
 
   @Test
   void aDryRunStoresNothing() {
-    int before = server.scheduling.drafts.size();
+    int before = server.drafts().size();
     var shown =
         send("PUT", "/jobs/a?dry_run", "{\"timestamp\":1893456000,\"webhook_url\":\"http://h/y\"}");
     assertEquals(200, shown.statusCode(), shown.body());
     assertTrue(shown.body().startsWith("{\"job\":{\"id\":\"a\","), shown.body());
-    assertEquals(before, server.scheduling.drafts.size());
+    assertEquals(before, server.drafts().size());
     var calendar = send("PUT", "/calendars/x?dry_run=true", "{\"dates\":[\"2030-01-01\"]}");
     assertEquals(200, calendar.statusCode(), calendar.body());
     assertEquals(404, server.get("/calendars/x").statusCode());
@@ -198,7 +198,7 @@ final class JobReplaceEndpointsTest {
           stale.body());
       assertTrue(stale.body().contains("/problems/precondition-failed"), stale.body());
     }
-    for (String action : List.of("cancel", "pause", "resume")) {
+    for (String action : List.of("cancel", "pause")) {
       assertEquals(
           412, send("POST", "/jobs/a/" + action, "{}", "If-Match", "\"7\"").statusCode(), action);
     }
@@ -207,7 +207,9 @@ final class JobReplaceEndpointsTest {
     assertEquals(200, send("PUT", "/jobs/a", JOB, "If-Match", "*").statusCode());
     assertEquals(
         412, send("PUT", "/jobs/z", JOB.replace("\"a\"", "\"z\""), "If-Match", "*").statusCode());
-    assertEquals(204, send("DELETE", "/jobs/a", "", "If-Match", "\"3\"").statusCode());
+    String paused = send("POST", "/jobs/a/pause", "{}").headers().firstValue("ETag").orElseThrow();
+    assertEquals(412, send("POST", "/jobs/a/resume", "{}", "If-Match", "\"7\"").statusCode());
+    assertEquals(204, send("DELETE", "/jobs/a", "", "If-Match", paused).statusCode());
   }
 
   @Test

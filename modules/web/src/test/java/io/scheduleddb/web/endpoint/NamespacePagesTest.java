@@ -9,9 +9,8 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.web.InMemoryNamespaces;
-import io.scheduleddb.web.InMemoryScheduling;
-import java.lang.reflect.Proxy;
+import io.scheduleddb.web.InProcessScheduler;
+import io.scheduleddb.web.ServiceSpy;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -80,27 +79,25 @@ class NamespacePagesTest {
 
   @Test
   void aTeamsNamespacesAreLookedUpByName() {
-    InMemoryNamespaces namespaces = new InMemoryNamespaces(new InMemoryScheduling());
-    IntStream.range(0, 500).forEach(i -> namespaces.put(new NamespaceName("n" + i), Quota.NONE));
-    NamespaceService counted =
-        (NamespaceService)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {NamespaceService.class},
-                (_, method, arguments) -> {
-                  assertEquals("namespace", method.getName());
-                  read++;
-                  return namespaces.namespace((NamespaceName) arguments[0], Consistency.LOCAL);
-                });
+    try (InProcessScheduler scheduler = new InProcessScheduler()) {
+      ServiceSpy spy = new ServiceSpy();
+      NamespaceService namespaces = spy.wrap(scheduler.services()).namespaces();
+      IntStream.range(0, 50).forEach(i -> namespaces.put(new NamespaceName("n" + i), Quota.NONE));
 
-    Page<NamespaceService.Details> page =
-        NamespacePages.named(
-            counted, new TreeSet<>(Set.of("gone", "n4", "n7", "n9")), "", 2, Consistency.LOCAL);
+      Page<NamespaceService.Details> page =
+          NamespacePages.named(
+              namespaces,
+              new TreeSet<>(Set.of("gone", "n4", "n7", "n9")),
+              "",
+              2,
+              Consistency.LOCAL);
 
-    assertEquals(
-        List.of("n4", "n7"),
-        page.items().stream().map(each -> each.namespace().name().value()).toList());
-    assertTrue(page.more());
-    assertEquals(4, read);
+      assertEquals(
+          List.of("n4", "n7"),
+          page.items().stream().map(each -> each.namespace().name().value()).toList());
+      assertTrue(page.more());
+      assertEquals(4, spy.invocations("namespace").size());
+      assertEquals(List.of(), spy.invocations("namespaces", "names"));
+    }
   }
 }

@@ -3,10 +3,19 @@ package io.scheduleddb.web.endpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.ZoneData;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.ZoneImpact;
 import io.scheduleddb.web.RunningServer;
+import io.scheduleddb.web.ServiceSpy;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +33,23 @@ final class ZoneEndpointsTest {
           "{\"id\":\"%s\",\"cron_expression\":\"0 9 * * *\",\"time_zone\":\"Europe/Madrid\",\"webhook_url\":\"http://h/x\"}"
               .formatted(id));
     }
+    server.spy.intercept("zoneImpact", call -> impact(call, null));
+    server.spy.intercept("applyZones", call -> impact(call, true));
+  }
+
+  /// Reports every job as an hour early, because a running JVM can't change its time zone data.
+  private ZoneImpact impact(ServiceSpy.Invocation call, @Nullable Boolean moved) {
+    long after = (Long) call.arguments().get(0);
+    int limit = (Integer) call.arguments().get(1);
+    ResultPage<Job, Long> page =
+        server.scheduler.services().jobs().jobs(JobFilter.ALL, after, limit, Consistency.LOCAL);
+    List<ZoneImpact.Affected> all = new ArrayList<>();
+    page.items()
+        .forEachRemaining(job ->
+            all.add(
+                new ZoneImpact.Affected(
+                    job, "2025b", true, job.nextDue().plusSeconds(3600), moved)));
+    return new ZoneImpact(all, all.getLast().job().number(), page.next() != null);
   }
 
   @AfterEach
@@ -43,10 +69,10 @@ final class ZoneEndpointsTest {
             "{\"zone_data\":\"%s\",\"jobs\":[{\"job_id\":\"a\",\"status\":\"pending\","
                     .formatted(ZoneData.VERSION)
                 + "\"time_zone\":\"Europe/Madrid\",\"zone_known\":true,\"reckoned_by\":\"2025b\","
-                + "\"next_due\":{\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
-                + "\"local_time\":\"2026-01-02T04:04:05.006+01:00\"},"
-                + "\"due_here\":{\"scheduled_at\":\"2026-01-02T04:04:05.006Z\","
-                + "\"local_time\":\"2026-01-02T05:04:05.006+01:00\"}}],\"next_cursor\":\""),
+                + "\"next_due\":{\"scheduled_at\":\"2026-01-02T08:00:00.000Z\","
+                + "\"local_time\":\"2026-01-02T09:00:00.000+01:00\"},"
+                + "\"due_here\":{\"scheduled_at\":\"2026-01-02T09:00:00.000Z\","
+                + "\"local_time\":\"2026-01-02T10:00:00.000+01:00\"}}],\"next_cursor\":\""),
         body);
     String cursor = body.replaceAll(".*next_cursor\":\"|\"}$", "");
     String next = server.send(request(PATH + "?cursor=" + cursor)).body();

@@ -99,13 +99,25 @@ class RequestTracesTest {
   @Test
   void bindsTheSpanToTheRequestThread() throws Exception {
     try (RunningServer server = RunningServer.withTracing(recorded)) {
-      server.create(JOB);
-      assertEquals(List.of(OWN), server.scheduling.traces);
+      assertEquals(List.of(OWN), spansBoundWhileCreating(server));
     }
     try (RunningServer server = RunningServer.serving()) {
-      server.create(JOB);
-      assertEquals(List.of(), server.scheduling.traces);
+      assertEquals(List.of(), spansBoundWhileCreating(server));
     }
+  }
+
+  private static List<TraceContext> spansBoundWhileCreating(RunningServer server) {
+    List<TraceContext> spans = new CopyOnWriteArrayList<>();
+    server.spy.intercept(
+        "create",
+        invocation -> {
+          if (Tracing.REQUEST.isBound()) {
+            spans.add(Tracing.REQUEST.get());
+          }
+          return invocation.proceed();
+        });
+    assertEquals(201, server.create(JOB).statusCode());
+    return spans;
   }
 
   @Test

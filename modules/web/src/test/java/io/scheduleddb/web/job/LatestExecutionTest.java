@@ -7,7 +7,8 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.web.InMemoryScheduling;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.web.InProcessScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class LatestExecutionTest {
-  private static final Instant NOW = InMemoryScheduling.NOW;
+  private static final Instant NOW = InProcessScheduler.NOW;
 
   private static Job job(String when, JobStatus status) {
-    InMemoryScheduling scheduling = new InMemoryScheduling();
-    return scheduling.create(JobForm.read("{" + when + "}", (String) null)).job().seenAs(status);
+    try (InProcessScheduler scheduler = new InProcessScheduler()) {
+      JobDraft draft = JobForm.read("{" + when + "}", (String) null);
+      return scheduler.services().jobs().create(draft).job().seenAs(status);
+    }
   }
 
   private static Job once(JobStatus status) {

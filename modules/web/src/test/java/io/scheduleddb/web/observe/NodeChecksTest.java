@@ -8,58 +8,48 @@ import io.helidon.health.HealthCheckType;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.service.NodeServices;
-import io.scheduleddb.api.service.Services;
-import io.scheduleddb.web.InMemoryApiKeys;
-import io.scheduleddb.web.InMemoryAudit;
-import io.scheduleddb.web.InMemoryCalendars;
-import io.scheduleddb.web.InMemoryDeliveries;
-import io.scheduleddb.web.InMemoryInsight;
-import io.scheduleddb.web.InMemoryNamespaces;
-import io.scheduleddb.web.InMemoryOverview;
-import io.scheduleddb.web.InMemoryQueues;
-import io.scheduleddb.web.InMemoryScheduling;
-import io.scheduleddb.web.InMemorySecrets;
+import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.web.InProcessScheduler;
 import io.scheduleddb.web.RunningServer;
+import io.scheduleddb.web.ServiceSpy;
 import io.scheduleddb.web.StubCluster;
-import io.scheduleddb.web.StubNotices;
-import io.scheduleddb.web.StubRedeliveries;
 import io.scheduleddb.web.StubReplicator;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the condition of each health check.
 final class NodeChecksTest {
   private final StubReplicator replicator = new StubReplicator();
   private final StubCluster cluster = new StubCluster();
-  private final InMemoryScheduling scheduling = new InMemoryScheduling();
+  private final InProcessScheduler scheduler = new InProcessScheduler();
+  private final ServiceSpy spy = new ServiceSpy();
   private final NodeLifecycle lifecycle = new NodeLifecycle();
   private final NodeChecks checks = new NodeChecks(lifecycle, 10);
+
+  @AfterEach
+  void stop() {
+    scheduler.close();
+  }
+
+  private void stallFor(int seconds) {
+    Instant since = InProcessScheduler.NOW.minusSeconds(seconds);
+    spy.intercept("vitals", _ -> new Telemetry.Vitals(0, 9, 0, List.of(), null, 0, 0, since));
+  }
 
   private void serve() {
     lifecycle.introduced(cluster);
     lifecycle.serves(
         new NodeServices(
-            new Services(
-                scheduling,
-                new InMemoryInsight(scheduling),
-                scheduling,
-                new StubRedeliveries(scheduling),
-                new InMemoryCalendars(),
-                new InMemoryQueues(),
-                new InMemoryApiKeys(),
-                new InMemorySecrets(),
-                new InMemoryAudit(),
-                new InMemoryOverview(scheduling),
-                new InMemoryNamespaces(scheduling),
-                new InMemoryDeliveries(scheduling),
-                new StubNotices()),
+            spy.wrap(scheduler.services()),
             replicator,
             () -> RunningServer.STORAGE,
             cluster::respond,
             cluster,
-            InstantSource.fixed(InMemoryScheduling.NOW)));
+            InstantSource.fixed(InProcessScheduler.NOW)));
   }
 
   private List<String> failing() {
@@ -98,15 +88,15 @@ final class NodeChecksTest {
   @Test
   void aStalledDispatcherFailsReadinessFirstAndLivenessLater() {
     serve();
-    scheduling.stepStartedAt = InMemoryScheduling.NOW.minusSeconds(9);
+    stallFor(9);
     assertEquals(List.of(), failing());
-    scheduling.stepStartedAt = InMemoryScheduling.NOW.minusSeconds(10);
+    stallFor(10);
     assertEquals(List.of("dispatching"), failing());
     assertFalse(checks.isHealthy());
     assertEquals("the dispatcher has been stalled for more than 10 s", checks.stall());
-    scheduling.stepStartedAt = InMemoryScheduling.NOW.minusSeconds(120);
+    stallFor(120);
     assertEquals(List.of("dispatcher", "dispatching"), failing());
-    scheduling.stepStartedAt = null;
+    spy.restore("vitals");
     assertEquals(List.of(), failing());
   }
 

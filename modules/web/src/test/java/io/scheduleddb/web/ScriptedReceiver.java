@@ -1,0 +1,54 @@
+package io.scheduleddb.web;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.ErrorType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/// Records the scheduler's calls and answers them immediately, by default with 200.
+public final class ScriptedReceiver implements Courier {
+  private static final Instant NOW = InProcessScheduler.NOW;
+
+  public final List<Delivery> calls = new CopyOnWriteArrayList<>();
+
+  private volatile Attempt.Result result = result(200, null, null, null);
+
+  /// Answers later calls with this status and body.
+  public void respondWith(int status, @Nullable String body) {
+    result =
+        status < 300
+            ? result(status, body, null, null)
+            : result(status, body, ErrorType.HTTP_ERROR, "status " + status);
+  }
+
+  /// Makes later calls fail without a response.
+  public void refuseConnections() {
+    result = result(0, null, ErrorType.CONNECTION_ERROR, "refused");
+  }
+
+  private static Attempt.Result result(
+      int status, @Nullable String body, @Nullable ErrorType type, @Nullable String message) {
+    return new Attempt.Result(NOW, NOW, status, body, type, message, null);
+  }
+
+  @Override
+  public Ongoing deliver(Delivery delivery, Caller caller) {
+    if (caller.mayStart()) {
+      calls.add(delivery);
+      caller.ended(result);
+    } else {
+      caller.withheld();
+    }
+    return () -> {};
+  }
+
+  @Override
+  public void drain(Duration gracePeriod) {}
+
+  @Override
+  public void close() {}
+}
