@@ -196,8 +196,8 @@ paths:
         - name: separate
           in: query
           description: |
-            For client libraries that combine concurrent calls. Each element is an object with the fields `job` and
-            `idempotency_key`, and is processed like a single request with that key. Each result includes the job.
+            For client libraries that combine concurrent calls. Send one object per line, with the fields `job` and
+            `idempotency_key`. Each is processed like a single request with that key, and its result includes the job.
             At most 1,000 elements and 2 MB
           schema: {type: boolean, default: false}
         - name: Idempotency-Key

@@ -109,7 +109,7 @@ final class CreateBatcher {
     ApiRequest batch =
         ApiRequest.post("/jobs/batch")
             .parameter("separate", true)
-            .body("application/json", content(calls))
+            .body("application/x-ndjson", content(calls))
             .repeatable();
     return requests
         .exchange(batch)
@@ -128,12 +128,12 @@ final class CreateBatcher {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (PendingCreate call : calls) {
       // The key of a combinable call has no character that needs escaping.
-      String start =
-          (out.size() == 0 ? "[" : "},") + "{\"idempotency_key\":\"" + call.key() + "\",\"job\":";
+      String start = "{\"idempotency_key\":\"" + call.key() + "\",\"job\":";
       out.writeBytes(start.getBytes(StandardCharsets.US_ASCII));
       out.writeBytes(call.content());
+      out.write('}');
+      out.write('\n');
     }
-    out.writeBytes("}]".getBytes(StandardCharsets.US_ASCII));
     return out.toByteArray();
   }
 

@@ -229,7 +229,7 @@ class ClientRetryTest {
       AsyncJobs jobs = client(Duration.ofMillis(500), node.url()).jobs().async();
       List<CompletableFuture<Job>> all = new ArrayList<>();
       for (int i = 0; i < 1000; i++) {
-        all.add(jobs.replace("a", ANY));
+        all.add(jobs.create(ANY));
       }
       for (CompletableFuture<Job> each : all) {
         Throwable thrown = assertThrows(CompletionException.class, each::join).getCause();

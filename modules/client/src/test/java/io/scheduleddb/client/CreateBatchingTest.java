@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ScriptedNode.Request;
-import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,8 +64,7 @@ class CreateBatchingTest {
   }
 
   private static List<JsonObject> elements(Request batch) {
-    return ((List<?>) JsonReader.read(batch.body()))
-        .stream().map(each -> JsonObject.of((Map<?, ?>) each)).toList();
+    return batch.body().lines().map(JsonObject::parse).toList();
   }
 
   private static String results(Request batch) {

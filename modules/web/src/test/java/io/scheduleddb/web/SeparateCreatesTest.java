@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.schema.JobDraft;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,17 @@ final class SeparateCreatesTest {
     server.close();
   }
 
+  private HttpResponse<String> post(String... elements) {
+    return server.send(
+        server
+            .request(PATH)
+            .header("Content-Type", "application/x-ndjson")
+            .POST(BodyPublishers.ofString(String.join("\n", elements))));
+  }
+
   @Test
   void anElementHasTheKeyTheFingerprintAndTheResultOfASingleRequest() {
-    String results = server.post(PATH, "[" + ELEMENT + "]").body();
+    String results = post(ELEMENT).body();
     JobDraft combined = server.drafts().getLast();
     String single =
         server
@@ -44,12 +53,7 @@ final class SeparateCreatesTest {
 
   @Test
   void anInvalidElementDoesNotAffectTheOthers() {
-    String results =
-        server
-            .post(
-                PATH,
-                "[" + JOB + ",{},{\"idempotency_key\":\"a\\\\0\",\"job\":{}}," + ELEMENT + "]")
-            .body();
+    String results = post(JOB, "{}", "{\"idempotency_key\":\"a\\\\0\",\"job\":{}}", ELEMENT).body();
     assertTrue(results.contains("/1/job"), results);
     assertTrue(results.contains("/2/idempotency_key"), results);
     assertTrue(results.endsWith("\"created\":1,\"existing\":0,\"refused\":3}"), results);
