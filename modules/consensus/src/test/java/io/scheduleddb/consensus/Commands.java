@@ -27,6 +27,7 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
@@ -121,13 +122,13 @@ public final class Commands {
       case 23 -> new Command.PutCalendar(text(), calendar(), maybe(this::text));
       case 24 -> new Command.DeleteCalendar(text());
       case 25 -> new Command.FollowCalendar(text(), number(), maybe(this::number));
-      case 26 -> new Command.CalendarChecked(number(), replace());
+      case 26 -> Envelope.calendarChecked(number(), replace());
       case 28 -> new Command.PutQueue(queue(), random.nextBoolean());
       case 29 -> new Command.DeleteQueue(text());
       case 30 -> new Command.PauseQueue(text(), random.nextBoolean(), maybe(this::text));
       case 31 -> new Command.LineUp(entry(), number(), maybe(this::time));
       case 32 -> new Command.Proceed(text());
-      case 17 -> new Command.Conditional(id(), expected(), replace());
+      case 17 -> Envelope.conditional(id(), expected(), replace());
       case 34 -> new Command.NoteZoneData(text());
       case 36 -> new Command.HoldQueue(text(), time());
       case 37 -> new Command.CreateKey(apiKey());
@@ -136,7 +137,7 @@ public final class Commands {
       case 40 -> new Command.NoteKeyUse(text(), time());
       case 41 -> new Command.PutSecret(text(), text(), time());
       case 42 -> new Command.DeleteSecret(text());
-      case 43 -> new Command.Audited(audited(), replace());
+      case 43 -> Envelope.audited(audited(), replace());
       case 44 ->
           new Command.NoteAudit(
               list(

@@ -31,6 +31,7 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
@@ -314,8 +315,8 @@ public final class LogSamples {
     AuditedRequest request =
         new AuditedRequest("billing", full.id(), "10.0.0.7", "DELETE /jobs/{id}");
     AuditedRequest keyless = new AuditedRequest("anyone", null, "::1", "GET /jobs");
-    all.put("audited", new Command.Audited(request, new Command.DeleteJob(ID)));
-    all.put("audited-least", new Command.Audited(keyless, new Command.DeleteJob(ID)));
+    all.put("audited", Envelope.audited(request, new Command.DeleteJob(ID)));
+    all.put("audited-least", Envelope.audited(keyless, new Command.DeleteJob(ID)));
     all.put(
         "note-audit",
         new Command.NoteAudit(
@@ -350,7 +351,7 @@ public final class LogSamples {
             new JobExclusions(List.of("holidays", "strikes"), full),
             QueuePlacement.NONE);
     Command create = new Command.CreateJob(excluding, TIME, null, null);
-    all.put("reckoned", new Command.CalendarChecked(4_711, create));
+    all.put("reckoned", Envelope.calendarChecked(4_711, create));
   }
 
   /// Returns one exclusion of each kind.
@@ -494,19 +495,19 @@ public final class LogSamples {
         "end-pause", new Command.EndPause(ID, TIME, Policies.Misfire.FIRE_ALL, "maintenance over"));
     all.put("end-pause-least", new Command.EndPause(ID, null, null, null));
     all.put("pass-pause", new Command.PassPause(ID, List.of(TIME), TIME.plusSeconds(60)));
-    Command.Client delete = new Command.DeleteJob(ID);
-    all.put("conditional", new Command.Conditional(ID, new Precondition.Revision(7), delete));
+    Command.DeleteJob delete = new Command.DeleteJob(ID);
+    all.put("conditional", Envelope.conditional(ID, new Precondition.Revision(7), delete));
     all.put(
         "conditional-absent",
-        new Command.Conditional(
+        Envelope.conditional(
             ID,
             new Precondition.Absent(),
             new Command.ReplaceJob(job, Instant.EPOCH, List.of(), List.of(), List.of())));
     all.put(
         "conditional-same-job",
-        new Command.Conditional(
+        Envelope.conditional(
             ID, new Precondition.SameJob(42, new Precondition.Revision(7)), delete));
-    all.put("conditional-present", new Command.Conditional(ID, new Precondition.Present(), delete));
+    all.put("conditional-present", Envelope.conditional(ID, new Precondition.Present(), delete));
   }
 
   private static void putSchedulers(Map<String, Command> all) {

@@ -22,6 +22,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
@@ -241,7 +242,7 @@ class CalendarTest {
     JobSpec spec = simulation.job("a").spec();
     Command.CreateJob late =
         new Command.CreateJob(like(spec, "b", spec.policies()), in(10), null, null);
-    simulation.apply(new Command.CalendarChecked(0, late));
+    simulation.apply(Envelope.calendarChecked(0, late));
     assertEquals(in(10), simulation.job("b").nextDue());
     simulation.advance(Duration.ofSeconds(2));
     assertEquals(in(30), simulation.job("b").nextDue());
@@ -254,7 +255,7 @@ class CalendarTest {
     create("a", 0);
     put(closed(3, 35));
     // This is logged after the calendar change, but before the job is rescheduled.
-    simulation.post(new Command.CalendarChecked(0, replace(every(7, 3))));
+    simulation.post(Envelope.calendarChecked(0, replace(every(7, 3))));
     assertEquals(List.of(in(38), in(45)), arrivalsAfter(46));
   }
 

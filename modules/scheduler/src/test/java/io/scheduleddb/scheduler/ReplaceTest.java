@@ -21,6 +21,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
@@ -485,17 +486,16 @@ class ReplaceTest {
   void changesOnlyTheRevisionThatIsExpected() {
     simulation.apply(JobSamples.once("a", in(5)));
     JobId id = new JobId("a");
-    Command.Client pause = new Command.PauseJob(id, null, List.of());
-    Reply refused =
-        simulation.apply(new Command.Conditional(id, new Precondition.Revision(2), pause));
+    Command.PauseJob pause = new Command.PauseJob(id, null, List.of());
+    Reply refused = simulation.apply(Envelope.conditional(id, new Precondition.Revision(2), pause));
     assertEquals(
         "job \"a\" has revision 1, not 2",
         assertInstanceOf(Reply.Refused.class, refused).problem().detail());
-    Reply done = simulation.apply(new Command.Conditional(id, new Precondition.Revision(1), pause));
+    Reply done = simulation.apply(Envelope.conditional(id, new Precondition.Revision(1), pause));
     assertEquals(JobStatus.PAUSED, assertInstanceOf(Reply.Changed.class, done).job().status());
     Reply gone =
         simulation.apply(
-            new Command.Conditional(
+            Envelope.conditional(
                 new JobId("b"),
                 new Precondition.Revision(1),
                 new Command.DeleteJob(new JobId("b"))));

@@ -51,7 +51,7 @@ class RescheduleTest {
   }
 
   private void assertDone(@Nullable Instant expected, @Nullable Instant next) {
-    assertInstanceOf(Reply.Done.class, reschedule(expected, next));
+    assertInstanceOf(Reply.Rescheduled.class, reschedule(expected, next));
   }
 
   @Test
@@ -148,7 +148,7 @@ class RescheduleTest {
     simulation.applyLog();
     simulation.sleep(Duration.ofMillis(10));
     simulation.settle();
-    assertInstanceOf(Reply.Done.class, reply.join());
+    assertInstanceOf(Reply.Rescheduled.class, reply.join());
     assertTrue(simulation.arrivals("r").isEmpty());
     simulation.advance(Duration.ofSeconds(31));
     assertEquals(List.of(in(40)), simulation.arrivals("r"));

@@ -16,6 +16,7 @@ import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.telemetry.Tracing;
 import org.jspecify.annotations.Nullable;
@@ -109,9 +110,14 @@ public final class OtlpTracing implements Tracing {
 
   /// Returns the name of a command in `log.proto`, which users see in traces.
   private static String commandName(Command command) {
-    return command instanceof Command.CalendarChecked
-        ? "Reckoned"
-        : PinnedCommands.unpinned(command).getClass().getSimpleName();
+    Command unpinned = PinnedCommands.unpinned(command);
+    if (!(unpinned instanceof Envelope envelope)) {
+      return unpinned.getClass().getSimpleName();
+    }
+    if (envelope.request() != null) {
+      return "Audited";
+    }
+    return envelope.calendarIndex() != null ? "Reckoned" : "Conditional";
   }
 
   @Override

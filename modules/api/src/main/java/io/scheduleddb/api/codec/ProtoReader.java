@@ -30,8 +30,22 @@ public final class ProtoReader {
   private int type;
 
   public ProtoReader(byte[] bytes) {
+    this(bytes, 0, bytes.length);
+  }
+
+  ProtoReader(byte[] bytes, int start, int end) {
     this.bytes = bytes;
-    this.end = bytes.length;
+    this.position = start;
+    this.end = end;
+  }
+
+  /// Consumes the rest of the current message, and returns its fields for reading by number.
+  public ProtoFields fields() {
+    int start = position;
+    while (next()) {
+      skip();
+    }
+    return new ProtoFields(bytes, start, end);
   }
 
   /// Advances to the next field of the current message, or returns false at its end.

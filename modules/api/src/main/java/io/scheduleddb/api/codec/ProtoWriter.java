@@ -122,6 +122,22 @@ public final class ProtoWriter {
     size += value.length;
   }
 
+  public <E extends Enum<E>> void maybeConstant(int field, @Nullable E value, ProtoEnums<E> type) {
+    if (value != null) {
+      maybeNumber(field, type.number(value));
+    }
+  }
+
+  public <T> void maybeMessage(int field, @Nullable T value, BiConsumer<ProtoWriter, T> body) {
+    if (value != null) {
+      message(field, value, body);
+    }
+  }
+
+  public <T> void messages(int field, List<T> values, BiConsumer<ProtoWriter, T> body) {
+    values.forEach(value -> message(field, value, body));
+  }
+
   /// Writes a nested message, even if it is empty.
   public <T> void message(int field, T value, BiConsumer<ProtoWriter, ? super T> body) {
     tag(field, LENGTH);

@@ -1,12 +1,10 @@
 package io.scheduleddb.api.log;
 
-import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.audit.AuditEntry;
-import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -27,18 +25,103 @@ import org.jspecify.annotations.Nullable;
 
 /// A command in the replicated log. The proposer computes everything that depends on a clock, a
 /// random source or time zone rules, so applying a command is deterministic.
-public sealed interface Command {
+///
+/// The methods return the properties that the command's `CommandType` declares.
+public sealed interface Command
+    permits Envelope,
+        Command.CreateJob,
+        Command.CreateJobs,
+        Command.UseKey,
+        Command.ReplaceJob,
+        Command.CancelJob,
+        Command.DeleteJob,
+        Command.PauseJob,
+        Command.ResumeJob,
+        Command.EndPause,
+        Command.PassPause,
+        Command.TriggerJob,
+        Command.RetryJob,
+        Command.PauseDeliveries,
+        Command.ResumeDeliveries,
+        Command.RedeliverOccurrence,
+        Command.RedeliverOccurrences,
+        Command.BackfillJob,
+        Command.GrantSlot,
+        Command.CloseSlot,
+        Command.ReleaseGrants,
+        Command.AdvanceJob,
+        Command.PutQueue,
+        Command.DeleteQueue,
+        Command.PauseQueue,
+        Command.LineUp,
+        Command.Proceed,
+        Command.RescheduleJob,
+        Command.PutCalendar,
+        Command.DeleteCalendar,
+        Command.FollowCalendar,
+        Command.PutNamespace,
+        Command.DeleteNamespace,
+        Command.CreateKey,
+        Command.RotateKey,
+        Command.DeleteKey,
+        Command.NoteKeyUse,
+        Command.NoteAudit,
+        Command.PutSecret,
+        Command.DeleteSecret,
+        Command.HoldQueue,
+        Command.SendNotices,
+        Command.SetDefaultNotices,
+        Command.RecordAttempt,
+        Command.SkipOccurrences,
+        Command.DeferOccurrence,
+        Command.ReplaceOccurrences,
+        Command.PurgeHistory,
+        Command.PurgeSuccesses,
+        Command.NoteZoneData,
+        Command.CheckContent {
   /// The maximum encoded size of a command. A command shares a log entry with up to 1 MB of other
   /// commands, and an entry must stay below 4 MB.
   int MAX_BYTES = (3 << 20) - (64 << 10);
 
-  /// A command that a client requested. Unlike the scheduler's own commands, it is rejected if too
-  /// many commands are pending.
-  sealed interface Client extends Command {}
+  /// Returns the command inside if this is an [Envelope], and otherwise this command.
+  default Command unwrapped() {
+    return this;
+  }
 
   /// Returns whether a client is waiting for this command.
   default boolean isFromClient() {
-    return this instanceof Client;
+    return unwrapped() instanceof ClientCommand;
+  }
+
+  /// Returns whether the command gets an audit record if its request is audited.
+  default boolean isAudited() {
+    return CommandTypes.of(this).audited();
+  }
+
+  /// Returns the name of the resource that the command affects, or null if there is no single one.
+  default @Nullable String auditSubject() {
+    return CommandTypes.of(this).auditSubject().apply(unwrapped());
+  }
+
+  /// Returns the lock that the leader holds until the command is applied, or null.
+  default @Nullable CommandLock lock() {
+    return CommandTypes.of(this).lock().apply(unwrapped());
+  }
+
+  /// Returns the command with the leader's attempts in flight filled in.
+  default Command withInFlight(InFlightView calls) {
+    return CommandTypes.of(this).withInFlight().apply(this, calls);
+  }
+
+  /// Returns an estimate of the memory that the command uses while it waits, in bytes.
+  default int weight() {
+    return CommandWeight.BASE + CommandTypes.of(this).weight().applyAsInt(unwrapped());
+  }
+
+  /// Returns the number of the job whose next due time the command sets. Returns null if there is
+  /// none, or if the reply names the job.
+  default @Nullable Long advancedJob() {
+    return CommandTypes.of(this).advancedJob().apply(unwrapped());
   }
 
   /// Stores a job and its first slot entry.
@@ -54,7 +137,7 @@ public sealed interface Command {
       @Nullable String fingerprint,
       @Nullable String idempotencyKey,
       @Nullable TraceContext trace)
-      implements Client {
+      implements Command, ClientCommand<Reply.Stored>, StoringCommand {
 
     /// Creates the command for an untraced request.
     public CreateJob(
@@ -70,7 +153,8 @@ public sealed interface Command {
   ///
   /// @param jobs if `key` is set, each has its own idempotency key
   /// @param key the client's key for the whole batch, or null
-  record CreateJobs(List<CreateJob> jobs, @Nullable IdempotencyKey key) implements Client {
+  record CreateJobs(List<CreateJob> jobs, @Nullable IdempotencyKey key)
+      implements Command, ClientCommand<Reply.StoredAll>, StoringCommand {
     public CreateJobs {
       jobs = List.copyOf(jobs);
     }
@@ -78,7 +162,7 @@ public sealed interface Command {
 
   /// Reserves an idempotency key for a request that needs several commands. Rejected if the key
   /// belongs to a different request.
-  record UseKey(IdempotencyKey key) implements Client {}
+  record UseKey(IdempotencyKey key) implements Command, ClientCommand<Reply.Done> {}
 
   /// Replaces the job with the same ID, keeping its number and history, or creates it like
   /// [CreateJob]. Attempts in flight finish under the old spec; all later ones use the new spec.
@@ -97,7 +181,7 @@ public sealed interface Command {
   ///   policy drops
   record ReplaceJob(
       CreateJob job, Instant from, List<Instant> inFlight, List<Instant> due, List<Instant> missed)
-      implements Client {
+      implements Command, ClientCommand<Reply>, StoringCommand {
     public ReplaceJob {
       inFlight = List.copyOf(inFlight);
       due = List.copyOf(due);
@@ -109,13 +193,6 @@ public sealed interface Command {
     }
   }
 
-  /// Applies `command` only if job `id` meets the precondition.
-  record Conditional(JobId id, Precondition expected, Client command) implements Client {
-    public Conditional {
-      Invariant.check(!(command instanceof Conditional), "condition of a condition", id);
-    }
-  }
-
   /// Cancels a job and keeps its history.
   ///
   /// @param inFlight the scheduled times of occurrences with an attempt in flight, whose outcomes
@@ -123,7 +200,7 @@ public sealed interface Command {
   /// @param passed past scheduled times that got no entry because no node was delivering; they are
   ///   also recorded as cancelled
   record CancelJob(JobId id, @Nullable String reason, List<Instant> inFlight, List<Instant> passed)
-      implements Client {
+      implements Command, ClientCommand<Reply.Cancelled> {
     public CancelJob {
       inFlight = List.copyOf(inFlight);
       passed = List.copyOf(passed);
@@ -136,14 +213,14 @@ public sealed interface Command {
   }
 
   /// Deletes a job and its history.
-  record DeleteJob(JobId id) implements Client {}
+  record DeleteJob(JobId id) implements Command, ClientCommand<Reply.Deleted> {}
 
   /// Pauses a job. The slot entry of the pending occurrence is removed, but an occurrence that has
   /// already started continues. `inFlight` is as in [CancelJob].
   ///
   /// @param pause when and how the job resumes automatically; null to wait for a user
   record PauseJob(JobId id, @Nullable String reason, List<Instant> inFlight, @Nullable Pause pause)
-      implements Client {
+      implements Command, ClientCommand<Reply.Changed> {
     public PauseJob {
       inFlight = List.copyOf(inFlight);
     }
@@ -156,7 +233,7 @@ public sealed interface Command {
 
   /// Resumes a job at `nextDue`, without recording the scheduled times that fell within the pause.
   /// Used by versions that predate [EndPause].
-  record ResumeJob(JobId id, Instant nextDue) implements Client {}
+  record ResumeJob(JobId id, Instant nextDue) implements Command, ClientCommand<Reply.Changed> {}
 
   /// Resumes a paused job from where it stopped.
   ///
@@ -165,11 +242,12 @@ public sealed interface Command {
   ///   policy applies, or the default if the pause has none
   record EndPause(
       JobId id, @Nullable Instant until, @Nullable Misfire misfire, @Nullable String reason)
-      implements Client {}
+      implements Command, ClientCommand<Reply.Changed> {}
 
   /// Records the `missed` scheduled times of a paused job as missed, and advances the job to
   /// `nextDue`. The job's current `nextDue` must be the first of the missed times.
-  record PassPause(JobId id, List<Instant> missed, Instant nextDue) implements Client {
+  record PassPause(JobId id, List<Instant> missed, Instant nextDue)
+      implements Command, ClientCommand<Reply> {
     public PassPause {
       missed = List.copyOf(missed);
     }
@@ -189,7 +267,7 @@ public sealed interface Command {
       @Nullable String reason,
       @Nullable IdempotencyKey key,
       List<Instant> inFlight)
-      implements Client {
+      implements Command, ClientCommand<Reply.Placed> {
     public TriggerJob {
       inFlight = List.copyOf(inFlight);
     }
@@ -199,7 +277,7 @@ public sealed interface Command {
   ///
   /// @param inFlight as in [CancelJob]
   record RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight)
-      implements Client {
+      implements Command, ClientCommand<Reply.Changed> {
     public RetryJob {
       inFlight = List.copyOf(inFlight);
     }
@@ -210,20 +288,20 @@ public sealed interface Command {
   /// @param startedUntil filled in by the leader: an upper bound on the planned start times of its
   ///   attempts in flight; null if there are none
   record PauseDeliveries(@Nullable String reason, @Nullable Instant startedUntil)
-      implements Client {}
+      implements Command, ClientCommand<Reply> {}
 
   /// Ends the pause of [PauseDeliveries].
-  record ResumeDeliveries() implements Client {}
+  record ResumeDeliveries() implements Command, ClientCommand<Reply> {}
 
   /// Redelivers a finished occurrence.
   record RedeliverOccurrence(
       JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)
-      implements Client {}
+      implements Command, ClientCommand<Reply.Placed> {}
 
   /// Redelivers the given occurrences. An occurrence is left out if it or its job has changed since
   /// the list was read.
   record RedeliverOccurrences(List<Recorded> occurrences, @Nullable String reason)
-      implements Client {
+      implements Command, ClientCommand<Reply.Repaired> {
     public RedeliverOccurrences {
       occurrences = List.copyOf(occurrences);
     }
@@ -245,7 +323,7 @@ public sealed interface Command {
       @Nullable Overlap overlap,
       boolean again,
       @Nullable String reason)
-      implements Client {
+      implements Command, ClientCommand<Reply.Repaired>, StoringCommand {
     public BackfillJob {
       dues = List.copyOf(dues);
     }
@@ -280,13 +358,15 @@ public sealed interface Command {
   /// Sets the limits of a queue.
   ///
   /// @param keepsPause whether to keep the current pause state instead of the one in `queue`
-  record PutQueue(Queue queue, boolean keepsPause) implements Client {}
+  record PutQueue(Queue queue, boolean keepsPause)
+      implements Command, ClientCommand<Reply.QueueSet>, StoringCommand {}
 
   /// Removes the settings of a queue.
-  record DeleteQueue(String name) implements Client {}
+  record DeleteQueue(String name) implements Command, ClientCommand<Reply.Deleted> {}
 
   /// Pauses or resumes a queue.
-  record PauseQueue(String name, boolean paused, @Nullable String reason) implements Client {}
+  record PauseQueue(String name, boolean paused, @Nullable String reason)
+      implements Command, ClientCommand<Reply.QueueSet>, StoringCommand {}
 
   /// Enqueues a due attempt that must wait for its queue or concurrency key. It starts as soon as
   /// it is admitted.
@@ -307,7 +387,7 @@ public sealed interface Command {
   /// @param nextDue null if the job no longer has a next occurrence
   record RescheduleJob(
       JobId id, @Nullable Instant expected, @Nullable Instant nextDue, List<Instant> inFlight)
-      implements Client {
+      implements Command, ClientCommand<Reply> {
     public RescheduleJob {
       inFlight = List.copyOf(inFlight);
     }
@@ -317,24 +397,10 @@ public sealed interface Command {
   ///
   /// @param exclusions the excluded times, with recurrence rules in canonical form
   record PutCalendar(String name, Exclusions exclusions, @Nullable String description)
-      implements Client {}
+      implements Command, ClientCommand<Reply.CalendarStored>, StoringCommand {}
 
   /// Deletes a calendar that no job uses.
-  record DeleteCalendar(String name) implements Client {}
-
-  /// Applies `command`, whose scheduled times were computed from the calendars as of log index
-  /// `index`. If any calendar has changed since, the job is marked for rescheduling. In `log.proto`
-  /// and in traces, this command is named `Reckoned`.
-  record CalendarChecked(long index, Command command) implements Command {
-    public CalendarChecked {
-      Invariant.check(!(command instanceof CalendarChecked), "nested calendar check", index);
-    }
-
-    @Override
-    public boolean isFromClient() {
-      return command.isFromClient();
-    }
-  }
+  record DeleteCalendar(String name) implements Command, ClientCommand<Reply.Deleted> {}
 
   /// Records progress in rescheduling the jobs that use a calendar. Jobs with a number up to
   /// `through` are marked as rescheduled, or all jobs if `through` is null. Applies only if the
@@ -343,7 +409,8 @@ public sealed interface Command {
       implements Command {}
 
   /// Creates a namespace or changes its quota.
-  record PutNamespace(NamespaceName name, Quota quota, JobNotices notices) implements Client {
+  record PutNamespace(NamespaceName name, Quota quota, JobNotices notices)
+      implements Command, ClientCommand<Reply.NamespaceStored> {
     public PutNamespace(NamespaceName name, Quota quota) {
       this(name, quota, JobNotices.NONE);
     }
@@ -352,34 +419,24 @@ public sealed interface Command {
   /// Deletes a namespace: immediately if it is empty, otherwise incrementally.
   ///
   /// @param whole whether to delete the namespace and all of its content even if it still has jobs
-  record DeleteNamespace(NamespaceName name, boolean whole) implements Client {}
+  record DeleteNamespace(NamespaceName name, boolean whole)
+      implements Command, ClientCommand<Reply.NamespaceDeleted> {}
 
   /// Stores a new API key.
-  record CreateKey(ApiKey key) implements Client {}
+  record CreateKey(ApiKey key) implements Command, ClientCommand<Reply.KeyStored>, StoringCommand {}
 
   /// Gives an API key a new secret. The previous secret is accepted until `until`.
-  record RotateKey(String id, KeySecret secret, Instant until) implements Client {}
+  record RotateKey(String id, KeySecret secret, Instant until)
+      implements Command, ClientCommand<Reply.KeyStored> {}
 
   /// Deletes an API key.
-  record DeleteKey(String id) implements Client {}
+  record DeleteKey(String id) implements Command, ClientCommand<Reply.Deleted> {}
 
   /// Records that an API key was used at `at`.
-  record NoteKeyUse(String id, Instant at) implements Client {}
-
-  /// Applies `command` and records its effect in the audit log. Older nodes only apply the command.
-  record Audited(AuditedRequest request, Command command) implements Command {
-    public Audited {
-      Invariant.check(!(command instanceof Audited), "audited twice", request);
-    }
-
-    @Override
-    public boolean isFromClient() {
-      return command.isFromClient();
-    }
-  }
+  record NoteKeyUse(String id, Instant at) implements Command, ClientCommand<Reply> {}
 
   /// Adds audit records for requests that changed no data.
-  record NoteAudit(List<AuditEntry> entries) implements Client {
+  record NoteAudit(List<AuditEntry> entries) implements Command, ClientCommand<Reply.Done> {
     public NoteAudit {
       entries = List.copyOf(entries);
     }
@@ -390,7 +447,7 @@ public sealed interface Command {
   /// @param sealed the value, encrypted by the node that received the request
   /// @param unchanged set if the value is the one that is already stored; `until` is then ignored
   record PutSecret(String name, String sealed, Instant until, @Nullable Unchanged unchanged)
-      implements Client {
+      implements Command, ClientCommand<Reply.SecretStored>, StoringCommand {
     public PutSecret(String name, String sealed, Instant until) {
       this(name, sealed, until, null);
     }
@@ -409,7 +466,7 @@ public sealed interface Command {
   }
 
   /// Deletes a secret.
-  record DeleteSecret(String name) implements Client {}
+  record DeleteSecret(String name) implements Command, ClientCommand<Reply.Deleted> {}
 
   /// Blocks a queue's calls until `until`, because a receiver asked to back off.
   record HoldQueue(String queue, Instant until) implements Command {}
@@ -506,7 +563,7 @@ public sealed interface Command {
   record NoteZoneData(String version) implements Command {}
 
   /// Makes every replica hash its content at this log position for comparison. Changes nothing.
-  record CheckContent() implements Client {}
+  record CheckContent() implements Command, ClientCommand<Reply.Done> {}
 
   /// What happens after an attempt.
   sealed interface Verdict {

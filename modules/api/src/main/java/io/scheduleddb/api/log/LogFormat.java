@@ -49,96 +49,15 @@ public final class LogFormat {
 
   /// Returns the lowest format in which `command` can be logged.
   public static int of(Command command) {
-    return switch (command) {
-      case Command.CreateJob create -> of(create.spec());
-      case Command.RecordAttempt record ->
-          record.attempt().waited().isZero()
-              ? Math.max(of(record.entry()), of(record.verdict()))
-              : RELEASE_0_1;
-      case Command.SkipOccurrences skip -> of(skip.entry());
-      // If `nextDue` equals `due`, the command marks a job whose time zone is unknown; see
-      // `UnknownZones` in the scheduler.
-      case Command.AdvanceJob advance ->
-          advance.due().equals(advance.nextDue()) ? RELEASE_0_1 : FIRST;
-      case Command.CancelJob _,
-          Command.DeleteJob _,
-          Command.ResumeJob _,
-          Command.GrantSlot _,
-          Command.CloseSlot _,
-          Command.ReleaseGrants _,
-          Command.PurgeHistory _,
-          Command.CheckContent _ ->
-          FIRST;
-      case Command.UseKey _,
-          Command.TriggerJob _,
-          Command.RescheduleJob _,
-          Command.DeferOccurrence _,
-          Command.ReplaceOccurrences _,
-          Command.DeleteQueue _,
-          Command.PauseQueue _,
-          Command.LineUp _,
-          Command.Proceed _,
-          Command.EndPause _,
-          Command.PassPause _,
-          Command.RedeliverOccurrence _,
-          Command.RedeliverOccurrences _,
-          Command.BackfillJob _,
-          Command.DeleteCalendar _,
-          Command.FollowCalendar _,
-          Command.NoteZoneData _ ->
-          RELEASE_0_1;
-      case Command.HoldQueue _,
-          Command.DeleteNamespace _,
-          Command.CreateKey _,
-          Command.RotateKey _,
-          Command.DeleteKey _,
-          Command.NoteKeyUse _,
-          Command.NoteAudit _,
-          Command.DeleteSecret _ ->
-          RELEASE_1_0;
-      case Command.RetryJob _,
-          Command.PauseDeliveries _,
-          Command.ResumeDeliveries _,
-          Command.PurgeSuccesses _ ->
-          RELEASE_1_1;
-      case Command.Conditional conditional ->
-          conditional.expected() instanceof Precondition.SameJob
-              ? RELEASE_1_1
-              : Math.max(RELEASE_0_1, of(conditional.command()));
-      case Command.ReplaceJob replace -> Math.max(RELEASE_0_1, of(replace.job()));
-      case Command.CreateJobs create ->
-          create.jobs().stream().mapToInt(LogFormat::of).reduce(RELEASE_0_1, Math::max);
-      case Command.PutQueue put when put.queue().oauth() != null -> RELEASE_1_1;
-      case Command.PutQueue put -> {
-        int secret = put.queue().signingSecret() == null ? RELEASE_0_1 : RELEASE_1_0;
-        yield put.queue().notices().equals(JobNotices.NONE) ? secret : of(put.queue().notices());
-      }
-      case Command.PauseJob pause -> pause.pause() == null ? FIRST : RELEASE_0_1;
-      case Command.PutCalendar put -> put.exclusions().isInJobZone() ? RELEASE_1_0 : RELEASE_0_1;
-      case Command.CalendarChecked checked -> Math.max(RELEASE_0_1, of(checked.command()));
-      case Command.Audited audited -> of(audited.command());
-      case Command.PutNamespace put ->
-          put.quota().maxBytes() == 0 && put.notices().equals(JobNotices.NONE)
-              ? RELEASE_1_0
-              : RELEASE_1_1;
-      case Command.SendNotices send ->
-          send.jobs().stream()
-              .mapToInt(LogFormat::of)
-              .reduce(
-                  send.overflow() || !send.last().destination().isPlain()
-                      ? RELEASE_1_1
-                      : RELEASE_1_0,
-                  Math::max);
-      case Command.PutSecret put -> put.unchanged() == null ? RELEASE_1_0 : RELEASE_1_1;
-      case Command.SetDefaultNotices set -> of(set.notices());
-    };
+    int format = CommandTypes.of(command).format().applyAsInt(command.unwrapped());
+    return command instanceof Envelope envelope ? Math.max(format, envelope.format()) : format;
   }
 
-  private static int of(JobNotices notices) {
+  static int of(JobNotices notices) {
     return notices.isPlain() ? RELEASE_1_0 : RELEASE_1_1;
   }
 
-  private static int of(JobSpec spec) {
+  static int of(JobSpec spec) {
     if (!spec.notices().isPlain() || spec.retry().on().namesLeaseError()) {
       return RELEASE_1_1;
     }
@@ -176,11 +95,11 @@ public final class LogFormat {
     return rules.equals(DstRules.UNSPECIFIED) ? FIRST : RELEASE_0_1;
   }
 
-  private static int of(SlotEntry entry) {
+  static int of(SlotEntry entry) {
     return entry.cause().equals(SlotEntry.Cause.SCHEDULE) ? FIRST : RELEASE_0_1;
   }
 
-  private static int of(Command.Verdict verdict) {
+  static int of(Command.Verdict verdict) {
     return switch (verdict) {
       case Command.Verdict.Final end -> end.reason() == null ? FIRST : RELEASE_0_1;
       case Command.Verdict.Retry _ -> FIRST;

@@ -40,26 +40,18 @@ public final class PinnedCommands {
 
   /// Returns `command` without its pin.
   public static Command unpinned(Command command) {
-    return switch (command) {
-      case Command.Audited(var request, Command inner) ->
-          new Command.Audited(request, unpinned(inner));
-      case Command.CalendarChecked(long index, Command inner) ->
-          new Command.CalendarChecked(index, unpinned(inner));
-      case Command.Conditional(var id, Precondition.SameJob(_, var condition), var inner) ->
-          condition instanceof Precondition.None
-              ? inner
-              : new Command.Conditional(id, condition, inner);
-      default -> command;
-    };
+    if (command instanceof Envelope envelope
+        && envelope.condition()
+            instanceof Envelope.Condition(var id, Precondition.SameJob(_, var rest))) {
+      return envelope.withCondition(
+          rest instanceof Precondition.None ? null : new Envelope.Condition(id, rest));
+    }
+    return command;
   }
 
   private static boolean isPinned(Command command) {
-    return switch (command) {
-      case Command.Audited audited -> isPinned(audited.command());
-      case Command.CalendarChecked checked -> isPinned(checked.command());
-      case Command.Conditional given -> given.expected() instanceof Precondition.SameJob;
-      default -> false;
-    };
+    return command instanceof Envelope envelope
+        && envelope.condition() instanceof Envelope.Condition(_, Precondition.SameJob _);
   }
 
   private static boolean isNotUpgraded(@Nullable Throwable failure) {

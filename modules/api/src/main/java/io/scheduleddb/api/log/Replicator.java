@@ -11,7 +11,7 @@ public interface Replicator extends AutoCloseable {
   /// reply.
   ///
   /// The future fails with a `ProblemException` of kind `UNAVAILABLE` if there is no leader or too
-  /// many [Command.Client] commands are pending. The command may then still take effect.
+  /// many [ClientCommand]s are pending. The command may then still take effect.
   ///
   /// Thread-safe and non-blocking. The future completes on the apply thread, so dependent actions
   /// must be quick.

@@ -56,8 +56,16 @@ public sealed interface Reply {
   /// The stored secret. `created` is false if it already existed.
   record SecretStored(Secret secret, boolean created) implements Reply {}
 
-  /// An internal command was applied. `count` is the number of rows purged or jobs moved, and 0 for
-  /// other commands.
+  /// The deletion of a namespace has begun. `complete` is false if resources remain to be purged.
+  record NamespaceDeleted(boolean complete) implements Reply {}
+
+  /// The next due time of the job with this number is current. `moved` is whether it changed.
+  record Rescheduled(long job, boolean moved) implements Reply {}
+
+  /// The number of rows or executions that a purge removed.
+  record Purged(int count) implements Reply {}
+
+  /// The command was applied and has no result.
   record Done(int count) implements Reply {}
 
   /// The command is obsolete, because another command has already changed the state.

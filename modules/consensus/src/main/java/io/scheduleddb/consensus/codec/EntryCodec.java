@@ -4,12 +4,12 @@ import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CommandCodec;
 import io.scheduleddb.api.log.LogFormat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /// Encodes a log entry as the `Entry` message of `log.proto`. That file also states the
 /// compatibility rules. Records are written and read directly, without generated classes. Stateless
@@ -151,13 +151,5 @@ public final class EntryCodec {
               .formatted(format, LogFormat.NEWEST));
     }
     return (int) format;
-  }
-
-  /// Returns the value of a required field, or throws if it is missing.
-  static <T> T required(@Nullable T value, String what) {
-    if (value == null) {
-      throw new UnreadableMessageException("no " + what);
-    }
-    return value;
   }
 }

@@ -1,9 +1,11 @@
 package io.scheduleddb.consensus.codec;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CommandCodec;
 import io.scheduleddb.api.log.LogFormat;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,7 +157,7 @@ public final class PeerMessages {
         default -> in.skip();
       }
     }
-    return new Item(number, EntryCodec.required(command, "command in a proposal"));
+    return new Item(number, ProtoFields.required(command, "command in a proposal"));
   }
 
   public static byte[] write(List<Turned> turned) {

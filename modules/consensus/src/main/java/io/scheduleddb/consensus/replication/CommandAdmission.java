@@ -3,6 +3,7 @@ package io.scheduleddb.consensus.replication;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import java.util.function.Supplier;
@@ -33,29 +34,11 @@ public final class CommandAdmission {
     if (unsupported != null) {
       return unsupported;
     }
-    String shortage = storesData(command) ? capacity.shortage() : null;
+    String shortage = command.unwrapped() instanceof StoringCommand ? capacity.shortage() : null;
     if (shortage != null && machine.grows(command)) {
       return Problem.of(Problem.Kind.CAPACITY, shortage);
     }
     String held = command.isFromClient() ? notReadyReason.get() : null;
     return held == null ? null : Problem.of(Problem.Kind.UNAVAILABLE, held);
-  }
-
-  private static boolean storesData(Command command) {
-    return switch (command) {
-      case Command.CreateJob _,
-          Command.CreateJobs _,
-          Command.ReplaceJob _,
-          Command.BackfillJob _,
-          Command.PutCalendar _,
-          Command.PutSecret _,
-          Command.PutQueue _,
-          Command.CreateKey _ ->
-          true;
-      case Command.Conditional conditional -> storesData(conditional.command());
-      case Command.CalendarChecked checked -> storesData(checked.command());
-      case Command.Audited audited -> storesData(audited.command());
-      default -> false;
-    };
   }
 }

@@ -24,7 +24,7 @@ public final class ForwardedBatch {
       proposer.offer(
           new Proposal(
               item.command(),
-              CommandWeight.of(item.command()),
+              item.command().weight(),
               propose.process(),
               item.number(),
               propose.term(),

@@ -24,7 +24,7 @@ public final class PendingRequest {
     this.number = number;
     this.command = command;
     this.trace = trace;
-    this.weight = CommandWeight.of(command);
+    this.weight = command.weight();
     this.deadline = deadline;
   }
 

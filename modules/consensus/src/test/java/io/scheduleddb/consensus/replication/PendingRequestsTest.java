@@ -34,10 +34,10 @@ class PendingRequestsTest {
             new RequestOrigin(requests.process() + 1, one.number(), 2),
             new RequestOrigin(requests.process(), one.number(), 2));
     List<Reply> replies =
-        List.of(new Reply.Stale(), new Reply.Stale(), new Reply.Deleted(), new Reply.Done(3));
+        List.of(new Reply.Stale(), new Reply.Stale(), new Reply.Deleted(), new Reply.Purged(3));
     requests.respond(origins, replies, AT, Duration.ofMillis(3));
     assertEquals(new Reply.Deleted(), one.response().join());
-    assertEquals(new Reply.Done(3), two.response().join());
+    assertEquals(new Reply.Purged(3), two.response().join());
     assertTrue(requests.isEmpty());
   }
 

@@ -1,9 +1,9 @@
 package io.scheduleddb.scheduler.coordination;
 
-import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.CommandLock;
+import io.scheduleddb.api.log.InFlightView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,101 +40,44 @@ public final class JobLocks {
   /// The latest planned start time of any attempt that was started.
   private Instant startedUntil = Instant.EPOCH;
 
+  /// Used only while the monitor is held.
+  private final InFlightView view =
+      new InFlightView() {
+        @Override
+        public List<Instant> of(JobId id) {
+          return inFlight.getOrDefault(id, List.of());
+        }
+
+        @Override
+        public @Nullable Instant startedUntil() {
+          return inFlight.isEmpty() ? null : startedUntil;
+        }
+      };
+
   /// Returns whether a command needs a lock from the time that it is proposed until it is applied.
   public static boolean takes(Command command) {
-    return subject(command) != null;
+    return command.lock() != null;
   }
 
   /// Takes the lock that a command needs. Returns the command with the attempts in flight filled
   /// in.
   public synchronized Command prepare(Command command) {
-    Command prepared = withInFlight(command);
-    Object id = subject(prepared);
-    if (id != null) {
-      hold(id, prepared);
+    Object id = subject(command);
+    if (id == null) {
+      return command;
     }
+    Command prepared = command.withInFlight(view);
+    hold(id, prepared);
     return prepared;
   }
 
-  private Command withInFlight(Command command) {
-    return switch (command) {
-      case Command.CalendarChecked(long index, Command inner) ->
-          new Command.CalendarChecked(index, withInFlight(inner));
-      case Command.Audited(AuditedRequest request, Command inner) ->
-          new Command.Audited(request, withInFlight(inner));
-      case Command.Conditional(JobId id, Precondition expected, Command.Client inner) ->
-          new Command.Conditional(id, expected, clientWithInFlight(inner));
-      case Command.Client client -> clientWithInFlight(client);
-      case Command.ReplaceOccurrences replace ->
-          new Command.ReplaceOccurrences(
-              replace.id(),
-              replace.entry(),
-              replace.fence(),
-              inFlight(replace.id()),
-              replace.reason());
-      default -> command;
-    };
-  }
-
-  private Command.Client clientWithInFlight(Command.Client command) {
-    return switch (command) {
-      case Command.CancelJob cancel ->
-          new Command.CancelJob(
-              cancel.id(), cancel.reason(), inFlight(cancel.id()), cancel.passed());
-      case Command.PauseJob pause ->
-          new Command.PauseJob(pause.id(), pause.reason(), inFlight(pause.id()), pause.pause());
-      case Command.TriggerJob trigger ->
-          new Command.TriggerJob(
-              trigger.id(),
-              trigger.at(),
-              trigger.overlap(),
-              trigger.reason(),
-              trigger.key(),
-              inFlight(trigger.id()));
-      case Command.RetryJob retry ->
-          new Command.RetryJob(retry.id(), retry.key(), inFlight(retry.id()));
-      case Command.PauseDeliveries pause ->
-          new Command.PauseDeliveries(pause.reason(), inFlight.isEmpty() ? null : startedUntil);
-      case Command.ReplaceJob replace ->
-          new Command.ReplaceJob(
-              replace.job(),
-              replace.from(),
-              inFlight(replace.id()),
-              replace.due(),
-              replace.missed());
-      case Command.RescheduleJob reschedule ->
-          new Command.RescheduleJob(
-              reschedule.id(),
-              reschedule.expected(),
-              reschedule.nextDue(),
-              inFlight(reschedule.id()));
-      default -> command;
-    };
-  }
-
   private static @Nullable Object subject(Command command) {
-    return switch (command) {
-      case Command.CancelJob cancel -> cancel.id();
-      case Command.PauseJob pause -> pause.id();
-      case Command.DeleteJob delete -> delete.id();
-      case Command.ReplaceOccurrences replace -> replace.id();
-      case Command.ReplaceJob replace -> replace.id();
-      case Command.RescheduleJob reschedule -> reschedule.id();
-      case Command.TriggerJob trigger -> trigger.id();
-      case Command.RetryJob retry -> retry.id();
-      case Command.PauseDeliveries _ -> ALL_JOBS;
-      case Command.PauseQueue pause -> pause.paused() ? pause.name() : null;
-      case Command.PutQueue put -> put.queue().paused() ? put.queue().name() : null;
-      case Command.HoldQueue hold -> hold.queue();
-      case Command.Conditional conditional -> subject(conditional.command());
-      case Command.CalendarChecked checked -> subject(checked.command());
-      case Command.Audited audited -> subject(audited.command());
-      default -> null;
+    return switch (command.lock()) {
+      case null -> null;
+      case CommandLock.OfJob(JobId id) -> id;
+      case CommandLock.OfQueue(String name) -> name;
+      case CommandLock.OfAllJobs _ -> ALL_JOBS;
     };
-  }
-
-  private List<Instant> inFlight(JobId id) {
-    return List.copyOf(inFlight.getOrDefault(id, List.of()));
   }
 
   /// Locks a job or queue for `holder`.

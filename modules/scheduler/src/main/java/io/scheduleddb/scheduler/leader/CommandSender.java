@@ -87,14 +87,10 @@ public final class CommandSender {
   }
 
   private void replied(Command command, Reply reply) {
-    switch (command) {
-      case Command.PurgeHistory purge when reply instanceof Reply.Done done ->
-          inbox.put(new Inbox.Message.Purged(done.count(), done.count() >= purge.limit()));
-      case Command.CalendarChecked checked
-          when !(checked.command() instanceof Command.Conditional) ->
-          replied(checked.command(), reply);
-      case Command.Conditional(_, _, Command.PauseJob pause) -> replied(pause, reply);
-      case Command.CalendarChecked _, Command.Conditional _, Command.FollowCalendar _ ->
+    switch (command.unwrapped()) {
+      case Command.PurgeHistory purge when reply instanceof Reply.Purged(int rows) ->
+          inbox.put(new Inbox.Message.Purged(rows, rows >= purge.limit()));
+      case Command.RescheduleJob _, Command.FollowCalendar _ ->
           inbox.put(new Inbox.Message.Rescheduled(command, reply));
       case Command.SkipOccurrences skip -> inbox.put(new Inbox.Message.Decided(skip.entry()));
       case Command.DeferOccurrence defer -> inbox.put(new Inbox.Message.Decided(defer.entry()));

@@ -93,14 +93,14 @@ public final class EarlyPurger {
     }
     inFlight = null;
     if (batch.reply.isCompletedExceptionally()
-        || !(batch.reply.join() instanceof Reply.Done done)) {
+        || !(batch.reply.join() instanceof Reply.Purged purged)) {
       // The command failed, for example during a rolling upgrade. Leave the cursor where it is, so
       // that the same window is retried.
       return IDLE;
     }
     cursors.put(batch.namespace, batch.last);
-    if (done.count() > 0) {
-      unreported.merge(batch.namespace, (long) done.count(), Long::sum);
+    if (purged.count() > 0) {
+      unreported.merge(batch.namespace, (long) purged.count(), Long::sum);
     }
     return Duration.ZERO;
   }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
@@ -99,7 +100,7 @@ public final class DueTimes {
   public Command withCalendarCheck(long index, JobSpec spec, Command command) {
     return spec.exclude().calendars().isEmpty()
         ? command
-        : new Command.CalendarChecked(index, command);
+        : Envelope.calendarChecked(index, command);
   }
 
   /// Returns the command that moves a job's pending occurrence to `next`. The command applies only
@@ -108,9 +109,10 @@ public final class DueTimes {
   ///
   /// @param index see [#withCalendarCheck]
   public Command move(long index, Job job, @Nullable Instant next) {
-    Command.Client move = new Command.RescheduleJob(job.id(), job.nextDue(), next, List.of());
+    Command.RescheduleJob move =
+        new Command.RescheduleJob(job.id(), job.nextDue(), next, List.of());
     Precondition same = new Precondition.Revision(job.revision()).pinnedTo(job);
-    return withCalendarCheck(index, job.spec(), new Command.Conditional(job.id(), same, move));
+    return withCalendarCheck(index, job.spec(), Envelope.conditional(job.id(), same, move));
   }
 
   /// Returns the next due instant for a job that is being rescheduled: the first one after `after`

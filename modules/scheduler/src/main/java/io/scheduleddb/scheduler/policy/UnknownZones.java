@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.Precondition;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
@@ -47,8 +48,8 @@ public final class UnknownZones {
   }
 
   public static Command pause(Job job) {
-    Command.Client pause = new Command.PauseJob(job.id(), reason(job.spec()), List.of());
-    return new Command.Conditional(job.id(), Precondition.none().pinnedTo(job), pause);
+    Command.PauseJob pause = new Command.PauseJob(job.id(), reason(job.spec()), List.of());
+    return Envelope.conditional(job.id(), Precondition.none().pinnedTo(job), pause);
   }
 
   private static String reason(JobSpec spec) {

@@ -7,7 +7,9 @@ import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.ClientCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator;
@@ -49,20 +51,33 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
     return new ProblemException(Problem.Kind.NOT_FOUND, "there is no job \"" + name + "\"");
   }
 
-  Reply submit(Command command) {
-    return await(() -> propose(command).join());
+  <R extends Reply, C extends Command & ClientCommand<R>> R submit(C command) {
+    return submitAs(command, command);
   }
 
   /// Submits a command that is applied only if its job satisfies `expected`.
-  Reply submit(JobId id, Precondition expected, Command.Client command) {
-    return submit(given(id, expected, command));
+  <R extends Reply, C extends Command & ClientCommand<R>> R submit(
+      JobId id, Precondition expected, C command) {
+    return submitAs(command, given(id, expected, command));
+  }
+
+  /// Submits `sent`, which is `command` or an [Envelope] that holds it.
+  <R extends Reply> R submitAs(ClientCommand<R> command, Command sent) {
+    return await(() -> proposeAs(command, sent).join());
+  }
+
+  /// Like [#submitAs], but doesn't wait.
+  @SuppressWarnings("unchecked") // The state machine returns the declared reply or a refusal.
+  <R extends Reply> CompletableFuture<R> proposeAs(ClientCommand<R> command, Command sent) {
+    Invariant.check(sent.unwrapped().getClass() == command.getClass(), "another command", sent);
+    return (CompletableFuture<R>) propose(sent);
   }
 
   /// Wraps a command so that it is applied only if its job satisfies `expected`.
-  static Command given(JobId id, Precondition expected, Command.Client command) {
+  static Command given(JobId id, Precondition expected, Command command) {
     return expected instanceof Precondition.None
         ? command
-        : new Command.Conditional(id, expected, command);
+        : Envelope.conditional(id, expected, command);
   }
 
   /// Submits a command without waiting; a refusal fails the future. The command must be a client
@@ -75,7 +90,7 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
   /// Attaches the current request to the command, if the request is audited.
   private static Command audited(Command command) {
     return AuditedRequest.CURRENT.isBound()
-        ? new Command.Audited(AuditedRequest.CURRENT.get(), command)
+        ? Envelope.audited(AuditedRequest.CURRENT.get(), command)
         : command;
   }
 

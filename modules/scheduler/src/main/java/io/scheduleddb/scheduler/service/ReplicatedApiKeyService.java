@@ -8,7 +8,6 @@ import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.access.KeyToken;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.scheduler.statemachine.ApiKeyTransitions;
@@ -50,18 +49,15 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
             now(),
             draft.expiresAt(),
             null);
-    return issued(new Command.CreateKey(key), token);
+    return new Issued(commandClient.submit(new Command.CreateKey(key)).key(), token);
   }
 
   @Override
   public Issued rotate(String id, Duration overlap) {
     KeyToken token = KeyToken.draw(id, random);
     Instant until = now().plus(overlap);
-    return issued(new Command.RotateKey(id, KeySecret.of(token, random), until), token);
-  }
-
-  private Issued issued(Command command, KeyToken token) {
-    return new Issued(((Reply.KeyStored) commandClient.submit(command)).key(), token);
+    Command.RotateKey rotate = new Command.RotateKey(id, KeySecret.of(token, random), until);
+    return new Issued(commandClient.submit(rotate).key(), token);
   }
 
   private Instant now() {

@@ -25,8 +25,7 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
       String name, Exclusions exclusions, @Nullable String description) {
     Exclusions read =
         new ExclusionsValidator("", ExclusionsValidator.MAX_PER_CALENDAR).read(exclusions);
-    return (Reply.CalendarStored)
-        commandClient.submit(new Command.PutCalendar(name, read, description));
+    return commandClient.submit(new Command.PutCalendar(name, read, description));
   }
 
   @Override

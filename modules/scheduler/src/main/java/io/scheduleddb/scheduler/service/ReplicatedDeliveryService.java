@@ -7,7 +7,6 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.DeliveryService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record ReplicatedDeliveryService(CommandClient commandClient) implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
-    Reply reply = commandClient.submit(id, expected, new Command.RetryJob(id, key, List.of()));
-    Job bare = ((Reply.Changed) reply).job();
+    Job bare = commandClient.submit(id, expected, new Command.RetryJob(id, key, List.of())).job();
     Job stored = commandClient.reader().job(bare.number());
     return stored == null ? bare : stored;
   }

@@ -102,8 +102,7 @@ public final class ReplicatedJobService implements JobService {
     Command.CreateJob create = command(draft);
     checkCapacity(1);
     return commandClient
-        .propose(dueTimes.withCalendarCheck(index, create.spec(), create))
-        .thenApply(Reply.Stored.class::cast)
+        .proposeAs(create, dueTimes.withCalendarCheck(index, create.spec(), create))
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
 
@@ -129,14 +128,12 @@ public final class ReplicatedJobService implements JobService {
       }
     }
     checkCapacity(creates.size());
-    Command all = new Command.CreateJobs(creates, key);
+    Command.CreateJobs all = new Command.CreateJobs(creates, key);
+    Command sent = all;
     for (Command.CreateJob create : creates) {
-      all =
-          all instanceof Command.CalendarChecked
-              ? all
-              : dueTimes.withCalendarCheck(index, create.spec(), all);
+      sent = dueTimes.withCalendarCheck(index, create.spec(), sent);
     }
-    return ((Reply.StoredAll) commandClient.submit(all)).jobs();
+    return commandClient.submitAs(all, sent).jobs();
   }
 
   @Override
@@ -232,7 +229,8 @@ public final class ReplicatedJobService implements JobService {
       pauseSettler.settle(replace.id(), pinned, from);
     }
     Command command = CommandClient.given(replace.id(), pinned, replace);
-    return commandClient.submit(dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+    return commandClient.submitAs(
+        replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
   }
 
   @Override
@@ -245,7 +243,7 @@ public final class ReplicatedJobService implements JobService {
     List<Instant> passed =
         new MisfireRules(dueTimes).passed(commandClient.job(id), clock.instant());
     Command.CancelJob cancel = new Command.CancelJob(id, reason, List.of(), passed);
-    return (Reply.Cancelled) commandClient.submit(id, pinned, cancel);
+    return commandClient.submit(id, pinned, cancel);
   }
 
   @Override
@@ -265,7 +263,7 @@ public final class ReplicatedJobService implements JobService {
     Instant at =
         Objects.requireNonNull(UnknownZones.nextOr(now, () -> firstUnscheduled(job.spec(), now)));
     Command.TriggerJob trigger = new Command.TriggerJob(id, at, overlap, reason, key, List.of());
-    return (Reply.Placed) commandClient.submit(id, expected.pinnedTo(job), trigger);
+    return commandClient.submit(id, expected.pinnedTo(job), trigger);
   }
 
   /// Returns the first millisecond at or after `at` that the schedule doesn't match.

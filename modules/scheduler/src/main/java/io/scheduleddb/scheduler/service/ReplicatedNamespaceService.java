@@ -24,14 +24,12 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
 
   @Override
   public Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotices notices) {
-    return (Reply.NamespaceStored)
-        commandClient.submit(new Command.PutNamespace(name, quota, notices));
+    return commandClient.submit(new Command.PutNamespace(name, quota, notices));
   }
 
   @Override
   public boolean delete(NamespaceName name, boolean force) {
-    Reply reply = commandClient.submit(new Command.DeleteNamespace(name, force));
-    return reply instanceof Reply.Done(int left) && left == 0;
+    return commandClient.submit(new Command.DeleteNamespace(name, force)).complete();
   }
 
   @Override

@@ -43,8 +43,8 @@ public record ReplicatedPauseService(
   }
 
   /// Returns the changed job. The reply omits the job's spec, so this reads it from the store.
-  private Job changed(Reply reply) {
-    Job changed = ((Reply.Changed) reply).job();
+  private Job changed(Reply.Changed reply) {
+    Job changed = reply.job();
     Job stored = commandClient.reader().job(changed.number());
     return stored == null ? changed : changed.withSpec(stored.spec());
   }
@@ -65,13 +65,15 @@ public record ReplicatedPauseService(
             ? once.due()
             : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
     try {
-      Command.Client end = new Command.EndPause(id, null, misfire, reason);
+      Command.EndPause end = new Command.EndPause(id, null, misfire, reason);
       return changed(commandClient.submit(id, expected.pinnedTo(job), end));
     } catch (ProblemException refusal) {
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {
-        Command before = CommandClient.given(id, expected, new Command.ResumeJob(id, next));
-        return changed(commandClient.submit(dueTimes.withCalendarCheck(index, job.spec(), before)));
+        Command.ResumeJob resume = new Command.ResumeJob(id, next);
+        Command sent = CommandClient.given(id, expected, resume);
+        return changed(
+            commandClient.submitAs(resume, dueTimes.withCalendarCheck(index, job.spec(), sent)));
       }
       throw refusal;
     }

@@ -49,7 +49,7 @@ public final class ReplicatedQueueService implements QueueService {
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
     check(queue);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
-    return (Reply.QueueSet) commandClient.submit(new Command.PutQueue(wanted, paused == null));
+    return commandClient.submit(new Command.PutQueue(wanted, paused == null));
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   private Queue pause(Command.PauseQueue pause) {
-    return ((Reply.QueueSet) commandClient.submit(pause)).queue();
+    return commandClient.submit(pause).queue();
   }
 
   @Override

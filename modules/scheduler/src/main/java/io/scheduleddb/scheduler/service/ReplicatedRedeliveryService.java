@@ -43,13 +43,13 @@ public record ReplicatedRedeliveryService(
       @Nullable String reason,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    Command.Client redeliver = new Command.RedeliverOccurrence(id, due, reason, key);
+    Command.RedeliverOccurrence redeliver = new Command.RedeliverOccurrence(id, due, reason, key);
     commandClient.catchUp(Consistency.LINEARIZABLE);
     // Submit the command even if the job is gone, because this may be a repeated request whose
     // idempotency key the state machine knows.
     Job job = commandClient.reader().job(id);
     Precondition pinned = job == null ? expected : expected.pinnedTo(job);
-    return (Reply.Placed) commandClient.submit(id, pinned, redeliver);
+    return commandClient.submit(id, pinned, redeliver);
   }
 
   @Override
@@ -104,16 +104,12 @@ public record ReplicatedRedeliveryService(
     if (all.isEmpty()) {
       return new Redelivered(0, 0, found.next());
     }
-    int taken = taken(commandClient.submit(new Command.RedeliverOccurrences(all, reason)));
+    int taken = commandClient.submit(new Command.RedeliverOccurrences(all, reason)).count();
     return new Redelivered(taken, all.size() - taken, found.next());
   }
 
   private static Command.Recorded recorded(LedgerEntry it) {
     return new Command.Recorded(it.job(), it.execution().due(), it.place().recordedAt());
-  }
-
-  private static int taken(Reply reply) {
-    return ((Reply.Repaired) reply).count();
   }
 
   /// Splits the backfill into as many commands as needed. If one fails, the earlier ones remain
@@ -124,7 +120,7 @@ public record ReplicatedRedeliveryService(
     int taken = 0;
     for (int from = 0; from < span.times.size(); from += DueTimes.MAX_AT_ONCE) {
       int to = Math.min(span.times.size(), from + DueTimes.MAX_AT_ONCE);
-      Command.Client part =
+      Command.BackfillJob part =
           new Command.BackfillJob(
               id,
               span.times.subList(from, to),
@@ -134,7 +130,7 @@ public record ReplicatedRedeliveryService(
       // Check the client's precondition only for the first command, which may itself change the
       // job's revision.
       Precondition condition = from == 0 ? expected : Precondition.none();
-      taken += taken(commandClient.submit(id, condition.pinnedTo(span.job), part));
+      taken += commandClient.submit(id, condition.pinnedTo(span.job), part).count();
     }
     return new Backfilled(taken, span.times.size() - taken, span.next);
   }

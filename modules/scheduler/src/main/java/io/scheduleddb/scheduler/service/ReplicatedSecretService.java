@@ -89,7 +89,7 @@ public record ReplicatedSecretService(
   }
 
   private Reply.SecretStored submit(Command.PutSecret put) {
-    return (Reply.SecretStored) commandClient.submit(put);
+    return commandClient.submit(put);
   }
 
   @Override

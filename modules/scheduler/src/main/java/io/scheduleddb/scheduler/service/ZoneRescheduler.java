@@ -101,7 +101,7 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
     }
     return commandClient
         .propose(dueTimes.move(index, affected.job(), affected.due()))
-        .thenApply(reply -> affected.moved(reply instanceof Reply.Done))
+        .thenApply(reply -> affected.moved(reply instanceof Reply.Rescheduled))
         .exceptionally(failure -> unmoved(affected, failure));
   }
 

@@ -4,15 +4,17 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.CalendarStore.Change;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Changing a calendar doesn't touch its jobs, of which there may be a million. The command only
 /// records the change, and `CalendarRescheduler` then reschedules the jobs. A command whose due
 /// time was computed from the old calendar can still be logged after the change. Such a command
-/// carries the log index at which it was computed ([Command.CalendarChecked]). If a calendar has
+/// carries the log index at which it was computed ([Envelope#calendarIndex]). If a calendar has
 /// changed since that index, the command's job is marked for rescheduling individually.
 public final class CalendarTransitions {
   /// When a calendar can't be deleted because jobs use it, the error counts up to [#MAX_COUNTED] of
@@ -105,13 +107,14 @@ public final class CalendarTransitions {
     return new Reply.Done(0);
   }
 
-  /// Applies a command whose due instants were computed from calendars.
-  static Reply applyChecked(
-      Command.CalendarChecked checked,
-      ApplyContext context,
-      BiFunction<Command, ApplyContext, Reply> apply) {
+  /// Applies a command, and checks its calendars if its due instants were computed from them.
+  static Reply applyChecked(Envelope envelope, ApplyContext context, Supplier<Reply> apply) {
+    Long index = envelope.calendarIndex();
+    if (index == null) {
+      return apply.get();
+    }
     String missing =
-        specs(checked.command())
+        specs(envelope.command())
             .flatMap(spec -> spec.exclude().calendars().stream())
             .distinct()
             .filter(name -> !context.writer().calendars().has(name))
@@ -120,9 +123,9 @@ public final class CalendarTransitions {
     if (missing != null) {
       return JobTransitions.refused(Problem.Kind.CONFLICT, missing(missing));
     }
-    Reply reply = apply.apply(checked.command(), context);
-    if (context.writer().calendars().newest() > checked.index()) {
-      jobs(checked.command(), reply, context).forEach(job -> markIfUsesCalendars(job, context));
+    Reply reply = apply.get();
+    if (context.writer().calendars().newest() > index) {
+      jobs(envelope, reply, context).forEach(job -> markIfUsesCalendars(job, context));
     }
     return reply;
   }
@@ -141,35 +144,35 @@ public final class CalendarTransitions {
   }
 
   private static Stream<JobSpec> specs(Command command) {
-    return switch (command) {
+    if (!(command instanceof StoringCommand storing)) {
+      return Stream.of();
+    }
+    return switch (storing) {
       case Command.CreateJob create -> Stream.of(create.spec());
       case Command.CreateJobs create -> create.jobs().stream().map(Command.CreateJob::spec);
       case Command.ReplaceJob replace -> Stream.of(replace.job().spec());
-      case Command.Conditional conditional -> specs(conditional.command());
-      default -> Stream.of();
+      case Command.BackfillJob _,
+          Command.PutCalendar _,
+          Command.PutSecret _,
+          Command.PutQueue _,
+          Command.PauseQueue _,
+          Command.CreateKey _ ->
+          Stream.of();
     };
   }
 
   /// Returns the jobs whose next occurrence a command may have set.
-  private static Stream<@Nullable Job> jobs(Command command, Reply reply, ApplyContext context) {
+  private static Stream<@Nullable Job> jobs(Envelope envelope, Reply reply, ApplyContext context) {
+    Long advanced = envelope.advancedJob();
     return switch (reply) {
       case Reply.Stored stored -> Stream.of(stored.job());
       case Reply.StoredAll all -> all.jobs().stream().map(Reply.Stored::job);
       case Reply.Changed changed -> Stream.of(changed.job());
-      case Reply.Done _ -> Stream.of(job(command, context));
+      case Reply.Rescheduled(long job, _)
+          when envelope.condition() == null || context.has(LogFeature.FOLLOW_CALENDAR_CHANGES) ->
+          Stream.of(context.writer().job(job));
+      case Reply.Done _ when advanced != null -> Stream.of(context.writer().job(advanced));
       default -> Stream.of();
-    };
-  }
-
-  private static @Nullable Job job(Command command, ApplyContext context) {
-    return switch (command) {
-      case Command.AdvanceJob advance -> context.writer().job(advance.job());
-      case Command.SkipOccurrences skip -> context.writer().job(skip.entry().job());
-      case Command.DeferOccurrence defer -> context.writer().job(defer.entry().job());
-      case Command.RescheduleJob reschedule -> context.writer().job(reschedule.id());
-      case Command.Conditional conditional when context.has(LogFeature.FOLLOW_CALENDAR_CHANGES) ->
-          job(conditional.command(), context);
-      default -> null;
     };
   }
 

@@ -30,7 +30,7 @@ public final class EarlyPurgeTransitions {
       }
     }
     context.telemetry().purgedEarly(executions);
-    return new Reply.Done(executions);
+    return new Reply.Purged(executions);
   }
 
   /// Returns whether an execution that the leader selected can still be purged. It can't be purged

@@ -62,7 +62,7 @@ public final class NamespaceTransitions {
     return new Reply.NamespaceStored(after, before == null);
   }
 
-  /// Starts deleting a namespace. Replies `Done(1)` if resources remain, and `Done(0)` otherwise.
+  /// Starts deleting a namespace.
   static Reply delete(Command.DeleteNamespace delete, ApplyContext context) {
     if (delete.name().isDefault()) {
       return JobTransitions.refused(
@@ -90,7 +90,7 @@ public final class NamespaceTransitions {
     if (more) {
       context.effects().add(new Inbox.Message.Purged(0, true));
     }
-    return new Reply.Done(more ? 1 : 0);
+    return new Reply.NamespaceDeleted(!more);
   }
 
   /// Removes up to `limit` resources of a namespace that is being deleted. Returns the number
@@ -130,23 +130,6 @@ public final class NamespaceTransitions {
   static boolean exists(NamespaceName name, ApplyContext context) {
     Namespace namespace = context.writer().namespaces().namespace(name);
     return namespace == null ? name.isDefault() : !namespace.deleting();
-  }
-
-  /// Refuses a command that would store a resource in a deleted namespace, where the next user of
-  /// that name would find it. Otherwise, checks the [StorageQuotas].
-  static Reply.@Nullable Refused rejectionReason(Command command, ApplyContext context) {
-    NamespaceName name =
-        switch (command) {
-          case Command.PutQueue put -> NamespaceName.of(put.queue().name());
-          case Command.PauseQueue pause -> NamespaceName.of(pause.name());
-          case Command.PutCalendar put -> NamespaceName.of(put.name());
-          case Command.PutSecret put -> NamespaceName.of(put.name());
-          case Command.CreateKey create -> create.key().binding().owner();
-          default -> NamespaceName.DEFAULT;
-        };
-    return exists(name, context)
-        ? StorageQuotas.rejectionReason(command, context)
-        : refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
   }
 
   /// Returns a refusal if a namespace can't accept `more` new jobs, or null.

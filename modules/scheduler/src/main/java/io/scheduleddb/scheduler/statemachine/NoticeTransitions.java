@@ -178,7 +178,7 @@ final class NoticeTransitions {
         JobTransitions.store(job, context);
       }
     }
-    return new Reply.Done(send.jobs().size());
+    return new Reply.Done(0);
   }
 
   static Reply defaults(Command.SetDefaultNotices set, ApplyContext context) {

@@ -40,7 +40,7 @@ final class ReschedulingTransitions {
       move(job, next, context);
     }
     context.writer().calendars().setNeedsRescheduling(job.number(), false);
-    return new Reply.Done(moves ? 1 : 0);
+    return new Reply.Rescheduled(job.number(), moves);
   }
 
   /// Returns whether a job in its current state can be moved. A paused job isn't moved if its due

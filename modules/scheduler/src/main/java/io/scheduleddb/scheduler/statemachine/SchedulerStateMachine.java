@@ -1,14 +1,17 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
@@ -89,7 +92,8 @@ public final class SchedulerStateMachine implements StateMachine {
 
   @Override
   public boolean grows(Command command) {
-    return StorageGrowth.in(store.reader()).of(command) > 0;
+    return command.unwrapped() instanceof StoringCommand storing
+        && StorageGrowth.in(store.reader()).of(storing) > 0;
   }
 
   @Override
@@ -155,7 +159,10 @@ public final class SchedulerStateMachine implements StateMachine {
   }
 
   private Reply apply(Command command, ApplyContext context) {
-    Reply rejectionReason = NamespaceTransitions.rejectionReason(command, context);
+    Reply rejectionReason =
+        command instanceof StoringCommand storing
+            ? StorageQuotas.rejectionReason(storing, context)
+            : null;
     return rejectionReason != null ? rejectionReason : execute(command, context);
   }
 
@@ -180,7 +187,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case Command.RedeliverOccurrences redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);
       case Command.BackfillJob backfill -> RedeliveryTransitions.backfill(backfill, context);
-      case Command.Conditional conditional -> conditional(conditional, context);
+      case Envelope envelope -> audited(envelope, context);
       case Command.GrantSlot grant -> grant(grant, context);
       case Command.CloseSlot close -> GrantTransitions.close(close, context);
       case Command.ReleaseGrants release -> GrantTransitions.release(release, context);
@@ -190,8 +197,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case Command.PutCalendar put -> CalendarTransitions.put(put, context);
       case Command.DeleteCalendar delete -> CalendarTransitions.delete(delete, context);
       case Command.FollowCalendar follow -> CalendarTransitions.recordProgress(follow, context);
-      case Command.CalendarChecked checked ->
-          CalendarTransitions.applyChecked(checked, context, this::apply);
+
       case Command.RecordAttempt attempt -> OccurrenceTransitions.attempt(attempt, context);
       case Command.SkipOccurrences skip -> OccurrenceTransitions.skip(skip, context);
       case Command.DeferOccurrence defer -> OverlapTransitions.defer(defer, context);
@@ -209,7 +215,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case Command.DeleteKey delete -> ApiKeyTransitions.delete(delete, context);
       case Command.NoteKeyUse use -> ApiKeyTransitions.use(use, context);
       case Command.NoteAudit note -> AuditTransitions.note(note, context);
-      case Command.Audited audited -> audited(audited, context);
+
       case Command.PutSecret put -> SecretTransitions.put(put, context);
       case Command.DeleteSecret delete -> SecretTransitions.delete(delete, context);
       case Command.SendNotices send -> NoticeTransitions.send(send, context);
@@ -226,10 +232,12 @@ public final class SchedulerStateMachine implements StateMachine {
 
   /// Applies and audits a command. No record is written while nodes of release 0.1 remain: they
   /// have no audit log and all replicas must have the same content.
-  private Reply audited(Command.Audited audited, ApplyContext context) {
-    Reply reply = apply(audited.command(), context);
-    if (context.has(LogFeature.AUDIT_LOG)) {
-      AuditTransitions.note(audited, reply, context);
+  private Reply audited(Envelope envelope, ApplyContext context) {
+    Reply reply =
+        CalendarTransitions.applyChecked(envelope, context, () -> conditional(envelope, context));
+    AuditedRequest request = envelope.request();
+    if (request != null && context.has(LogFeature.AUDIT_LOG)) {
+      AuditTransitions.note(request, envelope.command(), reply, context);
     }
     return reply;
   }
@@ -237,13 +245,15 @@ public final class SchedulerStateMachine implements StateMachine {
   /// Checks a precondition. If the job doesn't exist, the wrapped command is applied anyway and
   /// reports the missing job itself. The exception is a command that would create the job, which
   /// must satisfy the precondition.
-  private Reply conditional(Command.Conditional conditional, ApplyContext context) {
-    Job job = context.writer().job(conditional.id());
-    boolean creates = conditional.command() instanceof Command.ReplaceJob;
-    Problem violation = conditional.expected().violation(conditional.id(), job);
-    return violation == null || (job == null && !creates)
-        ? apply(conditional.command(), context)
-        : new Reply.Refused(violation);
+  private Reply conditional(Envelope envelope, ApplyContext context) {
+    if (envelope.condition() instanceof Envelope.Condition(var id, var expected)) {
+      Job job = context.writer().job(id);
+      Problem violation = expected.violation(id, job);
+      if (violation != null && (job != null || envelope.command() instanceof Command.ReplaceJob)) {
+        return new Reply.Refused(violation);
+      }
+    }
+    return apply(envelope.command(), context);
   }
 
   private Reply grant(Command.GrantSlot command, ApplyContext context) {
@@ -268,7 +278,7 @@ public final class SchedulerStateMachine implements StateMachine {
     rows += context.writer().earlyPurge().expireMarks(command.before(), command.limit() - rows);
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
     rows += QuotaPurge.run(command.limit() - rows, context);
-    return new Reply.Done(rows);
+    return new Reply.Purged(rows);
   }
 
   @Override

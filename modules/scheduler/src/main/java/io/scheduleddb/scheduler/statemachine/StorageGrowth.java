@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.JobStore;
@@ -44,7 +45,7 @@ record StorageGrowth(
   }
 
   /// Returns the growth in the logical bytes of [StoredSize]; negative if the command shrinks data.
-  long of(Command command) {
+  long of(StoringCommand command) {
     return switch (command) {
       case Command.CreateJob create -> StoredSize.of(create.spec());
       case Command.CreateJobs create -> create.jobs().stream().mapToLong(this::of).sum();
@@ -66,10 +67,7 @@ record StorageGrowth(
       case Command.PutSecret put -> ofSecret(put);
       case Command.CreateKey create ->
           create.key().binding().owner().isDefault() ? 0 : StoredSize.of(create.key());
-      case Command.Conditional conditional -> of(conditional.command());
-      case Command.CalendarChecked checked -> of(checked.command());
-      case Command.Audited audited -> of(audited.command());
-      default -> 0;
+      case Command.PauseQueue _ -> 0;
     };
   }
 

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.JobStore;
@@ -35,29 +36,59 @@ final class StorageQuotas {
 
   /// Returns a refusal if a command exceeds a limit, or null if it doesn't. Doesn't change the
   /// store.
-  static Reply.@Nullable Refused rejectionReason(Command command, ApplyContext context) {
+  static Reply.@Nullable Refused rejectionReason(StoringCommand command, ApplyContext context) {
+    JobStore.Writer writer = context.writer();
+    boolean limited = context.has(LogFeature.STORAGE_QUOTAS);
+    return switch (command) {
+      case Command.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
+      case Command.CreateJobs create -> limited ? newJobs(create.jobs(), context) : null;
+      case Command.ReplaceJob replace ->
+          limited ? growth(replace.id().namespace(), command, context) : null;
+      case Command.BackfillJob backfill ->
+          limited ? growth(backfill.id().namespace(), command, context) : null;
+      case Command.PutCalendar put ->
+          item(
+              NamespaceName.of(put.name()),
+              writer.calendars().has(put.name()) ? null : Usage.Kind.CALENDARS,
+              command,
+              context);
+      case Command.PutSecret put ->
+          item(
+              NamespaceName.of(put.name()),
+              writer.secrets().secret(put.name()) != null ? null : Usage.Kind.SECRETS,
+              command,
+              context);
+      case Command.PutQueue put -> queue(put.queue().name(), command, context);
+      case Command.PauseQueue pause -> queue(pause.name(), command, context);
+      case Command.CreateKey create ->
+          item(create.key().binding().owner(), Usage.Kind.KEYS, command, context);
+    };
+  }
+
+  private static Reply.@Nullable Refused queue(
+      String name, StoringCommand command, ApplyContext context) {
+    boolean exists = context.writer().queues().queue(name) != null;
+    return item(NamespaceName.of(name), exists ? null : Usage.Kind.QUEUES, command, context);
+  }
+
+  /// Checks a resource other than a job. It must not be stored in a deleted namespace, where the
+  /// next user of that name would find it.
+  ///
+  /// @param added the kind of the resource if it is new; null if it replaces an existing one
+  private static Reply.@Nullable Refused item(
+      NamespaceName name,
+      Usage.@Nullable Kind added,
+      StoringCommand command,
+      ApplyContext context) {
+    if (!NamespaceTransitions.exists(name, context)) {
+      return new Reply.Refused(
+          Problem.of(Problem.Kind.NOT_FOUND, NamespaceTransitions.missing(name)));
+    }
     if (!context.has(LogFeature.STORAGE_QUOTAS)) {
       return null;
     }
-    Reply.Refused tooMany = checkCounts(command, context);
-    return tooMany != null ? tooMany : checkBytes(command, context);
-  }
-
-  private static Reply.@Nullable Refused checkCounts(Command command, ApplyContext context) {
-    JobStore.Writer writer = context.writer();
-    return switch (command) {
-      case Command.PutCalendar put when !writer.calendars().has(put.name()) ->
-          oneMore(NamespaceName.of(put.name()), Usage.Kind.CALENDARS, context);
-      case Command.PutSecret put when writer.secrets().secret(put.name()) == null ->
-          oneMore(NamespaceName.of(put.name()), Usage.Kind.SECRETS, context);
-      case Command.PutQueue put when writer.queues().queue(put.queue().name()) == null ->
-          oneMore(NamespaceName.of(put.queue().name()), Usage.Kind.QUEUES, context);
-      case Command.PauseQueue pause when writer.queues().queue(pause.name()) == null ->
-          oneMore(NamespaceName.of(pause.name()), Usage.Kind.QUEUES, context);
-      case Command.CreateKey create ->
-          oneMore(create.key().binding().owner(), Usage.Kind.KEYS, context);
-      default -> null;
-    };
+    Reply.Refused tooMany = added == null ? null : oneMore(name, added, context);
+    return tooMany != null ? tooMany : growth(name, command, context);
   }
 
   private static Reply.@Nullable Refused oneMore(
@@ -71,20 +102,6 @@ final class StorageQuotas {
         "namespace \"%s\" has %d %s, and the limit is %d: delete unused ones"
             .formatted(name, items, kind.text(), limit);
     return new Reply.Refused(Problem.of(Problem.Kind.CAPACITY, detail));
-  }
-
-  private static Reply.@Nullable Refused checkBytes(Command command, ApplyContext context) {
-    return switch (command) {
-      case Command.CreateJob create -> newJobs(List.of(create), context);
-      case Command.CreateJobs create -> newJobs(create.jobs(), context);
-      case Command.ReplaceJob replace -> growth(replace.id().namespace(), command, context);
-      case Command.BackfillJob backfill -> growth(backfill.id().namespace(), command, context);
-      case Command.PutCalendar put -> growth(NamespaceName.of(put.name()), command, context);
-      case Command.PutSecret put -> growth(NamespaceName.of(put.name()), command, context);
-      case Command.PutQueue put -> growth(NamespaceName.of(put.queue().name()), command, context);
-      case Command.CreateKey create -> growth(create.key().binding().owner(), command, context);
-      default -> null;
-    };
   }
 
   /// Checks the combined size of these jobs against `max_bytes`. A repeated request stores nothing,
@@ -110,7 +127,7 @@ final class StorageQuotas {
   }
 
   private static Reply.@Nullable Refused growth(
-      NamespaceName name, Command command, ApplyContext context) {
+      NamespaceName name, StoringCommand command, ApplyContext context) {
     return maxBytes(name, context) == 0
         ? null
         : moreBytes(name, StorageGrowth.in(context.writer()).of(command), context);

@@ -171,8 +171,8 @@ public final class JobHistory {
       streak.log(logged);
     }
     if (logged.command() instanceof Command.RescheduleJob move
-        && logged.reply() instanceof Reply.Done(int moved)
-        && moved > 0) {
+        && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
+        && moved) {
       pauses.move(move.nextDue());
     }
     if (logged.command() instanceof Command.RetryJob) {

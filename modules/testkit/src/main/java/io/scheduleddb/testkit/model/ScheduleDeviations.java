@@ -47,8 +47,8 @@ public final class ScheduleDeviations {
       triggered.put(placed.due(), wanted == null ? spec.policies().overlap() : wanted);
     }
     if (logged.command() instanceof Command.RescheduleJob move
-        && logged.reply() instanceof Reply.Done(int moved)
-        && moved > 0) {
+        && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
+        && moved) {
       move(move.expected(), move.nextDue());
     }
     if (logged.command() instanceof Command.DeferOccurrence defer) {

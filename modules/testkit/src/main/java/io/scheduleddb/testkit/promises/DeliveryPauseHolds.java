@@ -42,14 +42,13 @@ final class DeliveryPauseHolds extends Promise {
     if (entry.position().index() > newest) {
       newest = entry.position().index();
       for (int i = 0; i < replies.size(); i++) {
-        observe(entry.commands().get(i), replies.get(i) instanceof Reply.Done, entry);
+        observe(entry.commands().get(i).unwrapped(), replies.get(i) instanceof Reply.Done, entry);
       }
     }
   }
 
   private void observe(Command command, boolean done, LogEntry entry) {
     switch (command) {
-      case Command.Audited audited -> observe(audited.command(), done, entry);
       case Command.GrantSlot grant when done -> holders.put(grant.slot(), grant.epoch());
       case Command.CloseSlot close when done -> holders.remove(close.slot());
       case Command.ReleaseGrants release ->

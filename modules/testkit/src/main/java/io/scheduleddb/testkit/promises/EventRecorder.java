@@ -148,7 +148,7 @@ public final class EventRecorder implements SimulationObserver {
     if (entry.position().index() > newest) {
       newest = entry.position().index();
       for (int i = 0; i < replies.size(); i++) {
-        Command command = unwrap(entry.commands().get(i));
+        Command command = entry.commands().get(i).unwrapped();
         if (command instanceof Command.GrantSlot grant) {
           leaders.put(grant.epoch(), grant.owners().getFirst());
         }
@@ -156,15 +156,6 @@ public final class EventRecorder implements SimulationObserver {
         fresh.add(new LoggedCommand(command, replies.get(i), entry.position(), entry.time()));
       }
     }
-  }
-
-  private static Command unwrap(Command command) {
-    return switch (command) {
-      case Command.CalendarChecked checked -> unwrap(checked.command());
-      case Command.Audited audited -> unwrap(audited.command());
-      case Command.Conditional given -> given.command();
-      default -> command;
-    };
   }
 
   @Override

@@ -56,8 +56,8 @@ final class NeitherSkippedNorDoubled extends Promise {
           job);
     }
     if (logged.command() instanceof Command.RescheduleJob move
-        && logged.reply() instanceof Reply.Done(int moved)
-        && moved > 0
+        && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
+        && moved
         && move.expected() != null) {
       boolean sent = !history.calls().arrivals(move.expected()).isEmpty();
       boolean fresh =

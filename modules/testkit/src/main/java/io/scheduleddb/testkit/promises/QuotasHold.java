@@ -47,7 +47,7 @@ final class QuotasHold extends Promise {
         quota = put.quota();
         exists = true;
       }
-      case Command.DeleteNamespace _ when reply instanceof Reply.Done -> {
+      case Command.DeleteNamespace _ when reply instanceof Reply.NamespaceDeleted -> {
         jobs.clear();
         calendars.clear();
         quota = Quota.NONE;

@@ -1,7 +1,8 @@
-package io.scheduleddb.consensus.codec;
+package io.scheduleddb.api.log;
 
 import io.scheduleddb.api.codec.AttemptResultCodec;
 import io.scheduleddb.api.codec.ProtoEnums;
+import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.Attempt;
@@ -103,6 +104,6 @@ final class AttemptCodec {
       }
     }
     return new Attempt(
-        number, node, fence, lateness, EntryCodec.required(result, "result"), waited);
+        number, node, fence, lateness, ProtoFields.required(result, "result"), waited);
   }
 }
