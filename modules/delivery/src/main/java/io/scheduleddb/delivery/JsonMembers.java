@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery;
 
+import io.scheduleddb.api.LenientJsonScanner;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -47,6 +48,6 @@ final class JsonMembers {
   }
 
   private static String text(String token) {
-    return token.startsWith("\"") ? JsonStringParser.text(token) : token;
+    return token.startsWith("\"") ? LenientJsonScanner.unquote(token) : token;
   }
 }

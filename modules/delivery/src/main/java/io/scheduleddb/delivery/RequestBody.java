@@ -1,6 +1,7 @@
 package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.LenientJsonScanner;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.Target;
@@ -39,7 +40,7 @@ final class RequestBody {
   /// XML or plain text.
   private static byte[] raw(Target.Http target, String payload) {
     boolean text = payload.startsWith("\"") && !isJson(RequestHeaders.contentType(target));
-    return (text ? JsonStringParser.text(payload) : payload).getBytes(StandardCharsets.UTF_8);
+    return (text ? LenientJsonScanner.unquote(payload) : payload).getBytes(StandardCharsets.UTF_8);
   }
 
   /// Returns whether a `Content-Type` value denotes JSON.

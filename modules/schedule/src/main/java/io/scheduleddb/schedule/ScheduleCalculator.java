@@ -5,18 +5,18 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.DstRules.Overlap;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.schedule.cron.CronDialect;
 import io.scheduleddb.schedule.cron.CronExpressionCache;
 import io.scheduleddb.schedule.cron.CronNormalizer;
 import io.scheduleddb.schedule.cron.CronTimes;
+import io.scheduleddb.schedule.icalendar.CalendarFile;
 import io.scheduleddb.schedule.recurrence.RecurringSpans;
 import io.scheduleddb.schedule.recurrence.ZonedRecurrence;
+import java.nio.charset.Charset;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -141,13 +141,9 @@ public final class ScheduleCalculator {
     return RecurringSpans.normal(input);
   }
 
-  /// Returns up to `limit` start times of a rule's spans, in order, from `from` (inclusive) to `to`
-  /// (exclusive).
-  ///
-  /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
-  public static List<LocalDateTime> startTimes(
-      Exclusions.Rule input, LocalDateTime from, LocalDateTime to, int limit) {
-    ZoneId zone = input.zone() == null ? ZoneOffset.UTC : ZoneId.of(input.zone());
-    return new RecurringSpans(RecurringSpans.normal(input)).startTimes(from, to, limit, zone);
+  /// Parses an iCalendar file; see [io.scheduleddb.api.service.CalendarService#readFile].
+  public static ImportedCalendar calendar(
+      byte[] file, @Nullable Charset charset, @Nullable String zone, Instant now) {
+    return CalendarFile.read(file, charset, zone, now);
   }
 }

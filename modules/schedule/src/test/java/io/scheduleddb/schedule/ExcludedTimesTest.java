@@ -10,6 +10,7 @@ import io.scheduleddb.api.schedule.Exclusions.Hours;
 import io.scheduleddb.api.schedule.Exclusions.Period;
 import io.scheduleddb.api.schedule.Exclusions.Rule;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.schedule.recurrence.RecurringSpans;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,9 +93,9 @@ class ExcludedTimesTest {
     LocalDateTime second = LocalDateTime.parse("2026-01-02T22:00");
     LocalDateTime last = second.plusDays(2);
     assertEquals(
-        List.of(second, last), ScheduleCalculator.startTimes(rule, second, last.plusDays(9), 9));
-    assertEquals(List.of(second), ScheduleCalculator.startTimes(rule, second, last, 9));
-    assertEquals(List.of(second), ScheduleCalculator.startTimes(rule, second, last.plusDays(9), 1));
+        List.of(second, last), RecurringSpans.startTimes(rule, second, last.plusDays(9), 9));
+    assertEquals(List.of(second), RecurringSpans.startTimes(rule, second, last, 9));
+    assertEquals(List.of(second), RecurringSpans.startTimes(rule, second, last.plusDays(9), 1));
   }
 
   @Test

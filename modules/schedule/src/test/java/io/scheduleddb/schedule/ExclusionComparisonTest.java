@@ -10,6 +10,7 @@ import io.scheduleddb.api.schedule.Exclusions.Period;
 import io.scheduleddb.api.schedule.Exclusions.Rule;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.schedule.exclusion.ExclusionCursor;
+import io.scheduleddb.schedule.recurrence.RecurringSpans;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,7 +131,7 @@ class ExclusionComparisonTest {
       Rule rule = new Rule(rules.rule() + end, start, length, zone, null, new TreeSet<>());
       try {
         TreeSet<LocalDateTime> except =
-            new TreeSet<>(ScheduleCalculator.startTimes(rule, START, START.plusYears(1), 12));
+            new TreeSet<>(RecurringSpans.startTimes(rule, START, START.plusYears(1), 12));
         except.removeIf(_ -> random.nextBoolean());
         return ScheduleCalculator.rule(new Rule(rule.rrule(), start, length, zone, null, except));
       } catch (IllegalArgumentException neverDueOrTooFrequent) {

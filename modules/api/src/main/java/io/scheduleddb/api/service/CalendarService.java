@@ -5,9 +5,9 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.ImportedCalendar;
+import java.nio.charset.Charset;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Port for managing calendars. Blocks and reports errors like [JobService].
@@ -21,13 +21,14 @@ public interface CalendarService {
   /// Returns what [#put] would store at `now`, without storing it.
   Calendar preview(String name, Exclusions exclusions, @Nullable String description, Instant now);
 
-  /// Returns up to `limit` start times of a rule, in order, from `from` (inclusive) to `to`
-  /// (exclusive). The times are computed locally. Used by importers that must expand a rule before
-  /// they can store it.
+  /// Parses an iCalendar file on this node, without storing it.
   ///
-  /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
-  List<LocalDateTime> startTimes(
-      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit);
+  /// @param charset the encoding from `Content-Type`, if any
+  /// @param zone the time zone for times without one; null to use the file's default
+  /// @param now determines which DST transitions and events are still relevant
+  /// @throws io.scheduleddb.api.ProblemException if the file is invalid; the message names the line
+  ImportedCalendar readFile(
+      byte[] file, @Nullable Charset charset, @Nullable String zone, Instant now);
 
   /// Deletes a calendar. Fails if any job uses it.
   void delete(String name);

@@ -100,13 +100,18 @@ public final class RecurringSpans {
     return null;
   }
 
-  /// Returns up to `max` start times, in order, from `from` (inclusive) to `to` (exclusive).
-  public List<LocalDateTime> startTimes(
-      LocalDateTime from, LocalDateTime to, int max, ZoneId zone) {
+  /// Returns up to `max` start times of a rule, in order, from `from` (inclusive) to `to`
+  /// (exclusive).
+  ///
+  /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
+  public static List<LocalDateTime> startTimes(
+      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int max) {
+    ZoneId zone = rule.zone() == null ? ZoneOffset.UTC : ZoneId.of(rule.zone());
+    RecurringSpans spans = new RecurringSpans(normal(rule));
     List<LocalDateTime> all = new ArrayList<>();
     LocalDateTime begin = from.minusSeconds(1);
     while (all.size() < max) {
-      begin = firstAfter(begin, to.minusNanos(1), zone);
+      begin = spans.firstAfter(begin, to.minusNanos(1), zone);
       if (begin == null) {
         break;
       }

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.notice;
 
-import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.Job;
@@ -28,9 +28,8 @@ public record RoutingKeyCourier(Courier courier) implements Courier {
     if (key == null || payload == null) {
       return delivery;
     }
-    StringBuilder body = new StringBuilder("{\"routing_key\":");
-    JsonText.quote(key.value(), body);
-    body.append(',').append(payload, 1, payload.length());
+    JsonBuffer body = JsonBuffer.printable().open('{').name("routing_key").text(key.value());
+    body.raw(payload.substring(1));
     Target.Http complete =
         target.with(
             target.url(),

@@ -8,13 +8,13 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.statemachine.CalendarTransitions;
+import java.nio.charset.Charset;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Serves requests for calendars.
@@ -40,9 +40,9 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
   }
 
   @Override
-  public List<LocalDateTime> startTimes(
-      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit) {
-    return ScheduleCalculator.startTimes(rule, from, to, limit);
+  public ImportedCalendar readFile(
+      byte[] file, @Nullable Charset charset, @Nullable String zone, Instant now) {
+    return ScheduleCalculator.calendar(file, charset, zone, now);
   }
 
   @Override

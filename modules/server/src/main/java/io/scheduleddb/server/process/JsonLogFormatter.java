@@ -17,8 +17,7 @@ final class JsonLogFormatter extends LogFormatter {
 
   @Override
   public String format(LogRecord record) {
-    StringBuilder line = new StringBuilder(300);
-    line.append("{\"time\":\"").append(time(record)).append('"');
+    JsonText line = new JsonText().with("time", time(record));
     append("level", level(record), line);
     append("logger", String.valueOf(record.getLoggerName()), line);
     append("node", node, line);
@@ -31,18 +30,11 @@ final class JsonLogFormatter extends LogFormatter {
     if (record.getThrown() != null) {
       append("error", describe(record, record.getThrown()), line);
     }
-    return line.append("}\n").toString();
+    return line + "\n";
   }
 
-  private static void append(String name, Object value, StringBuilder line) {
-    line.append(',');
-    JsonText.quote(name, line);
-    line.append(':');
+  private static void append(String name, Object value, JsonText line) {
     boolean bare = value instanceof Long || value instanceof Integer || value instanceof Boolean;
-    if (bare) {
-      line.append(value);
-    } else {
-      JsonText.quote(value.toString(), line);
-    }
+    line.with(name, bare ? value : value.toString());
   }
 }

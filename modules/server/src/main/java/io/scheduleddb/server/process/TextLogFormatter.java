@@ -1,7 +1,7 @@
 package io.scheduleddb.server.process;
 
 import io.scheduleddb.api.Event;
-import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.JsonBuffer;
 import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 
@@ -43,7 +43,7 @@ final class TextLogFormatter extends LogFormatter {
     if (PLAIN.matcher(text).matches()) {
       line.append(text);
     } else {
-      JsonText.quote(text, line);
+      line.append(JsonBuffer.printable().text(text));
     }
   }
 }

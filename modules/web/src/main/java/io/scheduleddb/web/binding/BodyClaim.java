@@ -1,5 +1,6 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.LenientJsonScanner;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobDraft;

@@ -5,10 +5,10 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
+import java.nio.charset.Charset;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A [CalendarService] for a key that is restricted to some jobs. Calendars are shared by all jobs
@@ -27,9 +27,9 @@ record BoundCalendarService(CalendarService all) implements CalendarService {
   }
 
   @Override
-  public List<LocalDateTime> startTimes(
-      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int most) {
-    return all.startTimes(rule, from, to, most);
+  public ImportedCalendar readFile(
+      byte[] file, @Nullable Charset charset, @Nullable String zone, Instant now) {
+    return all.readFile(file, charset, zone, now);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditFilter;
 import io.scheduleddb.api.audit.AuditRecord;
@@ -9,7 +10,6 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.service.RedeliveryService;
@@ -9,7 +10,6 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.json.FieldErrors;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Instant;
 import java.util.List;
 

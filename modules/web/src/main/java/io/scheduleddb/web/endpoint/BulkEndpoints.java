@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
@@ -17,7 +18,6 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.http.SharedWorkMeter;
 import io.scheduleddb.web.job.BulkForm;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.Scalars;
 import java.util.LinkedHashMap;
 import java.util.List;

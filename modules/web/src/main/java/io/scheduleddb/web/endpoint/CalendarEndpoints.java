@@ -1,11 +1,13 @@
 package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.web.body.CalendarMediaType;
@@ -14,9 +16,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.icalendar.CalendarFile;
 import io.scheduleddb.web.json.FieldErrors;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
@@ -54,10 +54,8 @@ public final class CalendarEndpoints {
     Reply.CalendarStored stored;
     CalendarMediaType type = CalendarMediaType.of(exchange.content().type());
     if (type != null) {
-      CalendarFile file =
-          CalendarFile.read(
-              exchange.content().bytes(), type.charset(), zone, now, calendars::startTimes);
-      stored = store(file, sink);
+      stored =
+          store(calendars.readFile(exchange.content().bytes(), type.charset(), zone, now), sink);
     } else {
       CalendarForm form = CalendarForm.read(json(exchange), exchange.rawId());
       stored = sink.store(form.exclusions(zone), form.description);
@@ -83,7 +81,7 @@ public final class CalendarEndpoints {
     Reply.CalendarStored store(Exclusions exclusions, @Nullable String description);
   }
 
-  private static Reply.CalendarStored store(CalendarFile file, CalendarSink sink) {
+  private static Reply.CalendarStored store(ImportedCalendar file, CalendarSink sink) {
     try {
       return sink.store(file.exclusions(), file.name());
     } catch (ProblemException refusal) {

@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink;
@@ -13,7 +14,6 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;

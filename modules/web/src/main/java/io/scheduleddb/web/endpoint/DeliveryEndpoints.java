@@ -1,12 +1,12 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.job.ControlForm;
-import io.scheduleddb.web.json.JsonBuffer;
 
 /// The endpoints that retry a job now, and that pause and resume deliveries for the whole cluster.
 public final class DeliveryEndpoints {

@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint;
 
 import io.helidon.health.HealthCheckType;
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.ZoneData;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
@@ -10,7 +11,6 @@ import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.observe.NodeChecks;
 import java.util.LinkedHashMap;

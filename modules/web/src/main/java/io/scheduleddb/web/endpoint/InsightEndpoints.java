@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -15,7 +16,6 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.job.JobWriter;
 import io.scheduleddb.web.job.SimulationForm;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import java.time.Instant;
 import java.util.Iterator;

@@ -3,6 +3,7 @@ package io.scheduleddb.web.endpoint;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService;
@@ -11,7 +12,6 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.job.ControlForm;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Instant;
 
 /// The endpoints that trigger, pause and resume a job.

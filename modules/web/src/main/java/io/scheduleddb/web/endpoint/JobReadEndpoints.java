@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
@@ -15,7 +16,6 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.job.JobWriter;
 import io.scheduleddb.web.job.LatestExecution;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import java.time.Duration;
 import java.time.Instant;

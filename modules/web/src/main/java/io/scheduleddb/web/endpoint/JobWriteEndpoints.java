@@ -4,6 +4,7 @@ import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
@@ -21,7 +22,6 @@ import io.scheduleddb.web.http.RequestPath;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobWriter;
-import io.scheduleddb.web.json.JsonBuffer;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoints that create, cancel and delete a job.

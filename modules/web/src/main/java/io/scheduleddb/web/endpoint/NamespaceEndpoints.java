@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
@@ -18,7 +19,6 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.NamespaceFields;
 import io.scheduleddb.web.resource.NoticeFields;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.service.NoticeService.TestResult;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.NoticeTestForm;
 
 /// The endpoint `POST /notifications/test`.

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.service.OverviewService.Activity;
 import io.scheduleddb.api.service.OverviewService.Host;
@@ -7,7 +8,6 @@ import io.scheduleddb.api.service.OverviewService.Timeline;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -14,7 +15,6 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.NoticeFields;
 import io.scheduleddb.web.resource.OAuthFields;
 import io.scheduleddb.web.resource.QueueFields;

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResourceName;
@@ -19,7 +20,6 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.json.InvalidFieldException;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.TimeParser;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SigningSecretText;
@@ -14,7 +15,6 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.http.RequestMemory;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.SecretForm;
 import java.time.Instant;
 import java.util.List;

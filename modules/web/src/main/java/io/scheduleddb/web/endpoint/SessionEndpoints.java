@@ -4,6 +4,7 @@ import static io.scheduleddb.web.json.Scalars.field;
 
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.IdentityProvider;
@@ -16,7 +17,6 @@ import io.scheduleddb.web.access.SessionCookie;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.json.FieldErrors;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
 import java.net.URI;

@@ -1,10 +1,10 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.service.TestClock;
 import io.scheduleddb.api.service.TestClock.Moved;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Endpoint;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.ClockForm;
 import java.time.Instant;
 import java.util.List;

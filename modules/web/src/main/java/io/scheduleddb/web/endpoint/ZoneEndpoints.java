@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.ZoneData;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.InsightService;
@@ -9,7 +10,6 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

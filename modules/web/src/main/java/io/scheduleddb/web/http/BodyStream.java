@@ -3,7 +3,7 @@ package io.scheduleddb.web.http;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.ServerResponse;
-import io.scheduleddb.web.json.JsonBuffer;
+import io.scheduleddb.api.JsonBuffer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.http;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -7,7 +8,6 @@ import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Duration;
 import java.util.Objects;
 

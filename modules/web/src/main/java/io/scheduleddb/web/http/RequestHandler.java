@@ -294,7 +294,7 @@ public record RequestHandler(
       response.headers().contentLength(length);
       response.send();
     } else {
-      apiResponse.body().sendTo(response);
+      response.send(apiResponse.body().array(), 0, apiResponse.body().length());
     }
   }
 

@@ -1,13 +1,13 @@
 package io.scheduleddb.web.job;
 
 import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ProblemWriter;
-import io.scheduleddb.web.json.JsonBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.web.http.LocalNames;
-import io.scheduleddb.web.json.JsonBuffer;
 
 /// Writes executions as JSON.
 public final class ExecutionWriter {

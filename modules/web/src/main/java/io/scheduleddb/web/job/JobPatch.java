@@ -1,11 +1,11 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.web.json.CompactJson;
 import io.scheduleddb.web.json.FieldErrors;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import jakarta.json.stream.JsonParser.Event;
@@ -34,7 +34,7 @@ public final class JobPatch {
     SchedulePatch.removeReplacedSchedule(job, changes);
     removeReplacedTarget(job, changes);
     removeReplacedPayload(job, changes);
-    StringBuilder merged = new StringBuilder();
+    JsonBuffer merged = new JsonBuffer();
     write(merge(job, changes), merged);
     return merged.toString();
   }
@@ -130,20 +130,13 @@ public final class JobPatch {
     return merged;
   }
 
-  private static void write(Object value, StringBuilder out) {
+  private static void write(Object value, JsonBuffer out) {
     if (!(value instanceof Map<?, ?> members)) {
-      out.append(value);
+      out.raw(value.toString());
       return;
     }
-    out.append('{');
-    String before = "";
-    for (Map.Entry<?, ?> member : members.entrySet()) {
-      out.append(before);
-      CompactJson.quote((String) member.getKey(), out);
-      out.append(':');
-      write(member.getValue(), out);
-      before = ",";
-    }
-    out.append('}');
+    out.open('{');
+    members.forEach((name, member) -> write(member, out.escapedName((String) name)));
+    out.close('}');
   }
 }

@@ -1,12 +1,12 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schema.FieldType;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ExclusionWriter;
 import io.scheduleddb.web.resource.NoticeFields;

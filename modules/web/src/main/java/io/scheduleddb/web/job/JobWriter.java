@@ -1,5 +1,6 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
@@ -11,7 +12,6 @@ import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService.Outlook;
 import io.scheduleddb.web.http.LocalNames;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import io.scheduleddb.web.json.Scalars;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.json;
 
+import io.scheduleddb.api.JsonBuffer;
 import jakarta.json.stream.JsonParser.Event;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,7 +13,7 @@ import java.util.Set;
 /// differently.
 public final class CompactJson {
   private final JsonInput in;
-  private final StringBuilder out = new StringBuilder();
+  private final JsonBuffer out = new JsonBuffer(32);
   private final List<String> path = new ArrayList<>();
 
   private CompactJson(JsonInput in) {
@@ -30,44 +31,41 @@ public final class CompactJson {
     switch (in.event()) {
       case START_OBJECT -> object();
       case START_ARRAY -> array();
-      case VALUE_STRING -> quote(in.text(), out);
-      case VALUE_NUMBER -> out.append(in.text());
-      case VALUE_TRUE -> out.append("true");
-      case VALUE_FALSE -> out.append("false");
-      case VALUE_NULL -> out.append("null");
+      case VALUE_STRING -> out.text(in.text());
+      case VALUE_NUMBER -> out.raw(in.text());
+      case VALUE_TRUE -> out.bool(true);
+      case VALUE_FALSE -> out.bool(false);
+      case VALUE_NULL -> out.raw("null");
       case KEY_NAME, END_OBJECT, END_ARRAY -> throw new IllegalStateException("not a value");
     }
   }
 
   private void object() {
     Set<String> seen = HashSet.newHashSet(8);
-    out.append('{');
+    out.open('{');
     while (in.next() == Event.KEY_NAME) {
       String name = in.text();
       path.add(name);
       if (!seen.add(name)) {
         throw new InvalidFieldException(pointer(), "appears twice");
       }
-      out.append(seen.size() == 1 ? "" : ",");
-      quote(name, out);
-      out.append(':');
+      out.escapedName(name);
       in.next();
       value();
       path.removeLast();
     }
-    out.append('}');
+    out.close('}');
   }
 
   private void array() {
-    out.append('[');
+    out.open('[');
     int index = 0;
     while (in.next() != Event.END_ARRAY) {
-      out.append(index == 0 ? "" : ",");
       path.add(Integer.toString(index++));
       value();
       path.removeLast();
     }
-    out.append(']');
+    out.close(']');
   }
 
   private String pointer() {
@@ -76,23 +74,5 @@ public final class CompactJson {
       pointer = FieldErrors.pointer(pointer, name);
     }
     return pointer;
-  }
-
-  /// Appends `text` as a JSON string.
-  public static void quote(String text, StringBuilder out) {
-    out.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '"' || c == '\\') {
-        out.append('\\').append(c);
-      } else if (c < ' ' || Surrogates.isAlone(text, i)) {
-        out.append("\\u").append(Character.forDigit(c >> 12, 16));
-        out.append(Character.forDigit((c >> 8) & 15, 16));
-        out.append(Character.forDigit((c >> 4) & 15, 16)).append(Character.forDigit(c & 15, 16));
-      } else {
-        out.append(c);
-      }
-    }
-    out.append('"');
   }
 }

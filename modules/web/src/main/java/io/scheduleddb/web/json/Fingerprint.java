@@ -1,5 +1,6 @@
 package io.scheduleddb.web.json;
 
+import io.scheduleddb.api.JsonBuffer;
 import jakarta.json.stream.JsonParser.Event;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -52,11 +53,10 @@ public final class Fingerprint {
   private static void object(JsonInput in, StringBuilder out, boolean payload) {
     Map<String, String> members = new TreeMap<>();
     while (in.next() == Event.KEY_NAME) {
-      StringBuilder member = new StringBuilder();
       String name = in.text();
-      CompactJson.quote(name, member);
+      StringBuilder member = new StringBuilder(new JsonBuffer(32).escapedName(name).toString());
       boolean ignored = in.next() == Event.VALUE_NULL && !payload;
-      value(in, member.append(':'), payload || name.equals("payload"));
+      value(in, member, payload || name.equals("payload"));
       if (!ignored || name.equals("payload")) {
         members.put(name, member.toString());
       }

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.json;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.json;
 
 import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.Surrogates;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import jakarta.json.stream.JsonParser.Event;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package io.scheduleddb.web.resource;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.schedule.Exclusions;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalText;
 import io.scheduleddb.web.json.Scalars;
 import java.time.DayOfWeek;

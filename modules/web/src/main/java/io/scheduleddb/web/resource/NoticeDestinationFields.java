@@ -2,13 +2,13 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeOptionsCheck;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.web.json.InvalidFieldException;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;

@@ -2,11 +2,11 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.web.json.InvalidFieldException;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;

@@ -3,12 +3,12 @@ package io.scheduleddb.web.resource;
 import static io.scheduleddb.web.json.Scalars.field;
 
 import io.scheduleddb.api.HttpUrl;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.OAuthClient.Authentication;
 import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
-import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
