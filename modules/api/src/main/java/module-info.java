@@ -12,6 +12,7 @@ module io.scheduleddb.api {
   exports io.scheduleddb.api.codec;
   exports io.scheduleddb.api.delivery;
   exports io.scheduleddb.api.job;
+  exports io.scheduleddb.api.lease;
   exports io.scheduleddb.api.log;
   exports io.scheduleddb.api.namespace;
   exports io.scheduleddb.api.schedule;

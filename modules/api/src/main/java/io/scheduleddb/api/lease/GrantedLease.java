@@ -1,0 +1,36 @@
+package io.scheduleddb.api.lease;
+
+import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.LeaseTerms;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// An execution that was leased to a worker, with everything that the worker needs to run it.
+///
+/// @param token the credential for reports. It must never be logged or stored
+/// @param due the scheduled time of the execution
+/// @param fence the fencing token, which is greater for every later lease of the execution
+/// @param payload JSON text, or null if the job has none
+/// @param checkpoint the JSON text that an earlier attempt saved last, if any
+/// @param after the JSON array that describes the job's predecessors, or null if it has none
+/// @param trace the span of this attempt, if it is traced
+public record GrantedLease(
+    String token,
+    JobId job,
+    String handler,
+    Instant due,
+    int attempt,
+    long fence,
+    @Nullable String payload,
+    @Nullable String checkpoint,
+    Instant expiresAt,
+    LeaseTerms terms,
+    @Nullable String after,
+    @Nullable TraceContext trace) {
+
+  @Override
+  public String toString() {
+    return "lease of " + job + " at " + due + ", attempt " + attempt;
+  }
+}

@@ -1,0 +1,53 @@
+package io.scheduleddb.api.lease;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// A message from the holder of a lease. Checkpoints and results are compact JSON text. A null
+/// checkpoint, progress or message leaves the stored value as it is.
+///
+/// @param token as the holder sent it, so it may be forged or malformed
+public record LeaseReport(String token, Action action) {
+  public static final int MAX_CHECKPOINT_BYTES = 4_096;
+  public static final int MAX_MESSAGE_LENGTH = 1_024;
+
+  /// The size of a stored result or error, which is that of a stored response body.
+  public static final int MAX_RESULT_BYTES = 1_024;
+
+  /// What the holder reports.
+  public sealed interface Action {}
+
+  /// The work continues.
+  ///
+  /// @param progress from 0 to 1
+  public record Heartbeat(
+      @Nullable Double progress, @Nullable String message, @Nullable String checkpoint)
+      implements Action {}
+
+  /// The work has succeeded.
+  ///
+  /// @param result cut to [#MAX_RESULT_BYTES], after which it is no longer valid JSON
+  public record Complete(@Nullable String result) implements Action {}
+
+  /// The attempt has failed.
+  ///
+  /// @param isFinal whether further attempts are pointless
+  /// @param retryAfter has the effect of a `Retry-After` header
+  public record Fail(
+      @Nullable String error,
+      boolean isFinal,
+      @Nullable Duration retryAfter,
+      @Nullable String result,
+      @Nullable String checkpoint)
+      implements Action {}
+
+  /// A worker returns the execution to its queue, which doesn't count as an attempt.
+  ///
+  /// @param delay how long to wait before leasing the execution again
+  public record Release(Duration delay, @Nullable String checkpoint) implements Action {}
+
+  @Override
+  public String toString() {
+    return action.toString();
+  }
+}

@@ -1,0 +1,26 @@
+package io.scheduleddb.api.lease;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A worker's request for executions.
+///
+/// @param queue the qualified name of the queue
+/// @param handlers the handlers that the worker can run, sorted and without duplicates
+/// @param worker the name that the worker gave itself, if any
+/// @param max the most leases to open
+/// @param requestId makes the request repeatable: a request with the same queue, worker and ID
+///   returns the same leases while they are open
+public record LeaseRequest(
+    String queue,
+    List<String> handlers,
+    @Nullable String worker,
+    int max,
+    @Nullable String requestId) {
+  public static final int MAX_LEASES = 100;
+  public static final int MAX_HANDLERS = 100;
+
+  public LeaseRequest {
+    handlers = handlers.stream().distinct().sorted().toList();
+  }
+}

@@ -1,0 +1,19 @@
+package io.scheduleddb.api.lease;
+
+import java.time.Instant;
+import java.util.List;
+
+/// A worker that polls a queue or holds some of its leases.
+///
+/// @param name empty for all the workers that give no name
+/// @param handlers sorted
+/// @param leased the number of leases that it holds
+/// @param lastSeen the time of its latest poll, lease or heartbeat
+public record WorkerStatus(String name, List<String> handlers, long leased, Instant lastSeen) {
+  /// The most workers that are shown for a queue.
+  public static final int MAX_PER_QUEUE = 100;
+
+  public WorkerStatus {
+    handlers = handlers.stream().distinct().sorted().limit(LeaseRequest.MAX_HANDLERS).toList();
+  }
+}

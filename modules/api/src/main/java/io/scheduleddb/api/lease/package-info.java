@@ -1,0 +1,2 @@
+/// Leases: the requests and reports of workers and callback receivers, and their results.
+package io.scheduleddb.api.lease;

@@ -1,0 +1,41 @@
+package io.scheduleddb.api.service;
+
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.LeaseStatus;
+import io.scheduleddb.api.lease.QueueLeases;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Port for workers and callback receivers. Blocks and reports errors like [JobService]. No method
+/// waits for work; long polling is built from [#lease] and [#onWork].
+public interface LeaseService {
+
+  /// Leases up to `request.max()` executions, or fewer if their payloads are large. Writes nothing
+  /// to the log unless this node's store has an execution that the request could lease now, so a
+  /// call that finds nothing is cheap.
+  List<GrantedLease> lease(LeaseRequest request);
+
+  /// Sets the listener that receives a queue's qualified name whenever this node has applied a
+  /// change that may let [#lease] succeed for that queue. The listener may run on any thread and
+  /// must not block. Needless calls are harmless.
+  void onWork(Consumer<String> listener);
+
+  /// Applies reports in order, in as few log entries as possible. Returns one result for each.
+  List<ReportResult> report(List<LeaseReport> reports);
+
+  /// Returns the open leases after `after`, or from the first if it is null.
+  ResultPage<LeaseStatus, LeaseStatus.Position> leases(
+      LeaseStatus.Filter filter,
+      LeaseStatus.@Nullable Position after,
+      int limit,
+      Consistency consistency);
+
+  /// Returns the leases of a queue from this node's store.
+  QueueLeases leasesOf(String queue);
+}
