@@ -118,6 +118,49 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+      callbacks:
+        call:
+          '{$request.body#/webhook_url}':
+            post:
+              summary: The call of an attempt
+              description: A job can choose another method with `webhook_method`, and another body with `webhook_body`.
+              parameters:
+                - {name: webhook-id, in: header, required: true, description: Identifies the execution across retries, schema: {type: string}}
+                - {name: webhook-timestamp, in: header, required: true, description: When the call was sent as Unix time in seconds, schema: {type: integer, format: int64}}
+                - {name: webhook-signature, in: header, description: Standard Webhooks signatures if calls are signed, schema: {type: string}}
+                - {name: Idempotency-Key, in: header, required: true, description: The `webhook-id` in quotes, schema: {type: string}}
+                - {name: Scheduled-Time, in: header, required: true, schema: {type: string, format: date-time}}
+                - {name: Scheduled-Attempt, in: header, required: true, schema: {type: integer, format: int32}}
+                - {name: Scheduled-Fence, in: header, required: true, description: The fencing token, schema: {type: integer, format: int64}}
+                - {name: Scheduled-Lease, in: header, description: 'With `completion: callback`, the URL of the lease', schema: {type: string}}
+              requestBody:
+                content:
+                  application/json:
+                    schema: {$ref: '#/components/schemas/Envelope'}
+              responses:
+                '2XX': {description: 'The execution is completed. With `completion: callback`, 202 opens a lease instead'}
+                default: {description: The attempt failed. The job's `retry` decides whether another follows}
+        notification:
+          '{$request.body#/on_failure/url}':
+            post:
+              summary: A notification in the format `cloudevents`
+              description: The URL of `on_success` gets the same request, with the event `completed`.
+              parameters:
+                - {name: webhook-id, in: header, required: true, description: Identifies the notification across retries, schema: {type: string}}
+                - {name: webhook-timestamp, in: header, required: true, schema: {type: integer, format: int64}}
+                - {name: webhook-signature, in: header, schema: {type: string}}
+                - {name: ce-specversion, in: header, required: true, schema: {type: string}}
+                - {name: ce-id, in: header, required: true, schema: {type: string}}
+                - {name: ce-source, in: header, required: true, schema: {type: string}}
+                - {name: ce-type, in: header, required: true, schema: {type: string}, example: io.scheduleddb.job.failed}
+                - {name: ce-time, in: header, required: true, schema: {type: string, format: date-time}}
+                - {name: ce-subject, in: header, description: The ID of the job, schema: {type: string}}
+              requestBody:
+                content:
+                  application/json:
+                    schema: {$ref: '#/components/schemas/Notification'}
+              responses:
+                '2XX': {description: The notification was delivered}
     get:
       tags: [jobs]
       operationId: listJobs
@@ -2827,6 +2870,44 @@ components:
         format: {type: string, description: 'The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure` also `pagerduty` or `alertmanager`. Default: `cloudevents`'}
         headers: {type: object, additionalProperties: {type: string}, description: 'Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}`'}
         routing_key: {type: string, description: 'The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise'}
+    Envelope:
+      type: object
+      additionalProperties: true
+      description: The default body of a call
+      required: [job_id, type, timestamp, scheduled_at, attempt, data]
+      properties:
+        job_id: {type: string}
+        namespace: {type: string, description: Omitted in the default namespace}
+        type: {type: string, x-extensible-enum: [one_time, recurring], description: '`one_time` or `recurring`'}
+        timestamp: {type: integer, format: int64, description: 'When the call was sent, as Unix time in seconds'}
+        scheduled_at: {type: string, format: date-time}
+        attempt: {type: integer, format: int32, description: 'The attempt number, starting at 1'}
+        data: {description: 'The job''s payload, or null'}
+        checkpoint: {description: 'With `completion: callback`, the last checkpoint of an earlier attempt'}
+    Notification:
+      type: object
+      additionalProperties: true
+      description: The body of a notification in the format `cloudevents`. A `digest` or `test` has no fields about a job
+      required: [text, event]
+      properties:
+        text: {type: string, description: A human-readable summary. The job's name in it isn't escaped}
+        event: {type: string, x-extensible-enum: [failed, missed, recovered, paused, completed, digest, test], description: '`failed`, `missed`, `recovered`, `paused`, `completed`, `digest` or `test`'}
+        job_id: {type: string}
+        namespace: {type: string, description: Omitted in the default namespace and in a `digest`}
+        name: {type: string}
+        scheduled_at: {type: string, format: date-time}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        consecutive_failures: {type: integer, format: int32}
+        reason: {type: string}
+        attempts: {type: integer, format: int32}
+        http_status: {type: integer, format: int32, description: The response status of the last attempt}
+        error: {type: string, description: The error message of the last attempt}
+        next_due: {type: string, format: date-time}
+        queue: {type: string}
+        labels: {type: object, additionalProperties: {type: string}}
+        link: {type: string, description: 'The related page of the dashboard, if `PUBLIC_URL` is set'}
+        count: {type: integer, format: int64, description: 'In a `digest`: the number of notifications that it combines'}
+        from: {type: string, format: date-time, description: 'In a `digest`: the time of the first notification'}
     NotificationTestRequest:
       type: object
       properties:
