@@ -13,8 +13,9 @@ import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target.Header;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -69,10 +70,11 @@ class NoticeDestinationTest {
   private static List<Integer> logFormats(NoticeDestination destination) {
     JobNotices rules = new JobNotices(null, new NoticeRule(1, destination));
     return List.of(
-        LogFormat.of(new Command.SetDefaultNotices(rules)),
-        LogFormat.of(new Command.SendNotices(place(destination.text()), List.of())),
+        LogFormat.of(new NoticeCommand.SetDefaultNotices(rules)),
+        LogFormat.of(new NoticeCommand.SendNotices(place(destination.text()), List.of())),
         LogFormat.of(
-            new Command.PutQueue(new Queue("q", null, 0, 1, false, null, null, rules), false)));
+            new QueueCommand.PutQueue(
+                new Queue("q", null, 0, 1, false, null, null, rules), false)));
   }
 
   @Test

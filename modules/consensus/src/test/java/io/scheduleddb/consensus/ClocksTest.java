@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class ClocksTest {
       for (String one : List.of(company.leader().self.id(), company.members().getLast())) {
         company.seat(one).ahead = HOUR;
         for (int i = 0; i < 40; i++) {
-          company.leader().node().submit(new Command.DeleteJob(new JobId("j" + i))).join();
+          company.leader().node().submit(new JobCommand.DeleteJob(new JobId("j" + i))).join();
           assertFalse(isAnHourAhead(company.seat(one)));
         }
         assertTrue(newestStamp(company).isBefore(Instant.now().plusSeconds(1)));
@@ -75,7 +76,7 @@ class ClocksTest {
       wrong.start(false, false);
       TestNodes.await(() -> wrong.node().view().appliedIndex() == applied(company));
       TestNodes.await(() -> hasLed(company, wrong));
-      Command late = new Command.DeleteJob(new JobId("late"));
+      Command late = new JobCommand.DeleteJob(new JobId("late"));
       company.seats.values().stream()
           .map(seat -> seat.node().submit(late))
           .toList()

@@ -25,11 +25,22 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.DstRules;
@@ -74,72 +85,81 @@ public final class Commands {
     return switch (random.nextInt(54)) {
       case 0 -> create();
       case 1 ->
-          new Command.CancelJob(id(), maybe(this::text), list(this::time, 5), list(this::time, 5));
-      case 2 -> new Command.DeleteJob(id());
+          new JobCommand.CancelJob(
+              id(), maybe(this::text), list(this::time, 5), list(this::time, 5));
+      case 2 -> new JobCommand.DeleteJob(id());
       case 3 ->
-          new Command.PauseJob(id(), maybe(this::text), list(this::time, 40), maybe(this::pause));
-      case 4 -> new Command.ResumeJob(id(), time());
-      case 5 -> new Command.GrantSlot(number(), number(), list(this::text, 5));
-      case 6 -> new Command.CloseSlot(number(), number());
+          new PauseCommand.PauseJob(
+              id(), maybe(this::text), list(this::time, 40), maybe(this::pause));
+      case 4 -> new PauseCommand.ResumeJob(id(), time());
+      case 5 -> new SlotCommand.GrantSlot(number(), number(), list(this::text, 5));
+      case 6 -> new SlotCommand.CloseSlot(number(), number());
       case 7 ->
-          new Command.ReleaseGrants(
-              number(), list(() -> new Command.InFlight(number(), time()), 3));
-      case 8 -> new Command.AdvanceJob(number(), time(), maybe(this::time));
-      case 9 -> new Command.RecordAttempt(entry(), attempt(), verdict(), random.nextBoolean());
+          new SlotCommand.ReleaseGrants(
+              number(), list(() -> new SlotCommand.InFlight(number(), time()), 3));
+      case 8 -> new OccurrenceCommand.AdvanceJob(number(), time(), maybe(this::time));
+      case 9 ->
+          new OccurrenceCommand.RecordAttempt(entry(), attempt(), verdict(), random.nextBoolean());
       case 10 ->
-          new Command.SkipOccurrences(
+          new OccurrenceCommand.SkipOccurrences(
               entry(),
               number(),
               list(this::time, 99),
               any(Outcome.values()),
               maybe(this::text),
               maybe(this::time));
-      case 11 -> new Command.CheckContent();
+      case 11 -> new HistoryCommand.CheckContent();
       case 18 ->
-          new Command.RescheduleJob(
+          new CalendarCommand.RescheduleJob(
               id(), maybe(this::time), maybe(this::time), list(this::time, 5));
-      case 12 -> new Command.DeferOccurrence(entry(), number(), text(), maybe(this::time));
+      case 12 ->
+          new OccurrenceCommand.DeferOccurrence(entry(), number(), text(), maybe(this::time));
       case 13 ->
-          new Command.ReplaceOccurrences(id(), entry(), number(), list(this::time, 9), text());
-      case 14 -> new Command.CreateJobs(list(this::create, 3), maybe(this::key));
-      case 15 -> new Command.UseKey(key());
+          new OccurrenceCommand.ReplaceOccurrences(
+              id(), entry(), number(), list(this::time, 9), text());
+      case 14 -> new JobCommand.CreateJobs(list(this::create, 3), maybe(this::key));
+      case 15 -> new JobCommand.UseKey(key());
       case 16 -> replace();
       case 19 -> trigger();
       case 27 ->
-          new Command.EndPause(id(), maybe(this::time), maybe(this::misfire), maybe(this::text));
-      case 33 -> new Command.PassPause(id(), list(this::time, 99), time());
-      case 20 -> new Command.RedeliverOccurrence(id(), time(), maybe(this::text), maybe(this::key));
+          new PauseCommand.EndPause(
+              id(), maybe(this::time), maybe(this::misfire), maybe(this::text));
+      case 33 -> new PauseCommand.PassPause(id(), list(this::time, 99), time());
+      case 20 ->
+          new ManualRunCommand.RedeliverOccurrence(
+              id(), time(), maybe(this::text), maybe(this::key));
       case 21 ->
-          new Command.RedeliverOccurrences(
-              list(() -> new Command.Recorded(number(), time(), time()), 9), maybe(this::text));
+          new ManualRunCommand.RedeliverOccurrences(
+              list(() -> new HistoryCommand.Recorded(number(), time(), time()), 9),
+              maybe(this::text));
       case 22 ->
-          new Command.BackfillJob(
+          new ManualRunCommand.BackfillJob(
               id(),
               list(this::time, 99),
               maybe(() -> any(Policies.Overlap.values())),
               random.nextBoolean(),
               maybe(this::text));
-      case 23 -> new Command.PutCalendar(text(), calendar(), maybe(this::text));
-      case 24 -> new Command.DeleteCalendar(text());
-      case 25 -> new Command.FollowCalendar(text(), number(), maybe(this::number));
+      case 23 -> new CalendarCommand.PutCalendar(text(), calendar(), maybe(this::text));
+      case 24 -> new CalendarCommand.DeleteCalendar(text());
+      case 25 -> new CalendarCommand.FollowCalendar(text(), number(), maybe(this::number));
       case 26 -> Envelope.calendarChecked(number(), replace());
-      case 28 -> new Command.PutQueue(queue(), random.nextBoolean());
-      case 29 -> new Command.DeleteQueue(text());
-      case 30 -> new Command.PauseQueue(text(), random.nextBoolean(), maybe(this::text));
-      case 31 -> new Command.LineUp(entry(), number(), maybe(this::time));
-      case 32 -> new Command.Proceed(text());
+      case 28 -> new QueueCommand.PutQueue(queue(), random.nextBoolean());
+      case 29 -> new QueueCommand.DeleteQueue(text());
+      case 30 -> new QueueCommand.PauseQueue(text(), random.nextBoolean(), maybe(this::text));
+      case 31 -> new QueueCommand.LineUp(entry(), number(), maybe(this::time));
+      case 32 -> new QueueCommand.Proceed(text());
       case 17 -> Envelope.conditional(id(), expected(), replace());
-      case 34 -> new Command.NoteZoneData(text());
-      case 36 -> new Command.HoldQueue(text(), time());
-      case 37 -> new Command.CreateKey(apiKey());
-      case 38 -> new Command.RotateKey(text(), keySecret(), time());
-      case 39 -> new Command.DeleteKey(text());
-      case 40 -> new Command.NoteKeyUse(text(), time());
-      case 41 -> new Command.PutSecret(text(), text(), time());
-      case 42 -> new Command.DeleteSecret(text());
+      case 34 -> new CalendarCommand.NoteZoneData(text());
+      case 36 -> new QueueCommand.HoldQueue(text(), time());
+      case 37 -> new CredentialCommand.CreateKey(apiKey());
+      case 38 -> new CredentialCommand.RotateKey(text(), keySecret(), time());
+      case 39 -> new CredentialCommand.DeleteKey(text());
+      case 40 -> new CredentialCommand.NoteKeyUse(text(), time());
+      case 41 -> new CredentialCommand.PutSecret(text(), text(), time());
+      case 42 -> new CredentialCommand.DeleteSecret(text());
       case 43 -> Envelope.audited(audited(), replace());
       case 44 ->
-          new Command.NoteAudit(
+          new HistoryCommand.NoteAudit(
               list(
                   () ->
                       new AuditEntry(
@@ -149,13 +169,13 @@ public final class Commands {
                           random.nextInt()),
                   3));
       case 45 ->
-          new Command.SendNotices(
+          new NoticeCommand.SendNotices(
               new Notice.Place(text(), random.nextBoolean(), number(), number(), time()),
               list(this::create, 3),
               random.nextBoolean());
-      case 46 -> new Command.SetDefaultNotices(notices());
+      case 46 -> new NoticeCommand.SetDefaultNotices(notices());
       case 47 ->
-          new Command.PutNamespace(
+          new NamespaceCommand.PutNamespace(
               namespace(),
               new Quota(
                   random.nextLong(Quota.MOST_JOBS),
@@ -163,17 +183,19 @@ public final class Commands {
                   maybe(this::rate),
                   random.nextInt(Queue.MAX_CONCURRENCY),
                   random.nextBoolean() ? 0 : random.nextLong(Quota.MAX_BYTES)));
-      case 48 -> new Command.DeleteNamespace(namespace(), random.nextBoolean());
+      case 48 -> new NamespaceCommand.DeleteNamespace(namespace(), random.nextBoolean());
       case 49 ->
-          new Command.RetryJob(
+          new ManualRunCommand.RetryJob(
               new JobId("j" + random.nextInt(1_000)),
               maybe(() -> new IdempotencyKey(text(), text())),
               list(this::time, 3));
-      case 50 -> new Command.PauseDeliveries(maybe(this::text), maybe(this::time));
-      case 51 -> new Command.ResumeDeliveries();
+      case 50 -> new PauseCommand.PauseDeliveries(maybe(this::text), maybe(this::time));
+      case 51 -> new PauseCommand.ResumeDeliveries();
       case 52 ->
-          new Command.PurgeSuccesses(list(() -> new Command.Recorded(number(), time(), time()), 9));
-      default -> new Command.PurgeHistory(time(), time(), random.nextInt(), maybe(this::time));
+          new HistoryCommand.PurgeSuccesses(
+              list(() -> new HistoryCommand.Recorded(number(), time(), time()), 9));
+      default ->
+          new HistoryCommand.PurgeHistory(time(), time(), random.nextInt(), maybe(this::time));
     };
   }
 
@@ -222,8 +244,8 @@ public final class Commands {
     return any(Policies.Misfire.values());
   }
 
-  private Command.CreateJob create() {
-    return new Command.CreateJob(
+  private JobCommand.CreateJob create() {
+    return new JobCommand.CreateJob(
         spec(), time(), maybe(this::text), maybe(this::text), maybe(this::trace));
   }
 
@@ -231,8 +253,8 @@ public final class Commands {
     return new IdempotencyKey(text(), text());
   }
 
-  private Command.ReplaceJob replace() {
-    return new Command.ReplaceJob(
+  private JobCommand.ReplaceJob replace() {
+    return new JobCommand.ReplaceJob(
         create(), time(), list(this::time, 5), list(this::time, 5), list(this::time, 5));
   }
 
@@ -371,8 +393,8 @@ public final class Commands {
             maybe(this::text));
   }
 
-  private Command.TriggerJob trigger() {
-    return new Command.TriggerJob(
+  private ManualRunCommand.TriggerJob trigger() {
+    return new ManualRunCommand.TriggerJob(
         id(),
         time(),
         maybe(() -> any(Policies.Overlap.values())),

@@ -5,8 +5,10 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -162,7 +164,7 @@ public final class Company implements AutoCloseable {
   /// Submits one `DeleteJob` at a time, and retries when that is safe.
   public void write(int from, int to) {
     for (int i = from; i < to; i++) {
-      Command command = new Command.DeleteJob(new JobId("j" + i));
+      Command command = new JobCommand.DeleteJob(new JobId("j" + i));
       TestNodes.await(() -> isDone(leader().node().submit(command)));
     }
   }
@@ -170,7 +172,7 @@ public final class Company implements AutoCloseable {
   /// Appends large entries, about a dozen of which fill a segment.
   void fill(int entries) {
     for (int i = 0; i < entries; i++) {
-      Command heavy = new Command.GrantSlot(i, 1, List.of("n".repeat(900 << 10)));
+      Command heavy = new SlotCommand.GrantSlot(i, 1, List.of("n".repeat(900 << 10)));
       leader().node().submit(heavy).join();
     }
   }

@@ -63,7 +63,7 @@ public class CountingStateMachine implements StateMachine {
       times.add(entry.time());
       commands.addAll(entry.commands());
       entries.addAndGet(entry.commands().isEmpty() ? 0 : 1);
-      replies.add(entry.commands().stream().<Reply>map(command -> new Reply.Done(0)).toList());
+      replies.add(entry.commands().stream().<Reply>map(command -> new Reply.Done()).toList());
       applied = entry.position();
     }
     return replies;

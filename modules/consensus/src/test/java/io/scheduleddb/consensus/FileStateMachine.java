@@ -1,8 +1,8 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +52,7 @@ public class FileStateMachine extends CountingStateMachine {
       String[] position = lines.getFirst().split(" ", -1);
       synchronized (commands) {
         commands.clear();
-        lines.stream().skip(1).forEach(id -> commands.add(new Command.DeleteJob(new JobId(id))));
+        lines.stream().skip(1).forEach(id -> commands.add(new JobCommand.DeleteJob(new JobId(id))));
         forgetBack(new LogPosition(Long.parseLong(position[0]), Long.parseLong(position[1])));
       }
     } catch (IOException e) {
@@ -63,8 +63,8 @@ public class FileStateMachine extends CountingStateMachine {
   List<String> deleted() {
     synchronized (commands) {
       return commands.stream()
-          .filter(Command.DeleteJob.class::isInstance)
-          .map(each -> ((Command.DeleteJob) each).id().value())
+          .filter(JobCommand.DeleteJob.class::isInstance)
+          .map(each -> ((JobCommand.DeleteJob) each).id().value())
           .toList();
     }
   }

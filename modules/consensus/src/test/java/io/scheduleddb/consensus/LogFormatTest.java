@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +101,7 @@ class LogFormatTest {
       assertEquals(
           18,
           LogFormat.of(
-              new Command.CreateJob(LogSamples.retrying(cause), Instant.EPOCH, null, null)),
+              new JobCommand.CreateJob(LogSamples.retrying(cause), Instant.EPOCH, null, null)),
           cause);
     }
   }
@@ -108,7 +109,7 @@ class LogFormatTest {
   @Test
   void aNamespaceDoesNotHideTheFormatOfNewerFields() {
     for (String sample : List.of("create-job-oauth", "create-job-binary")) {
-      Command.CreateJob create = (Command.CreateJob) LogSamples.all().get(sample);
+      JobCommand.CreateJob create = (JobCommand.CreateJob) LogSamples.all().get(sample);
       JobSpec own = create.spec();
       JobSpec spec =
           new JobSpec(
@@ -123,7 +124,7 @@ class LogFormatTest {
               own.exclude(),
               own.placement());
       assertEquals(
-          18, LogFormat.of(new Command.CreateJob(spec, Instant.EPOCH, null, null)), sample);
+          18, LogFormat.of(new JobCommand.CreateJob(spec, Instant.EPOCH, null, null)), sample);
     }
   }
 

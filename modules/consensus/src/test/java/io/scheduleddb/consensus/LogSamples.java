@@ -29,11 +29,22 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.DstRules;
@@ -144,24 +155,25 @@ public final class LogSamples {
   }
 
   private static void putClients(Map<String, Command> all) {
-    all.put("create-job-cron", new Command.CreateJob(full(), TIME, "sha256:00ff", "key-1"));
-    all.put("create-job-traced", new Command.CreateJob(full(), TIME, null, null, TRACE));
+    all.put("create-job-cron", new JobCommand.CreateJob(full(), TIME, "sha256:00ff", "key-1"));
+    all.put("create-job-traced", new JobCommand.CreateJob(full(), TIME, null, null, TRACE));
     all.put("create-job-once", create(new Schedule.Once(TIME)));
     all.put("create-job-queue", create(policies(Policies.Overlap.QUEUE)));
     all.put("create-job-replace", create(policies(Policies.Overlap.REPLACE)));
-    all.put("create-job-jitter", new Command.CreateJob(spread(), TIME, null, null));
+    all.put("create-job-jitter", new JobCommand.CreateJob(spread(), TIME, null, null));
     all.put(
-        "create-job-retry-on", new Command.CreateJob(retrying("default", "404"), TIME, null, null));
-    all.put("create-job-retry-on-nothing", new Command.CreateJob(retrying(), TIME, null, null));
-    all.put("create-job-uncalled", new Command.CreateJob(uncalled(), TIME, null, null));
-    all.put("create-job-signed", new Command.CreateJob(signed(), TIME, null, null));
+        "create-job-retry-on",
+        new JobCommand.CreateJob(retrying("default", "404"), TIME, null, null));
+    all.put("create-job-retry-on-nothing", new JobCommand.CreateJob(retrying(), TIME, null, null));
+    all.put("create-job-uncalled", new JobCommand.CreateJob(uncalled(), TIME, null, null));
+    all.put("create-job-signed", new JobCommand.CreateJob(signed(), TIME, null, null));
     all.put(
         "create-job-worker",
-        new Command.CreateJob(
+        new JobCommand.CreateJob(
             inLine().with(new Target.Worker("resize", "{}", LEASE)), TIME, null, null));
     all.put(
         "create-job-callback",
-        new Command.CreateJob(
+        new JobCommand.CreateJob(
             full()
                 .with(
                     new Target.Http(
@@ -176,12 +188,12 @@ public final class LogSamples {
             TIME,
             null,
             null));
-    all.put("create-job-binary", new Command.CreateJob(binary(), TIME, null, null));
+    all.put("create-job-binary", new JobCommand.CreateJob(binary(), TIME, null, null));
     all.put(
         "create-job-oauth",
-        new Command.CreateJob(full().with(TARGET.with(oauth(""))), TIME, null, null));
-    all.put("create-job-name", new Command.CreateJob(named(), TIME, null, null));
-    all.put("create-job-line", new Command.CreateJob(inLine(), TIME, null, null));
+        new JobCommand.CreateJob(full().with(TARGET.with(oauth(""))), TIME, null, null));
+    all.put("create-job-name", new JobCommand.CreateJob(named(), TIME, null, null));
+    all.put("create-job-line", new JobCommand.CreateJob(inLine(), TIME, null, null));
     all.put(
         "create-job-max-age",
         create(
@@ -221,15 +233,16 @@ public final class LogSamples {
                 TIME,
                 "Europe/Berlin",
                 new DstRules(DstRules.Gap.SKIP, DstRules.Overlap.TWICE))));
-    all.put("cancel-job", new Command.CancelJob(ID, "changed", List.of(TIME, TIME.plusMillis(1))));
+    all.put(
+        "cancel-job", new JobCommand.CancelJob(ID, "changed", List.of(TIME, TIME.plusMillis(1))));
     all.put(
         "cancel-job-passed",
-        new Command.CancelJob(ID, null, List.of(), List.of(TIME, TIME.plusSeconds(60))));
-    all.put("cancel-job-least", new Command.CancelJob(ID, null, List.of()));
-    all.put("delete-job", new Command.DeleteJob(ID));
-    all.put("pause-job", new Command.PauseJob(ID, "", List.of(TIME)));
-    all.put("pause-job-least", new Command.PauseJob(ID, null, List.of()));
-    all.put("resume-job", new Command.ResumeJob(ID, TIME));
+        new JobCommand.CancelJob(ID, null, List.of(), List.of(TIME, TIME.plusSeconds(60))));
+    all.put("cancel-job-least", new JobCommand.CancelJob(ID, null, List.of()));
+    all.put("delete-job", new JobCommand.DeleteJob(ID));
+    all.put("pause-job", new PauseCommand.PauseJob(ID, "", List.of(TIME)));
+    all.put("pause-job-least", new PauseCommand.PauseJob(ID, null, List.of()));
+    all.put("resume-job", new PauseCommand.ResumeJob(ID, TIME));
     putIntake(all);
     putControls(all);
     putCalendars(all);
@@ -256,11 +269,11 @@ public final class LogSamples {
     ApiKey least =
         new ApiKey(
             "k", "", Set.of(Scope.ADMIN), KeyBinding.NONE, List.of(secret), TIME, null, null);
-    all.put("create-key", new Command.CreateKey(full));
-    all.put("create-key-least", new Command.CreateKey(least));
+    all.put("create-key", new CredentialCommand.CreateKey(full));
+    all.put("create-key-least", new CredentialCommand.CreateKey(least));
     all.put(
         "create-key-namespace",
-        new Command.CreateKey(
+        new CredentialCommand.CreateKey(
             new ApiKey(
                 "k",
                 "",
@@ -272,7 +285,7 @@ public final class LogSamples {
                 null)));
     all.put(
         "put-namespace",
-        new Command.PutNamespace(
+        new NamespaceCommand.PutNamespace(
             new NamespaceName("billing"),
             new Quota(
                 1_000_000,
@@ -281,7 +294,8 @@ public final class LogSamples {
                 50)));
     all.put(
         "put-namespace-bytes",
-        new Command.PutNamespace(new NamespaceName("b"), new Quota(0, null, null, 0, 1L << 33)));
+        new NamespaceCommand.PutNamespace(
+            new NamespaceName("b"), new Quota(0, null, null, 0, 1L << 33)));
     NoticeDestination pagerDuty =
         new NoticeDestination(
             "https://example.com/v2/enqueue",
@@ -292,51 +306,58 @@ public final class LogSamples {
         new JobNotices(new NoticeRule(2, pagerDuty), new NoticeRule("https://example.com/done"));
     all.put(
         "put-namespace-notices",
-        new Command.PutNamespace(new NamespaceName("b"), Quota.NONE, notices));
-    all.put("put-namespace-least", new Command.PutNamespace(new NamespaceName("b"), Quota.NONE));
-    all.put("delete-namespace", new Command.DeleteNamespace(new NamespaceName("billing"), true));
-    all.put("rotate-key", new Command.RotateKey(full.id(), secret, TIME));
-    all.put("delete-key", new Command.DeleteKey(full.id()));
+        new NamespaceCommand.PutNamespace(new NamespaceName("b"), Quota.NONE, notices));
+    all.put(
+        "put-namespace-least",
+        new NamespaceCommand.PutNamespace(new NamespaceName("b"), Quota.NONE));
+    all.put(
+        "delete-namespace",
+        new NamespaceCommand.DeleteNamespace(new NamespaceName("billing"), true));
+    all.put("rotate-key", new CredentialCommand.RotateKey(full.id(), secret, TIME));
+    all.put("delete-key", new CredentialCommand.DeleteKey(full.id()));
     all.put(
         "retry-job",
-        new Command.RetryJob(new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME)));
-    all.put("pause-deliveries", new Command.PauseDeliveries("maintenance", TIME));
-    all.put("resume-deliveries", new Command.ResumeDeliveries());
-    all.put("put-secret", new Command.PutSecret("billing", "00ff.c0ffee", TIME));
+        new ManualRunCommand.RetryJob(
+            new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME)));
+    all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
+    all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());
+    all.put("put-secret", new CredentialCommand.PutSecret("billing", "00ff.c0ffee", TIME));
     List<Secret.Sealed> previous = List.of(new Secret.Sealed("00ff.decade", TIME));
     all.put(
         "put-secret-unchanged",
-        new Command.PutSecret(
+        new CredentialCommand.PutSecret(
             "billing",
             "00ff.c0ffee",
             TIME,
-            new Command.PutSecret.Unchanged("00aa.facade", previous)));
-    all.put("delete-secret", new Command.DeleteSecret("billing"));
+            new CredentialCommand.PutSecret.Unchanged("00aa.facade", previous)));
+    all.put("delete-secret", new CredentialCommand.DeleteSecret("billing"));
     AuditedRequest request =
         new AuditedRequest("billing", full.id(), "10.0.0.7", "DELETE /jobs/{id}");
     AuditedRequest keyless = new AuditedRequest("anyone", null, "::1", "GET /jobs");
-    all.put("audited", Envelope.audited(request, new Command.DeleteJob(ID)));
-    all.put("audited-least", Envelope.audited(keyless, new Command.DeleteJob(ID)));
+    all.put("audited", Envelope.audited(request, new JobCommand.DeleteJob(ID)));
+    all.put("audited-least", Envelope.audited(keyless, new JobCommand.DeleteJob(ID)));
     all.put(
         "note-audit",
-        new Command.NoteAudit(
+        new HistoryCommand.NoteAudit(
             List.of(
                 new AuditEntry(request, "order-17", AuditEntry.Result.FORBIDDEN, 3),
                 new AuditEntry(keyless, null, AuditEntry.Result.UNAUTHORIZED, 1))));
-    all.put("note-key-use", new Command.NoteKeyUse(full.id(), TIME));
+    all.put("note-key-use", new CredentialCommand.NoteKeyUse(full.id(), TIME));
   }
 
   private static void putCalendars(Map<String, Command> all) {
     LocalDateTime noon = LocalDateTime.parse("2026-05-14T12:00");
     Exclusions full = exclusions(noon, Duration.ofHours(4), TIME);
-    all.put("put-calendar", new Command.PutCalendar("holidays", full, "of Bavaria"));
+    all.put("put-calendar", new CalendarCommand.PutCalendar("holidays", full, "of Bavaria"));
     Exclusions none = Exclusions.none("UTC");
-    all.put("put-calendar-least", new Command.PutCalendar("none", none, null));
+    all.put("put-calendar-least", new CalendarCommand.PutCalendar("none", none, null));
     Exclusions floating = Exclusions.none(Exclusions.JOB_ZONE);
-    all.put("put-calendar-in-job-zone", new Command.PutCalendar("floating", floating, "all jobs'"));
-    all.put("delete-calendar", new Command.DeleteCalendar("holidays"));
-    all.put("follow-calendar", new Command.FollowCalendar("holidays", 4_711, 42L));
-    all.put("follow-calendar-least", new Command.FollowCalendar("holidays", 4_711, null));
+    all.put(
+        "put-calendar-in-job-zone",
+        new CalendarCommand.PutCalendar("floating", floating, "all jobs'"));
+    all.put("delete-calendar", new CalendarCommand.DeleteCalendar("holidays"));
+    all.put("follow-calendar", new CalendarCommand.FollowCalendar("holidays", 4_711, 42L));
+    all.put("follow-calendar-least", new CalendarCommand.FollowCalendar("holidays", 4_711, null));
     JobSpec spec = full();
     JobSpec excluding =
         new JobSpec(
@@ -350,7 +371,7 @@ public final class LogSamples {
             null,
             new JobExclusions(List.of("holidays", "strikes"), full),
             QueuePlacement.NONE);
-    Command create = new Command.CreateJob(excluding, TIME, null, null);
+    Command create = new JobCommand.CreateJob(excluding, TIME, null, null);
     all.put("reckoned", Envelope.calendarChecked(4_711, create));
   }
 
@@ -380,21 +401,22 @@ public final class LogSamples {
 
   private static void putQueues(Map<String, Command> all) {
     Queue queue = new Queue("mail", new Queue.Rate(100, Duration.ofMinutes(1)), 7, 2, true, "full");
-    all.put("put-queue", new Command.PutQueue(queue, true));
+    all.put("put-queue", new QueueCommand.PutQueue(queue, true));
     JobNotices notices =
         new JobNotices(
             new NoticeRule("https://example.com/alarms", 3),
             new NoticeRule("https://example.com/done"));
     all.put(
         "put-queue-signed",
-        new Command.PutQueue(
+        new QueueCommand.PutQueue(
             new Queue("mail", null, 0, 1, false, null, "billing", JobNotices.NONE), false));
     all.put(
         "put-queue-telling",
-        new Command.PutQueue(new Queue("mail", null, 0, 1, false, null, null, notices), false));
+        new QueueCommand.PutQueue(
+            new Queue("mail", null, 0, 1, false, null, null, notices), false));
     all.put(
         "put-queue-oauth",
-        new Command.PutQueue(
+        new QueueCommand.PutQueue(
             new Queue(
                 "mail",
                 null,
@@ -406,24 +428,24 @@ public final class LogSamples {
                 JobNotices.NONE,
                 oauth("https://example.com")),
             false));
-    all.put("set-default-notices", new Command.SetDefaultNotices(notices));
-    all.put("set-default-notices-least", new Command.SetDefaultNotices(JobNotices.NONE));
+    all.put("set-default-notices", new NoticeCommand.SetDefaultNotices(notices));
+    all.put("set-default-notices-least", new NoticeCommand.SetDefaultNotices(JobNotices.NONE));
     all.put(
         "send-notices",
-        new Command.SendNotices(
+        new NoticeCommand.SendNotices(
             new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME)))));
     all.put(
         "send-notices-overflow",
-        new Command.SendNotices(
+        new NoticeCommand.SendNotices(
             new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME))),
             true));
     all.put("create-job-telling", telling(notices));
-    all.put("put-queue-least", new Command.PutQueue(Queue.unlimited("mail"), false));
-    all.put("delete-queue", new Command.DeleteQueue("mail"));
-    all.put("pause-queue", new Command.PauseQueue("mail", true, "receiver is down"));
-    all.put("pause-queue-least", new Command.PauseQueue("mail", false, null));
+    all.put("put-queue-least", new QueueCommand.PutQueue(Queue.unlimited("mail"), false));
+    all.put("delete-queue", new QueueCommand.DeleteQueue("mail"));
+    all.put("pause-queue", new QueueCommand.PauseQueue("mail", true, "receiver is down"));
+    all.put("pause-queue-least", new QueueCommand.PauseQueue("mail", false, null));
   }
 
   private static Command telling(JobNotices notices) {
@@ -448,61 +470,71 @@ public final class LogSamples {
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
             notices);
-    return new Command.CreateJob(telling, TIME, null, null);
+    return new JobCommand.CreateJob(telling, TIME, null, null);
   }
 
   private static void putIntake(Map<String, Command> all) {
     IdempotencyKey key = new IdempotencyKey("order-17", "sha256:00ff");
     all.put(
         "create-jobs",
-        new Command.CreateJobs(
+        new JobCommand.CreateJobs(
             List.of(
-                new Command.CreateJob(full(), TIME, "sha256:01", "order-17\\0"),
+                new JobCommand.CreateJob(full(), TIME, "sha256:01", "order-17\\0"),
                 create(new Schedule.Once(TIME))),
             key));
-    all.put("create-jobs-least", new Command.CreateJobs(List.of(), null));
-    all.put("use-key", new Command.UseKey(key));
+    all.put("create-jobs-least", new JobCommand.CreateJobs(List.of(), null));
+    all.put("use-key", new JobCommand.UseKey(key));
   }
 
   private static void putControls(Map<String, Command> all) {
-    Command.CreateJob job = new Command.CreateJob(full(), TIME, "sha256:00ff", null);
+    JobCommand.CreateJob job = new JobCommand.CreateJob(full(), TIME, "sha256:00ff", null);
     all.put(
         "replace-job",
-        new Command.ReplaceJob(
+        new JobCommand.ReplaceJob(
             job, TIME.minusMillis(1), List.of(TIME), List.of(TIME), List.of(TIME.minusMillis(2))));
     IdempotencyKey key = new IdempotencyKey("k-1", "sha256:00ff");
     all.put(
         "trigger-job",
-        new Command.TriggerJob(ID, TIME, Policies.Overlap.ALLOW, "rerun", key, List.of(TIME)));
-    all.put("trigger-job-least", new Command.TriggerJob(ID, TIME, null, null, null, List.of()));
-    all.put("redeliver-occurrence", new Command.RedeliverOccurrence(ID, TIME, "mended", key));
-    all.put("redeliver-occurrence-least", new Command.RedeliverOccurrence(ID, TIME, null, null));
-    Command.Recorded recorded = new Command.Recorded(42, TIME, TIME.plusSeconds(1));
+        new ManualRunCommand.TriggerJob(
+            ID, TIME, Policies.Overlap.ALLOW, "rerun", key, List.of(TIME)));
+    all.put(
+        "trigger-job-least",
+        new ManualRunCommand.TriggerJob(ID, TIME, null, null, null, List.of()));
+    all.put(
+        "redeliver-occurrence", new ManualRunCommand.RedeliverOccurrence(ID, TIME, "mended", key));
+    all.put(
+        "redeliver-occurrence-least",
+        new ManualRunCommand.RedeliverOccurrence(ID, TIME, null, null));
+    HistoryCommand.Recorded recorded = new HistoryCommand.Recorded(42, TIME, TIME.plusSeconds(1));
     all.put(
         "redeliver-occurrences",
-        new Command.RedeliverOccurrences(List.of(recorded, recorded), "mended"));
-    all.put("purge-successes", new Command.PurgeSuccesses(List.of(recorded, recorded)));
-    all.put("redeliver-occurrences-least", new Command.RedeliverOccurrences(List.of(), null));
+        new ManualRunCommand.RedeliverOccurrences(List.of(recorded, recorded), "mended"));
+    all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));
+    all.put(
+        "redeliver-occurrences-least", new ManualRunCommand.RedeliverOccurrences(List.of(), null));
     all.put(
         "backfill-job",
-        new Command.BackfillJob(
+        new ManualRunCommand.BackfillJob(
             ID, List.of(TIME, TIME.plusSeconds(1)), Policies.Overlap.ALLOW, true, "a new report"));
-    all.put("backfill-job-least", new Command.BackfillJob(ID, List.of(), null, false, null));
+    all.put(
+        "backfill-job-least", new ManualRunCommand.BackfillJob(ID, List.of(), null, false, null));
     all.put(
         "pause-job-until",
-        new Command.PauseJob(ID, null, List.of(), new Pause(TIME, Policies.Misfire.FIRE_LAST)));
+        new PauseCommand.PauseJob(
+            ID, null, List.of(), new Pause(TIME, Policies.Misfire.FIRE_LAST)));
     all.put(
-        "end-pause", new Command.EndPause(ID, TIME, Policies.Misfire.FIRE_ALL, "maintenance over"));
-    all.put("end-pause-least", new Command.EndPause(ID, null, null, null));
-    all.put("pass-pause", new Command.PassPause(ID, List.of(TIME), TIME.plusSeconds(60)));
-    Command.DeleteJob delete = new Command.DeleteJob(ID);
+        "end-pause",
+        new PauseCommand.EndPause(ID, TIME, Policies.Misfire.FIRE_ALL, "maintenance over"));
+    all.put("end-pause-least", new PauseCommand.EndPause(ID, null, null, null));
+    all.put("pass-pause", new PauseCommand.PassPause(ID, List.of(TIME), TIME.plusSeconds(60)));
+    JobCommand.DeleteJob delete = new JobCommand.DeleteJob(ID);
     all.put("conditional", Envelope.conditional(ID, new Precondition.Revision(7), delete));
     all.put(
         "conditional-absent",
         Envelope.conditional(
             ID,
             new Precondition.Absent(),
-            new Command.ReplaceJob(job, Instant.EPOCH, List.of(), List.of(), List.of())));
+            new JobCommand.ReplaceJob(job, Instant.EPOCH, List.of(), List.of(), List.of())));
     all.put(
         "conditional-same-job",
         Envelope.conditional(
@@ -516,67 +548,76 @@ public final class LogSamples {
     SlotEntry asked = new SlotEntry(179_000_000L, TIME, 42, TIME.minusMillis(7), 3, cause);
     all.put(
         "skip-occurrences-asked-for",
-        new Command.SkipOccurrences(asked, 4_711, List.of(), Outcome.SKIPPED, null, null));
-    all.put("grant-slot", new Command.GrantSlot(179_000_000L, 7, List.of("n1", "n2")));
-    all.put("grant-slot-least", new Command.GrantSlot(0, 0, List.of()));
-    all.put("close-slot", new Command.CloseSlot(-1, Long.MAX_VALUE));
-    all.put("release-grants", new Command.ReleaseGrants(7, List.of()));
+        new OccurrenceCommand.SkipOccurrences(
+            asked, 4_711, List.of(), Outcome.SKIPPED, null, null));
+    all.put("grant-slot", new SlotCommand.GrantSlot(179_000_000L, 7, List.of("n1", "n2")));
+    all.put("grant-slot-least", new SlotCommand.GrantSlot(0, 0, List.of()));
+    all.put("close-slot", new SlotCommand.CloseSlot(-1, Long.MAX_VALUE));
+    all.put("release-grants", new SlotCommand.ReleaseGrants(7, List.of()));
     all.put(
         "release-grants-under-way",
-        new Command.ReleaseGrants(
+        new SlotCommand.ReleaseGrants(
             7,
             List.of(
-                new Command.InFlight(179_000_000L, TIME),
-                new Command.InFlight(179_000_001L, TIME.plusSeconds(10)))));
-    all.put("advance-job", new Command.AdvanceJob(42, TIME, TIME.plusSeconds(60)));
-    all.put("advance-job-least", new Command.AdvanceJob(42, Instant.EPOCH.minusMillis(5), null));
+                new SlotCommand.InFlight(179_000_000L, TIME),
+                new SlotCommand.InFlight(179_000_001L, TIME.plusSeconds(10)))));
+    all.put("advance-job", new OccurrenceCommand.AdvanceJob(42, TIME, TIME.plusSeconds(60)));
+    all.put(
+        "advance-job-least",
+        new OccurrenceCommand.AdvanceJob(42, Instant.EPOCH.minusMillis(5), null));
     all.put("record-attempt-retry", record(fullResult(), new Verdict.Retry(TIME), false));
     all.put(
         "record-attempt-least", record(leastResult(), new Verdict.Final(Outcome.COMPLETED), true));
     all.put(
         "skip-occurrences",
-        new Command.SkipOccurrences(ENTRY, 0, List.of(TIME, TIME), Outcome.MISSED, "outage", TIME));
+        new OccurrenceCommand.SkipOccurrences(
+            ENTRY, 0, List.of(TIME, TIME), Outcome.MISSED, "outage", TIME));
     all.put(
         "skip-occurrences-least",
-        new Command.SkipOccurrences(ENTRY, 0, List.of(), Outcome.SKIPPED, null, null));
+        new OccurrenceCommand.SkipOccurrences(ENTRY, 0, List.of(), Outcome.SKIPPED, null, null));
     all.put(
         "skip-occurrences-fenced",
-        new Command.SkipOccurrences(ENTRY, 4_711, List.of(), Outcome.UNKNOWN, "stopped", TIME));
-    all.put("defer-occurrence", new Command.DeferOccurrence(ENTRY, 4_711, "one waits", TIME));
-    all.put("defer-occurrence-least", new Command.DeferOccurrence(ENTRY, 0, "", null));
+        new OccurrenceCommand.SkipOccurrences(
+            ENTRY, 4_711, List.of(), Outcome.UNKNOWN, "stopped", TIME));
+    all.put(
+        "defer-occurrence", new OccurrenceCommand.DeferOccurrence(ENTRY, 4_711, "one waits", TIME));
+    all.put("defer-occurrence-least", new OccurrenceCommand.DeferOccurrence(ENTRY, 0, "", null));
     all.put(
         "replace-occurrences",
-        new Command.ReplaceOccurrences(ID, ENTRY, 4_711, List.of(TIME), "replaced"));
+        new OccurrenceCommand.ReplaceOccurrences(ID, ENTRY, 4_711, List.of(TIME), "replaced"));
     all.put(
-        "replace-occurrences-least", new Command.ReplaceOccurrences(ID, ENTRY, 0, List.of(), ""));
+        "replace-occurrences-least",
+        new OccurrenceCommand.ReplaceOccurrences(ID, ENTRY, 0, List.of(), ""));
     all.put(
         "record-attempt-replaced",
         record(leastResult(), new Verdict.Final(Outcome.CANCELLED, "replaced"), false));
-    all.put("purge-history", new Command.PurgeHistory(TIME, TIME.minusSeconds(1), 500, null));
+    all.put(
+        "purge-history", new HistoryCommand.PurgeHistory(TIME, TIME.minusSeconds(1), 500, null));
     all.put(
         "purge-history-audit",
-        new Command.PurgeHistory(TIME, TIME.minusSeconds(1), 500, TIME.minusSeconds(2)));
+        new HistoryCommand.PurgeHistory(TIME, TIME.minusSeconds(1), 500, TIME.minusSeconds(2)));
     all.put(
-        "reschedule-job", new Command.RescheduleJob(ID, TIME, TIME.plusSeconds(60), List.of(TIME)));
-    all.put("reschedule-job-least", new Command.RescheduleJob(ID, null, null, List.of()));
-    all.put("check-content", new Command.CheckContent());
-    all.put("note-zone-data", new Command.NoteZoneData("2026a"));
-    all.put("line-up", new Command.LineUp(ENTRY, 4_711, TIME));
-    all.put("line-up-least", new Command.LineUp(ENTRY, 0, null));
-    all.put("proceed", new Command.Proceed("mail"));
-    all.put("hold-queue", new Command.HoldQueue("mail", TIME));
+        "reschedule-job",
+        new CalendarCommand.RescheduleJob(ID, TIME, TIME.plusSeconds(60), List.of(TIME)));
+    all.put("reschedule-job-least", new CalendarCommand.RescheduleJob(ID, null, null, List.of()));
+    all.put("check-content", new HistoryCommand.CheckContent());
+    all.put("note-zone-data", new CalendarCommand.NoteZoneData("2026a"));
+    all.put("line-up", new QueueCommand.LineUp(ENTRY, 4_711, TIME));
+    all.put("line-up-least", new QueueCommand.LineUp(ENTRY, 0, null));
+    all.put("proceed", new QueueCommand.Proceed("mail"));
+    all.put("hold-queue", new QueueCommand.HoldQueue("mail", TIME));
     Attempt waited =
         new Attempt(1, "n1", 7, Duration.ZERO, leastResult(), Duration.ofMillis(90_001));
     all.put(
         "record-attempt-waited",
-        new Command.RecordAttempt(ENTRY, waited, new Verdict.Retry(TIME), false));
+        new OccurrenceCommand.RecordAttempt(ENTRY, waited, new Verdict.Retry(TIME), false));
   }
 
   private static Policies policies(Policies.Overlap overlap) {
     return new Policies(Policies.Misfire.FIRE_ALL, overlap, Policies.Guarantee.AT_LEAST_ONCE);
   }
 
-  private static Command.CreateJob create(Schedule schedule) {
+  private static JobCommand.CreateJob create(Schedule schedule) {
     return create(schedule, policies(Policies.Overlap.SKIP));
   }
 
@@ -584,14 +625,14 @@ public final class LogSamples {
     return create(new Schedule.Every(Duration.ofSeconds(90), TIME), policies);
   }
 
-  private static Command.CreateJob create(Schedule schedule, Policies policies) {
+  private static JobCommand.CreateJob create(Schedule schedule, Policies policies) {
     Target.Http least =
         new Target.Http(
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofMillis(1));
     JobSpec spec =
         new JobSpec(
             ID, schedule, Bounds.NONE, policies, least, RetryPolicy.DEFAULT, new TreeMap<>(), null);
-    return new Command.CreateJob(spec, TIME, null, null);
+    return new JobCommand.CreateJob(spec, TIME, null, null);
   }
 
   private static JobSpec spread() {
@@ -664,7 +705,7 @@ public final class LogSamples {
 
   private static Command record(Attempt.Result result, Verdict verdict, boolean pause) {
     Attempt attempt = new Attempt(3, "n1", 4_711, Duration.ofMillis(-2), result);
-    return new Command.RecordAttempt(ENTRY, attempt, verdict, pause);
+    return new OccurrenceCommand.RecordAttempt(ENTRY, attempt, verdict, pause);
   }
 
   private static Attempt.Result fullResult() {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.consensus.replication.PendingRequest;
 import io.scheduleddb.consensus.replication.PendingRequests;
@@ -19,8 +19,8 @@ class PassedOverTest {
   /// The installed snapshot may already contain any request that was sent.
   @Test
   void sentRequestsAreNotResentAfterASnapshotSkippedEntries() {
-    PendingRequest sent = requests.add(new Command.DeleteJob(new JobId("sent")));
-    PendingRequest waiting = requests.add(new Command.DeleteJob(new JobId("waiting")));
+    PendingRequest sent = requests.add(new JobCommand.DeleteJob(new JobId("sent")));
+    PendingRequest waiting = requests.add(new JobCommand.DeleteJob(new JobId("waiting")));
     assertTrue(sent.sent(3));
     requests.failSentRequests();
     assertTrue(sent.response().isCompletedExceptionally());

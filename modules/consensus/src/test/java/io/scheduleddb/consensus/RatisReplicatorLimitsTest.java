@@ -9,9 +9,11 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +55,7 @@ class RatisReplicatorLimitsTest {
       applying.await();
       List<CompletableFuture<Reply>> clients = new ArrayList<>();
       for (int i = 0; i < 20; i++) {
-        clients.add(replicator.submit(new Command.DeleteJob(new JobId("j" + i))));
+        clients.add(replicator.submit(new JobCommand.DeleteJob(new JobId("j" + i))));
       }
       CompletableFuture<Reply> scheduler = replicator.submit(TestNodes.numbered(1));
       assertTrue(clients.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
@@ -134,7 +136,7 @@ class RatisReplicatorLimitsTest {
   void rejectsACommandThatIsTooLargeForAnEntry() throws Exception {
     CountingStateMachine machine = new CountingStateMachine();
     try (RatisReplicator replicator = startLeading(limits(100, 100), machine)) {
-      Command huge = new Command.GrantSlot(1, 1, List.of("n".repeat(3 << 20)));
+      Command huge = new SlotCommand.GrantSlot(1, 1, List.of("n".repeat(3 << 20)));
       assertEquals(Problem.Kind.TOO_LARGE, problem(replicator.submit(huge)));
       assertEquals(List.of(huge), List.copyOf(machine.abandoned));
       assertInstanceOf(Reply.Done.class, replicator.submit(TestNodes.numbered(1)).get());

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class RatisReplicatorTest {
   @Test
   void answersACommandAfterItIsApplied() throws Exception {
     try (RatisReplicator replicator = TestNodes.startLeading(directory, machine)) {
-      assertEquals(new Reply.Done(0), submit(replicator, 1).get());
+      assertEquals(new Reply.Done(), submit(replicator, 1).get());
       assertEquals(List.of(TestNodes.numbered(1)), machine.applications());
     }
   }
@@ -142,7 +143,7 @@ class RatisReplicatorTest {
   }
 
   private List<Long> slots() {
-    return machine.applications().stream().map(c -> ((Command.CloseSlot) c).slot()).toList();
+    return machine.applications().stream().map(c -> ((SlotCommand.CloseSlot) c).slot()).toList();
   }
 
   private static CompletableFuture<Reply> submit(RatisReplicator replicator, long number) {

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -94,7 +95,7 @@ final class ReplicationSpeed {
   }
 
   /// Returns a command that takes about 300 bytes in the log.
-  static Command.CreateJob command() {
+  static JobCommand.CreateJob command() {
     Instant due = Instant.ofEpochMilli(1_790_000_000_123L);
     Target target =
         new Target.Http(
@@ -117,7 +118,7 @@ final class ReplicationSpeed {
             RetryPolicy.DEFAULT,
             new TreeMap<>(),
             null);
-    return new Command.CreateJob(spec, due, null, null);
+    return new JobCommand.CreateJob(spec, due, null, null);
   }
 
   /// Keeps only the count, so that the heap doesn't fill up.

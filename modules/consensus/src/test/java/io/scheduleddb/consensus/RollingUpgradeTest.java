@@ -10,6 +10,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests three nodes, some of which act like a version that doesn't report its log format.
 @Timeout(90)
 class RollingUpgradeTest {
-  private static final Command OLD = new Command.DeleteJob(new JobId("a"));
-  private static final Command NEW = new Command.UseKey(new IdempotencyKey("k", "f"));
+  private static final Command OLD = new JobCommand.DeleteJob(new JobId("a"));
+  private static final Command NEW = new JobCommand.UseKey(new IdempotencyKey("k", "f"));
 
   @TempDir Path directory;
 
@@ -45,7 +46,7 @@ class RollingUpgradeTest {
         Problem problem = refusal(seat, NEW);
         assertEquals(Problem.Kind.NOT_UPGRADED, problem.kind());
         assertTrue(problem.detail().startsWith("n2 runs a version"), problem.detail());
-        assertEquals(new Reply.Done(0), seat.node().submit(OLD).join());
+        assertEquals(new Reply.Done(), seat.node().submit(OLD).join());
       }
       company
           .seats
@@ -54,7 +55,7 @@ class RollingUpgradeTest {
       company.link.upgrade("http-n2~x");
       TestNodes.await(() -> isDone(company.leader(), NEW));
       company.seat("n2~x").stop();
-      assertEquals(new Reply.Done(0), company.leader().node().submit(NEW).join());
+      assertEquals(new Reply.Done(), company.leader().node().submit(NEW).join());
     }
   }
 
@@ -73,7 +74,7 @@ class RollingUpgradeTest {
       Problem problem = refusal(company.seat("n2~x"), NEW);
       assertEquals(Problem.Kind.NOT_UPGRADED, problem.kind());
       assertTrue(problem.detail().startsWith("n1 runs a version"), problem.detail());
-      assertEquals(new Reply.Done(0), company.seat("n2~x").node().submit(OLD).join());
+      assertEquals(new Reply.Done(), company.seat("n2~x").node().submit(OLD).join());
     }
   }
 
@@ -81,7 +82,7 @@ class RollingUpgradeTest {
   void aNodeThatCanNotReadTheLogDoesNotBecomeAMember() {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x");
-      assertEquals(new Reply.Done(0), company.leader().node().submit(NEW).join());
+      assertEquals(new Reply.Done(), company.leader().node().submit(NEW).join());
       company.link.age("http-n2~x");
       company.seat("n2~x").start(false, false);
       ProblemException refusal =

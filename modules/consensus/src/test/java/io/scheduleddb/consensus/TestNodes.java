@@ -3,6 +3,7 @@ package io.scheduleddb.consensus;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -96,7 +97,7 @@ public final class TestNodes {
 
   /// Returns a command that its number identifies.
   public static Command numbered(long number) {
-    return new Command.CloseSlot(number, 1);
+    return new SlotCommand.CloseSlot(number, 1);
   }
 
   public static void await(BooleanSupplier holds) {

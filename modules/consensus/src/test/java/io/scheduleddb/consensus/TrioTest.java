@@ -11,6 +11,7 @@ import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.codec.PeerMessages;
@@ -31,14 +32,14 @@ class TrioTest {
   @TempDir Path directory;
 
   private static Command delete(int number) {
-    return new Command.DeleteJob(new JobId("j" + number));
+    return new JobCommand.DeleteJob(new JobId("j" + number));
   }
 
   @Test
   void anyNodeAcceptsACommandAndRespondsAfterApplyingIt() throws Exception {
     try (Trio trio = new Trio(directory)) {
       for (int i = 0; i < 3; i++) {
-        assertEquals(new Reply.Done(0), trio.nodes.get(i).submit(delete(i)).join());
+        assertEquals(new Reply.Done(), trio.nodes.get(i).submit(delete(i)).join());
         assertTrue(trio.machines.get(i).applications().contains(delete(i)));
       }
       for (int i = 0; i < 3; i++) {
@@ -51,14 +52,14 @@ class TrioTest {
   @Test
   void aCommandThatCanNotBeWrittenIsRefusedByAnyNode() throws Exception {
     try (Trio trio = new Trio(directory)) {
-      Command half = new Command.CancelJob(new JobId("a"), "\ud83d", List.of(), List.of());
+      Command half = new JobCommand.CancelJob(new JobId("a"), "\ud83d", List.of(), List.of());
       for (RatisReplicator node : trio.nodes) {
         CompletableFuture<Reply> good = node.submit(delete(1));
         CompletableFuture<Reply> bad = node.submit(half);
         Exception failure = assertThrows(CompletionException.class, bad::join);
         assertInstanceOf(IllegalStateException.class, failure.getCause());
-        assertEquals(new Reply.Done(0), good.join());
-        assertEquals(new Reply.Done(0), node.submit(delete(2)).join());
+        assertEquals(new Reply.Done(), good.join());
+        assertEquals(new Reply.Done(), node.submit(delete(2)).join());
       }
       trio.company.seats.values().forEach(seat -> assertFalse(seat.failed.isDone()));
     }

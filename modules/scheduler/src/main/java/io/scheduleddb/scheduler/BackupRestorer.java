@@ -11,7 +11,10 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
@@ -88,7 +91,7 @@ public final class BackupRestorer {
 
   /// Makes the restored cluster start with all deliveries paused. Call this after [#run].
   public void pauseDeliveries() {
-    apply(List.of(new Command.PauseDeliveries("restored from a backup", null)));
+    apply(List.of(new PauseCommand.PauseDeliveries("restored from a backup", null)));
   }
 
   /// Runs `work` and returns whether it settled any occurrence.
@@ -103,12 +106,12 @@ public final class BackupRestorer {
     store.reader().grants().forEach(grant -> slots.add(grant.slot()));
     forEachSlot(slots::add);
     List<Command> commands = new ArrayList<>();
-    List<Command.InFlight> past = new ArrayList<>();
+    List<SlotCommand.InFlight> past = new ArrayList<>();
     for (long slot : slots) {
-      commands.add(new Command.GrantSlot(slot, next.term(), List.of(options.node())));
-      past.add(new Command.InFlight(slot, now));
+      commands.add(new SlotCommand.GrantSlot(slot, next.term(), List.of(options.node())));
+      past.add(new SlotCommand.InFlight(slot, now));
     }
-    commands.add(new Command.ReleaseGrants(next.term(), past));
+    commands.add(new SlotCommand.ReleaseGrants(next.term(), past));
     apply(commands);
   }
 
@@ -152,11 +155,11 @@ public final class BackupRestorer {
 
   /// Returns the command that records `unknown` for an entry, and for up to 1,000 later due times
   /// of its job that have already passed.
-  private Command.SkipOccurrences unknown(SlotEntry entry, Job job) {
+  private OccurrenceCommand.SkipOccurrences unknown(SlotEntry entry, Job job) {
     List<Instant> passed =
         entry.due().equals(job.nextDue()) ? dueTimes.passed(job, now) : List.<Instant>of();
     Instant last = passed.isEmpty() ? entry.due() : passed.getLast();
-    return new Command.SkipOccurrences(
+    return new OccurrenceCommand.SkipOccurrences(
         entry, 0, passed, Outcome.UNKNOWN, REASON, dueTimes.after(job, last, passed.size()));
   }
 
@@ -169,7 +172,7 @@ public final class BackupRestorer {
             .apply(List.of(new LogEntry(next, now, List.copyOf(commands))))
             .getFirst();
     for (int i = 0; i < replies.size(); i++) {
-      if (commands.get(i) instanceof Command.SkipOccurrences skip
+      if (commands.get(i) instanceof OccurrenceCommand.SkipOccurrences skip
           && replies.get(i) instanceof Reply.Done) {
         unknown += 1 + skip.others().size();
       }

@@ -4,7 +4,10 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.WorkMeter;
@@ -63,20 +66,20 @@ record JobSimulator(
   /// simulation. Calendars can be large, so only one is held in memory at a time.
   private void prepare(JobDraft draft, JobSimulation.Script script, Consumer<Command> setup) {
     if (!draft.namespace().isDefault()) {
-      setup.accept(new Command.PutNamespace(draft.namespace(), Quota.NONE));
+      setup.accept(new NamespaceCommand.PutNamespace(draft.namespace(), Quota.NONE));
     }
     for (String name : draft.get(JobSchema.EXCLUDE_CALENDARS, List.of())) {
       Calendar calendar = store.calendars().calendar(name);
       if (calendar != null) {
         WorkMeter.current().charge(calendar.exclusions().length());
-        setup.accept(new Command.PutCalendar(name, calendar.exclusions(), null));
+        setup.accept(new CalendarCommand.PutCalendar(name, calendar.exclusions(), null));
       }
     }
     String queue = draft.get(JobSchema.QUEUE);
     Queue limits =
         script.limits() != null || queue == null ? script.limits() : store.queues().queue(queue);
     if (limits != null) {
-      setup.accept(new Command.PutQueue(limits, false));
+      setup.accept(new QueueCommand.PutQueue(limits, false));
     }
   }
 }

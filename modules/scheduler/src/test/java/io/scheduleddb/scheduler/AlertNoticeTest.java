@@ -13,7 +13,9 @@ import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
@@ -80,7 +82,7 @@ class AlertNoticeTest {
   /// settings.
   private void failOnceWithClusterRule(NoticeRule rule) {
     simulation.advance(Duration.between(simulation.now(), in(60).plusMillis(1)));
-    simulation.apply(new Command.SetDefaultNotices(new JobNotices(rule, null)));
+    simulation.apply(new NoticeCommand.SetDefaultNotices(new JobNotices(rule, null)));
     simulation.advance(Duration.ofSeconds(10));
   }
 
@@ -154,7 +156,7 @@ class AlertNoticeTest {
   @Test
   void aTeamsRuleUsesItsOwnSecretEvenIfItEqualsTheClustersRule() {
     NoticeRule rule = pagerDuty("{secret:pd}");
-    simulation.apply(new Command.PutNamespace(TEAM, Quota.NONE));
+    simulation.apply(new NamespaceCommand.PutNamespace(TEAM, Quota.NONE));
     simulation.askServices(services -> services.secrets().put("pd", "of-operators", null));
     simulation.askServices(services -> services.secrets().put("team/pd", "of-team", null));
     create(everyMinute("team/own").with(JobSchema.ON_FAILURE, rule));
@@ -167,10 +169,12 @@ class AlertNoticeTest {
   @Test
   void aNamespacesRuleAppliesBetweenTheQueuesAndTheClusters() {
     simulation.apply(
-        new Command.PutNamespace(TEAM, Quota.NONE, new JobNotices(pagerDuty("team"), null)));
+        new NamespaceCommand.PutNamespace(
+            TEAM, Quota.NONE, new JobNotices(pagerDuty("team"), null)));
     JobNotices ofQueue = new JobNotices(pagerDuty("queue"), null);
     simulation.apply(
-        new Command.PutQueue(new Queue("team/q", null, 0, 1, false, null, null, ofQueue), false));
+        new QueueCommand.PutQueue(
+            new Queue("team/q", null, 0, 1, false, null, null, ofQueue), false));
     create(everyMinute("a"));
     create(everyMinute("team/b"));
     create(everyMinute("team/c").with(JobSchema.QUEUE, "team/q"));

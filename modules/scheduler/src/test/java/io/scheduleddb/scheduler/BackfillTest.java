@@ -14,7 +14,8 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
@@ -50,8 +51,9 @@ class BackfillTest {
   }
 
   private void create(Bounds bounds) {
-    Command.CreateJob job = JobSamples.every("r", MINUTE, LONG_AGO, JobSamples.RECURRING, bounds);
-    simulation.apply(new Command.CreateJob(job.spec(), in(60), null, null));
+    JobCommand.CreateJob job =
+        JobSamples.every("r", MINUTE, LONG_AGO, JobSamples.RECURRING, bounds);
+    simulation.apply(new JobCommand.CreateJob(job.spec(), in(60), null, null));
   }
 
   @AfterEach
@@ -128,8 +130,8 @@ class BackfillTest {
 
   @Test
   void splitsLargeBackfillsAndEnforcesTheLimit() {
-    Command.CreateJob job = JobSamples.every("s", Duration.ofSeconds(1), in(-20_000));
-    simulation.apply(new Command.CreateJob(job.spec(), in(3_600), null, null));
+    JobCommand.CreateJob job = JobSamples.every("s", Duration.ofSeconds(1), in(-20_000));
+    simulation.apply(new JobCommand.CreateJob(job.spec(), in(3_600), null, null));
     Backfill span = span(-20_000, 0, null, false);
     Backfilled all =
         simulation.askServices(services ->
@@ -151,14 +153,14 @@ class BackfillTest {
   void aPauseHoldsABackfillAndACancelEndsIt() {
     backfill(span(-600, 0, null, false));
     simulation.advance(Duration.ofMillis(2_500));
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     advance(20);
     int before = simulation.deliveries().size();
     assertEquals(3, before);
     simulation.resume("r");
     simulation.advance(Duration.ofMillis(2_500));
     assertEquals(6, simulation.deliveries().size());
-    simulation.apply(new Command.CancelJob(new JobId("r"), "enough", List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("r"), "enough", List.of()));
     advance(20);
     assertEquals(6, simulation.deliveries().size());
     assertEquals(
@@ -191,7 +193,7 @@ class BackfillTest {
 
   @Test
   void respectsTheBoundsOfTheSchedule() {
-    simulation.apply(new Command.DeleteJob(new JobId("r")));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("r")));
     create(new Bounds(in(-120), null, 1));
     advance(60);
     assertEquals(new Backfilled(3, 1, null), backfill(span(-600, 61, null, false)));
@@ -212,7 +214,7 @@ class BackfillTest {
     ProblemException later =
         assertThrows(ProblemException.class, () -> backfill(span(-1, 90, null, false)));
     assertTrue(later.getMessage().contains("/to"), later.getMessage());
-    simulation.apply(new Command.CancelJob(new JobId("r"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("r"), null, List.of()));
     assertThrows(ProblemException.class, () -> backfill(span(-1, 0, null, false)));
   }
 }

@@ -9,6 +9,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,23 +37,23 @@ class BatchCreationTest {
     simulation.close();
   }
 
-  private static Command.CreateJob job(String id, String fingerprint) {
-    return new Command.CreateJob(JobSamples.once(id, in(5)).spec(), in(5), fingerprint, null);
+  private static JobCommand.CreateJob job(String id, String fingerprint) {
+    return new JobCommand.CreateJob(JobSamples.once(id, in(5)).spec(), in(5), fingerprint, null);
   }
 
   /// Returns a batch as a client sends it, with an idempotency key for each job.
-  private static Command.CreateJobs keyed(String key, String... ids) {
-    List<Command.CreateJob> jobs =
+  private static JobCommand.CreateJobs keyed(String key, String... ids) {
+    List<JobCommand.CreateJob> jobs =
         IntStream.range(0, ids.length)
             .mapToObj(i ->
-                new Command.CreateJob(
+                new JobCommand.CreateJob(
                     JobSamples.once(ids[i], in(5)).spec(), in(5), "p" + i, key + "\\" + i))
             .toList();
-    return new Command.CreateJobs(jobs, new IdempotencyKey(key, String.join(",", ids)));
+    return new JobCommand.CreateJobs(jobs, new IdempotencyKey(key, String.join(",", ids)));
   }
 
-  private static Command.CreateJobs all(Command.CreateJob... jobs) {
-    return new Command.CreateJobs(List.of(jobs), null);
+  private static JobCommand.CreateJobs all(JobCommand.CreateJob... jobs) {
+    return new JobCommand.CreateJobs(List.of(jobs), null);
   }
 
   private Problem refused(Command command) {
@@ -121,19 +122,19 @@ class BatchCreationTest {
 
   @Test
   void oneKeyCoversAllPartsOfARequest() {
-    assertEquals(new Reply.Done(0), simulation.apply(new Command.UseKey(KEY)));
-    assertEquals(new Reply.Done(0), simulation.apply(new Command.UseKey(KEY)));
+    assertEquals(new Reply.Done(), simulation.apply(new JobCommand.UseKey(KEY)));
+    assertEquals(new Reply.Done(), simulation.apply(new JobCommand.UseKey(KEY)));
     IdempotencyKey other = new IdempotencyKey(KEY.value(), "other");
-    assertEquals(Problem.Kind.KEY_REUSED, refused(new Command.UseKey(other)).kind());
+    assertEquals(Problem.Kind.KEY_REUSED, refused(new JobCommand.UseKey(other)).kind());
   }
 
   @Test
   void aKeyIsForgottenADayAfterItsFirstUse() {
-    simulation.apply(new Command.UseKey(KEY));
+    simulation.apply(new JobCommand.UseKey(KEY));
     simulation.advance(Duration.ofHours(23));
-    simulation.apply(new Command.UseKey(KEY));
+    simulation.apply(new JobCommand.UseKey(KEY));
     simulation.advance(Duration.ofHours(2));
     IdempotencyKey other = new IdempotencyKey(KEY.value(), "other");
-    assertEquals(new Reply.Done(0), simulation.apply(new Command.UseKey(other)));
+    assertEquals(new Reply.Done(), simulation.apply(new JobCommand.UseKey(other)));
   }
 }

@@ -21,8 +21,11 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
@@ -89,7 +92,7 @@ class CalendarTest {
   private void put(Exclusions exclusions) {
     assertInstanceOf(
         Reply.CalendarStored.class,
-        simulation.apply(new Command.PutCalendar(NAME, exclusions, null)));
+        simulation.apply(new CalendarCommand.PutCalendar(NAME, exclusions, null)));
   }
 
   private static JobDraft draft(String id, JobExclusions exclude, long most) {
@@ -184,7 +187,7 @@ class CalendarTest {
   void pausedJobsAreRescheduledToo() {
     put(closed(10, 10_000));
     create("a", 0);
-    simulation.apply(new Command.PauseJob(new JobId("a"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("a"), null, List.of()));
     put(closed());
     simulation.advance(Duration.ofSeconds(12));
     simulation.resume("a");
@@ -209,7 +212,7 @@ class CalendarTest {
     create("a", 3);
     Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     JobSpec spec = like(simulation.job("a").spec(), "b", skip);
-    simulation.apply(new Command.CreateJob(spec, in(10), null, null));
+    simulation.apply(new JobCommand.CreateJob(spec, in(10), null, null));
     simulation.sleep(Duration.ofSeconds(60));
     simulation.advance(Duration.ofSeconds(1));
     put(closed(200, 300));
@@ -240,8 +243,8 @@ class CalendarTest {
     create("a", 0);
     // Index 0 simulates a proposer that hasn't seen the calendar change.
     JobSpec spec = simulation.job("a").spec();
-    Command.CreateJob late =
-        new Command.CreateJob(like(spec, "b", spec.policies()), in(10), null, null);
+    JobCommand.CreateJob late =
+        new JobCommand.CreateJob(like(spec, "b", spec.policies()), in(10), null, null);
     simulation.apply(Envelope.calendarChecked(0, late));
     assertEquals(in(10), simulation.job("b").nextDue());
     simulation.advance(Duration.ofSeconds(2));
@@ -263,7 +266,7 @@ class CalendarTest {
   void aJobSkipsAnInstantCancelledUnderAnEarlierSchedule() {
     put(closed(10, 50));
     create("a", 0);
-    simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     assertEquals(List.of(in(50)), simulation.ledger("a").stream().map(Execution::due).toList());
     put(closed());
     simulation.apply(replace(every(5, 0)));
@@ -276,14 +279,14 @@ class CalendarTest {
     return new Schedule.Every(Duration.ofSeconds(seconds), in(anchor));
   }
 
-  private Command.ReplaceJob replace(Command.CreateJob by) {
-    return new Command.ReplaceJob(by, simulation.now(), List.of(), List.of(), List.of());
+  private JobCommand.ReplaceJob replace(JobCommand.CreateJob by) {
+    return new JobCommand.ReplaceJob(by, simulation.now(), List.of(), List.of(), List.of());
   }
 
   /// Replaces the schedule of job "a", with a first occurrence at 10 s.
-  private Command.ReplaceJob replace(Schedule schedule) {
+  private JobCommand.ReplaceJob replace(Schedule schedule) {
     JobSpec spec = simulation.job("a").spec().with(schedule);
-    return replace(new Command.CreateJob(spec, in(10), null, null));
+    return replace(new JobCommand.CreateJob(spec, in(10), null, null));
   }
 
   private static JobSpec like(JobSpec spec, String id, Policies policies) {
@@ -305,7 +308,7 @@ class CalendarTest {
     put(closed());
     create("a", 0);
     simulation.advance(Duration.ofMillis(8_999));
-    simulation.post(new Command.PutCalendar(NAME, closed(10, 15), null));
+    simulation.post(new CalendarCommand.PutCalendar(NAME, closed(10, 15), null));
     simulation.applyLog();
     simulation.sleep(Duration.ofMillis(10));
     assertEquals(List.of(in(20)), arrivalsAfter(25));
@@ -319,17 +322,18 @@ class CalendarTest {
     JobSpec spec = like(simulation.job("a").spec(), "b", simulation.job("a").spec().policies());
     simulation.apply(
         JobSamples.in(
-            new QueuePlacement("mail", 5, null), new Command.CreateJob(spec, in(10), null, null)));
-    simulation.apply(new Command.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
+            new QueuePlacement("mail", 5, null),
+            new JobCommand.CreateJob(spec, in(10), null, null)));
+    simulation.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
     simulation.receiver = _ -> null;
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(1, simulation.arrivals("b").size());
     simulation.crash();
     simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
-    simulation.apply(new Command.PauseQueue("mail", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
     simulation.advance(Duration.ofSeconds(2));
     put(closed(10, 100));
-    simulation.apply(new Command.PauseQueue("mail", false, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", false, null));
     simulation.advance(Duration.ofSeconds(2));
     assertEquals(2, simulation.arrivals("b").size());
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
@@ -343,11 +347,12 @@ class CalendarTest {
     simulation.receiver = _ -> null;
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(1, simulation.arrivals("a").size());
-    Command.CreateJob uncalled =
-        JobSamples.uncalled(new Command.CreateJob(simulation.job("a").spec(), in(20), null, null));
+    JobCommand.CreateJob uncalled =
+        JobSamples.uncalled(
+            new JobCommand.CreateJob(simulation.job("a").spec(), in(20), null, null));
     simulation.apply(replace(uncalled));
     simulation.crash();
-    simulation.post(new Command.PutCalendar(NAME, closed(10, 15), null));
+    simulation.post(new CalendarCommand.PutCalendar(NAME, closed(10, 15), null));
     simulation.applyLog();
     simulation.advance(Duration.ofSeconds(2));
     assertEquals(1, simulation.arrivals("a").size());
@@ -360,7 +365,7 @@ class CalendarTest {
     for (int i = 0; i < 300; i++) {
       create("j" + i, 0);
     }
-    simulation.apply(new Command.PutCalendar(NAME, closed(10, 30), null));
+    simulation.apply(new CalendarCommand.PutCalendar(NAME, closed(10, 30), null));
     simulation.crash();
     simulation.advance(Duration.ofSeconds(6));
     for (int i = 0; i < 300; i++) {
@@ -384,12 +389,14 @@ class CalendarTest {
     create("a", 0);
     create("b", 0);
     Reply.Refused refused =
-        assertInstanceOf(Reply.Refused.class, simulation.apply(new Command.DeleteCalendar(NAME)));
+        assertInstanceOf(
+            Reply.Refused.class, simulation.apply(new CalendarCommand.DeleteCalendar(NAME)));
     assertEquals(Problem.Kind.CONFLICT, refused.problem().kind());
     assertEquals("calendar \"closed\" is used by 2 jobs: \"a\", \"b\"", refused.problem().detail());
-    simulation.apply(new Command.DeleteJob(new JobId("a")));
-    simulation.apply(new Command.DeleteJob(new JobId("b")));
-    assertInstanceOf(Reply.Deleted.class, simulation.apply(new Command.DeleteCalendar(NAME)));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("a")));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("b")));
+    assertInstanceOf(
+        Reply.Deleted.class, simulation.apply(new CalendarCommand.DeleteCalendar(NAME)));
   }
 
   @Test

@@ -17,6 +17,8 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
@@ -121,13 +123,14 @@ class CallSharingTest {
   @Test
   void aLostCallIsRepeatedWhileOtherOccurrencesWaitForItsKey() {
     Instant past = DUE.minusSeconds(3_600);
-    Command.CreateJob create = JobSamples.every("hangs", Duration.ofHours(2), past);
+    JobCommand.CreateJob create = JobSamples.every("hangs", Duration.ofHours(2), past);
     apply(JobSamples.in(new QueuePlacement(null, 5, "key"), create));
     JobId id = create.spec().id();
-    apply(new Command.BackfillJob(id, List.of(past), null, false, null));
+    apply(new ManualRunCommand.BackfillJob(id, List.of(past), null, false, null));
     SimulatedNode helper = called();
     for (int i = 0; i < 2; i++) {
-      apply(new Command.TriggerJob(id, cluster.now(), Overlap.QUEUE, null, null, List.of()));
+      apply(
+          new ManualRunCommand.TriggerJob(id, cluster.now(), Overlap.QUEUE, null, null, List.of()));
     }
     helper.crash();
     cluster.advance(Duration.ofSeconds(60));
@@ -148,7 +151,7 @@ class CallSharingTest {
   void aCancelReportsAnotherNodesCallAsInFlight() {
     apply(JobSamples.once("hangs", DUE));
     called();
-    Reply reply = apply(new Command.CancelJob(new JobId("hangs"), null, List.of()));
+    Reply reply = apply(new JobCommand.CancelJob(new JobId("hangs"), null, List.of()));
     assertTrue(assertInstanceOf(Reply.Cancelled.class, reply).inFlight());
   }
 
@@ -200,7 +203,7 @@ class CallSharingTest {
     JobDraft draft = JobSamples.draft("job", overdue).with(JobSchema.OVERLAP_POLICY, Overlap.QUEUE);
     cluster.nodes().getFirst().ask(services -> services.jobs().replace(draft, Precondition.none()));
     cluster.advance(Duration.ofSeconds(1));
-    apply(new Command.RedeliverOccurrence(id, DUE, null, null));
+    apply(new ManualRunCommand.RedeliverOccurrence(id, DUE, null, null));
     cluster.advance(Duration.ofSeconds(6));
     assertEquals(3, arrivals.size());
     Arrival lost = arrivals.getLast();

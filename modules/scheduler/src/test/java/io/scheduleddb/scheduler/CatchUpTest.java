@@ -13,7 +13,8 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -154,7 +155,7 @@ class CatchUpTest {
     try (Simulation simulation = afterTheOutage(limits(1024, 128, 1))) {
       simulation.advance(Duration.ofMillis(1_500));
       Instant before = simulation.now();
-      simulation.apply(new Command.CancelJob(new JobId("left300"), null, List.of()));
+      simulation.apply(new JobCommand.CancelJob(new JobId("left300"), null, List.of()));
       simulation.depose();
       simulation.advance(Duration.ofSeconds(500));
       assertEquals(List.of(), simulation.arrivals("left300"));
@@ -191,7 +192,7 @@ class CatchUpTest {
     try (Simulation simulation = new Simulation(directory, 1, limits)) {
       simulation.advance(Duration.ofSeconds(1));
       Quota hourly = new Quota(0, null, new Queue.Rate(1, Duration.ofHours(1)), 0);
-      simulation.apply(new Command.PutNamespace(new NamespaceName("team"), hourly));
+      simulation.apply(new NamespaceCommand.PutNamespace(new NamespaceName("team"), hourly));
       for (int i = 0; i < 100; i++) {
         simulation.apply(JobSamples.once("team/job" + i, in(-60)));
       }
@@ -216,7 +217,7 @@ class CatchUpTest {
     try (Simulation simulation = new Simulation(directory, 1, limits(16, 4, 500))) {
       simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(20));
       simulation.advance(Duration.ofSeconds(1));
-      simulation.apply(new Command.PutNamespace(new NamespaceName("team"), quota));
+      simulation.apply(new NamespaceCommand.PutNamespace(new NamespaceName("team"), quota));
       for (int i = 0; i < 50; i++) {
         simulation.apply(JobSamples.once("team/job" + i, in(-60), "http://host" + i % 10 + "/"));
       }

@@ -9,7 +9,7 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
@@ -55,9 +55,9 @@ class ControlsTableTest {
       simulation.advance(Duration.ofSeconds(1));
       simulation.receiver = delivery -> respond(delivery, simulation.now());
       Instant anchor = Simulation.START.minus(Duration.ofHours(1));
-      Command.CreateJob job =
+      JobCommand.CreateJob job =
           JobSamples.every("job", MINUTE, anchor, JobSamples.RECURRING, Bounds.NONE);
-      simulation.apply(new Command.CreateJob(job.spec(), time("12:01"), null, null));
+      simulation.apply(new JobCommand.CreateJob(job.spec(), time("12:01"), null, null));
       for (String request : asked.equals("–") ? new String[0] : asked.split(", ")) {
         String[] words = request.split(" ");
         simulation.advance(Duration.between(simulation.now(), time(words[0])));

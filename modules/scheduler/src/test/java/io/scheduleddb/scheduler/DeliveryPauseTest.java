@@ -9,7 +9,7 @@ import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.Explanation;
@@ -126,7 +126,7 @@ class DeliveryPauseTest {
   void noCallStartsWhileThePauseIsBeingLogged() {
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
-    simulation.post(new Command.PauseDeliveries(null, null));
+    simulation.post(new PauseCommand.PauseDeliveries(null, null));
     advance(10);
     assertEquals(List.of(), simulation.deliveries());
     resume();

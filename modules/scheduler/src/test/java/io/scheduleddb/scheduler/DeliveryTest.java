@@ -21,6 +21,9 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -260,7 +263,7 @@ class DeliveryTest {
   @Test
   void cancelsAnOccurrenceThatHasNotStarted() {
     simulation.apply(JobSamples.once("a", in(5)));
-    Reply reply = simulation.apply(new Command.CancelJob(new JobId("a"), "no need", List.of()));
+    Reply reply = simulation.apply(new JobCommand.CancelJob(new JobId("a"), "no need", List.of()));
     assertEquals(false, assertInstanceOf(Reply.Cancelled.class, reply).inFlight());
     simulation.advance(Duration.ofSeconds(20));
     assertEquals(List.of(), simulation.arrivals("a"));
@@ -274,7 +277,7 @@ class DeliveryTest {
     simulation.advance(Duration.ofSeconds(20));
     simulation.sleep(Duration.ofSeconds(200));
     simulation.apply(
-        new Command.CancelJob(
+        new JobCommand.CancelJob(
             new JobId("a"), "over", List.of(), List.of(in(10), in(130), in(190), in(250))));
     assertEquals(
         List.of(Outcome.COMPLETED, Outcome.CANCELLED, Outcome.CANCELLED, Outcome.CANCELLED),
@@ -287,7 +290,7 @@ class DeliveryTest {
     simulation.receiver = _ -> new SimulatedCourier.Response(200, SECOND);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(4500));
-    Reply reply = simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
+    Reply reply = simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     assertEquals(true, assertInstanceOf(Reply.Cancelled.class, reply).inFlight());
     simulation.advance(Duration.ofSeconds(5));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
@@ -298,7 +301,7 @@ class DeliveryTest {
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(3999));
     // The cancel is logged before the instant, and applied after it.
-    var reply = simulation.submit(new Command.CancelJob(new JobId("a"), null, List.of()));
+    var reply = simulation.submit(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     simulation.applyLog();
     simulation.sleep(Duration.ofMillis(10));
     simulation.settle();
@@ -312,7 +315,7 @@ class DeliveryTest {
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(5));
     simulation.crash();
-    Reply reply = simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
+    Reply reply = simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     assertEquals(true, assertInstanceOf(Reply.Cancelled.class, reply).inFlight());
     simulation.advance(SECOND);
     assertEquals(1, simulation.arrivals("a").size(), "not called again");
@@ -325,7 +328,7 @@ class DeliveryTest {
     simulation.receiver = _ -> status(500);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(4500));
-    simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     simulation.advance(Duration.ofSeconds(20));
     assertEquals(1, simulation.arrivals("a").size());
     assertEquals(List.of(Outcome.CANCELLED), simulation.outcomes("a"));
@@ -335,21 +338,22 @@ class DeliveryTest {
   void forgetsADeletedJob() {
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofSeconds(3));
-    simulation.apply(new Command.DeleteJob(new JobId("r")));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("r")));
     int before = simulation.deliveries().size();
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(before, simulation.deliveries().size());
-    assertInstanceOf(Reply.Refused.class, simulation.apply(new Command.DeleteJob(new JobId("r"))));
+    assertInstanceOf(
+        Reply.Refused.class, simulation.apply(new JobCommand.DeleteJob(new JobId("r"))));
   }
 
   @Test
   void pausesAndResumes() {
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofMillis(2500));
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(2, simulation.arrivals("r").size());
-    simulation.apply(new Command.ResumeJob(new JobId("r"), in(20)));
+    simulation.apply(new PauseCommand.ResumeJob(new JobId("r"), in(20)));
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(in(20), simulation.arrivals("r").get(2));
     assertEquals(in(21), simulation.arrivals("r").get(3));
@@ -384,7 +388,7 @@ class DeliveryTest {
     simulation.apply(JobSamples.once("later", in(5 + 40 * 86_400)));
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofMillis(10_500));
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     simulation.sleep(Duration.ofDays(29));
     simulation.advance(Duration.ofMinutes(2));
     assertEquals(JobStatus.COMPLETED, simulation.job("done").status());
@@ -407,7 +411,8 @@ class DeliveryTest {
     SlotEntry entry =
         simulation.store().reader().entries(simulation.job("job").number()).getFirst();
     Command late =
-        new Command.SkipOccurrences(entry, fence, List.of(), Outcome.MISSED, "late", null);
+        new OccurrenceCommand.SkipOccurrences(
+            entry, fence, List.of(), Outcome.MISSED, "late", null);
     assertEquals(new Reply.Stale(), simulation.apply(late));
     simulation.advance(Duration.ofSeconds(3));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job"));

@@ -12,7 +12,8 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class EarlyPurgeTest {
   void purgesSuccessesOnlyUnderPressureAndKeepsEverythingElse() {
     simulation.apply(JobSamples.once("done", in(5)));
     simulation.apply(JobSamples.once("cancelled", in(5)));
-    simulation.apply(new Command.CancelJob(new JobId("cancelled"), null, List.of(), List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("cancelled"), null, List.of(), List.of()));
     simulation.apply(JobSamples.once("recent", in(110)));
     simulation.advance(TWO_MINUTES);
     assertTrue(exists("done"));
@@ -63,7 +64,7 @@ class EarlyPurgeTest {
 
   @Test
   void startsWithTheLargestNamespace() {
-    simulation.apply(new Command.PutNamespace(TEAM, Quota.NONE));
+    simulation.apply(new NamespaceCommand.PutNamespace(TEAM, Quota.NONE));
     simulation.apply(JobSamples.once("older", in(1)));
     simulation.apply(JobSamples.once("team/a", in(5)));
     simulation.apply(JobSamples.once("team/b", in(5)));
@@ -78,10 +79,10 @@ class EarlyPurgeTest {
 
   @Test
   void purgesANamespaceAtItsByteQuotaWithoutDiskPressure() {
-    simulation.apply(new Command.PutNamespace(TEAM, Quota.NONE));
+    simulation.apply(new NamespaceCommand.PutNamespace(TEAM, Quota.NONE));
     simulation.apply(JobSamples.once("team/a", in(5)));
     simulation.apply(JobSamples.once("other", in(5)));
-    simulation.apply(new Command.PutNamespace(TEAM, new Quota(0, null, null, 0, 1)));
+    simulation.apply(new NamespaceCommand.PutNamespace(TEAM, new Quota(0, null, null, 0, 1)));
     simulation.advance(TWO_MINUTES);
     assertFalse(exists("team/a"));
     assertTrue(exists("other"));
@@ -97,7 +98,8 @@ class EarlyPurgeTest {
     Reply again = simulation.apply(JobSamples.once("a", in(5)));
     assertEquals(
         Problem.Kind.CONFLICT, assertInstanceOf(Reply.Refused.class, again).problem().kind());
-    assertInstanceOf(Reply.Deleted.class, simulation.apply(new Command.DeleteJob(new JobId("a"))));
+    assertInstanceOf(
+        Reply.Deleted.class, simulation.apply(new JobCommand.DeleteJob(new JobId("a"))));
     assertInstanceOf(Reply.Stored.class, simulation.apply(JobSamples.once("a", in(5))));
 
     assertNotNull(simulation.store().reader().earlyPurge().purgedThrough(new JobId("b")));

@@ -12,7 +12,9 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
@@ -66,7 +68,7 @@ class ExpensiveScheduleTest {
             directory, 1, new Simulation.Limits(Duration.ofSeconds(10), 1024, 128, 500, BUFFERED));
     holdSearches();
     simulation.advance(SECOND);
-    simulation.apply(new Command.PutNamespace(TENANT, Quota.NONE));
+    simulation.apply(new NamespaceCommand.PutNamespace(TENANT, Quota.NONE));
   }
 
   @AfterEach
@@ -87,7 +89,7 @@ class ExpensiveScheduleTest {
   }
 
   private String put(String name, Exclusions exclusions) {
-    Reply reply = simulation.apply(new Command.PutCalendar(name, exclusions, null));
+    Reply reply = simulation.apply(new CalendarCommand.PutCalendar(name, exclusions, null));
     assertInstanceOf(Reply.CalendarStored.class, reply);
     return name;
   }
@@ -107,7 +109,7 @@ class ExpensiveScheduleTest {
             plain.jitter(),
             new JobExclusions(calendars, null),
             plain.placement());
-    Reply reply = simulation.apply(new Command.CreateJob(spec, first, null, null));
+    Reply reply = simulation.apply(new JobCommand.CreateJob(spec, first, null, null));
     assertInstanceOf(Reply.Stored.class, reply);
   }
 
@@ -234,7 +236,7 @@ class ExpensiveScheduleTest {
     store("t/job", DAY, in(5), rareRulesAndDays(4, 899));
     advanceTo(6);
     assertFalse(held.isEmpty());
-    simulation.apply(new Command.DeleteJob(new JobId("t/job")));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("t/job")));
     simulation.settle();
     assertEquals(0, searches());
     assertEquals(0, finishSearches());

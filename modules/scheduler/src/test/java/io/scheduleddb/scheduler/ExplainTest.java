@@ -11,7 +11,9 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -119,19 +121,19 @@ class ExplainTest {
         "The job is paused",
         () -> {
           create();
-          simulation.apply(new Command.PauseJob(JOB, "holidays", List.of()));
+          simulation.apply(new PauseCommand.PauseJob(JOB, "holidays", List.of()));
         });
     all.put(
         "The job was cancelled earlier",
         () -> {
           create();
-          simulation.apply(new Command.CancelJob(JOB, "not needed", List.of()));
+          simulation.apply(new JobCommand.CancelJob(JOB, "not needed", List.of()));
         });
     QueuePlacement mail = new QueuePlacement("mail", 5, null);
     all.put(
         "Its queue is paused",
         () -> {
-          simulation.apply(new Command.PauseQueue("mail", true, "holidays"));
+          simulation.apply(new QueueCommand.PauseQueue("mail", true, "holidays"));
           line(mail, 70);
         });
     all.put(
@@ -156,7 +158,7 @@ class ExplainTest {
   }
 
   private void set(Queue queue) {
-    simulation.apply(new Command.PutQueue(queue, false));
+    simulation.apply(new QueueCommand.PutQueue(queue, false));
   }
 
   /// Adds another job with the same queue or key, whose call takes 25 seconds from 12:00:50.
@@ -215,7 +217,7 @@ class ExplainTest {
 
   @Test
   void reportsAPausedQueueInAdvance() {
-    simulation.apply(new Command.PauseQueue("mail", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
     simulation.apply(
         JobSamples.in(
             new QueuePlacement("mail", 5, null), JobSamples.every("minutely", MINUTE, in(0))));
@@ -290,10 +292,10 @@ class ExplainTest {
   @Test
   void reportsNoRecordForAPastPause() {
     create();
-    simulation.apply(new Command.PauseJob(JOB, null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(JOB, null, List.of()));
     simulation.advance(MINUTE.multipliedBy(2));
     assertExplained(in(120), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.PAUSED);
-    simulation.apply(new Command.ResumeJob(JOB, in(180)));
+    simulation.apply(new PauseCommand.ResumeJob(JOB, in(180)));
     assertExplained(in(120), Verdict.UNKNOWN, Code.SCHEDULE, Code.NO_RECORD);
   }
 

@@ -10,7 +10,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
@@ -116,7 +116,7 @@ class FenceTest {
     simulation.advance(Duration.ofMillis(4_500));
     simulation.confirmed = () -> false;
     simulation.advance(Duration.ofSeconds(1));
-    simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     simulation.confirmed = () -> true;
     simulation.advance(Duration.ofSeconds(5));
     assertEquals(List.of(), simulation.arrivals("a"));
@@ -184,7 +184,7 @@ class FenceTest {
             () -> simulation.scheduler().services().jobs().create(JobSamples.draft("c", in(9))));
     assertEquals(Problem.Kind.CAPACITY, refusal.problem().kind());
     assertEquals(simulation.shortage, refusal.problem().detail());
-    simulation.apply(new Command.CancelJob(new JobId("b"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("b"), null, List.of()));
     simulation.advance(Duration.ofSeconds(5));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
     assertEquals(List.of(Outcome.CANCELLED), simulation.outcomes("b"));

@@ -9,8 +9,9 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,7 +95,7 @@ class HangingHostTest {
   @Test
   void delaysNoRateLimitedQueue() {
     Queue.Rate rate = new Queue.Rate(1, Duration.ofSeconds(1));
-    simulation.apply(new Command.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
+    simulation.apply(new QueueCommand.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
     for (int i = 0; i < 10; i++) {
       simulation.post(
           JobSamples.in(new QueuePlacement("mail", 5, null), JobSamples.once("mail" + i, in(61))));
@@ -117,7 +118,7 @@ class HangingHostTest {
   @Test
   void isNotCalledForJobsCancelledWhileItHangs() {
     for (int i = 0; i < WAITING; i += 2) {
-      simulation.post(new Command.CancelJob(new JobId("h" + i), null, List.of()));
+      simulation.post(new JobCommand.CancelJob(new JobId("h" + i), null, List.of()));
     }
     simulation.applyLog();
     simulation.advance(Duration.ofSeconds(60));

@@ -15,7 +15,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -53,9 +53,9 @@ class JitterTest {
     simulation.close();
   }
 
-  private static Command.CreateJob spread(Command.CreateJob create) {
+  private static JobCommand.CreateJob spread(JobCommand.CreateJob create) {
     JobSpec spec = create.spec();
-    return new Command.CreateJob(
+    return new JobCommand.CreateJob(
         new JobSpec(
             spec.id(),
             spec.schedule(),
@@ -180,7 +180,7 @@ class JitterTest {
   void theOffsetOfAnIdNeverChanges() {
     Schedule once = new Schedule.Once(in(5));
     for (var known : Map.of("a", 28_315L, "order-17", 15_231L, "~", 26_298L).entrySet()) {
-      Command.CreateJob create =
+      JobCommand.CreateJob create =
           JobSamples.create(known.getKey(), once, in(5), JobSamples.ONCE, Bounds.NONE);
       assertEquals(known.getValue(), spread(create).spec().offset().toMillis(), known.getKey());
     }

@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -33,35 +33,35 @@ final class JobSamples {
 
   private JobSamples() {}
 
-  static Command.CreateJob once(String id, Instant due) {
+  static JobCommand.CreateJob once(String id, Instant due) {
     return create(id, new Schedule.Once(due), due, ONCE, Bounds.NONE);
   }
 
-  static Command.CreateJob atMostOnce(String id, Instant due) {
+  static JobCommand.CreateJob atMostOnce(String id, Instant due) {
     return create(id, new Schedule.Once(due), due, AT_MOST_ONCE, Bounds.NONE);
   }
 
-  static Command.CreateJob every(String id, Duration interval, Instant anchor) {
+  static JobCommand.CreateJob every(String id, Duration interval, Instant anchor) {
     return every(id, interval, anchor, RECURRING, Bounds.NONE);
   }
 
-  static Command.CreateJob every(
+  static JobCommand.CreateJob every(
       String id, Duration interval, Instant anchor, Policies policies, Bounds bounds) {
     return create(
         id, new Schedule.Every(interval, anchor), anchor.plus(interval), policies, bounds);
   }
 
   /// Returns a one-time job that calls `url`.
-  static Command.CreateJob once(String id, Instant due, String url) {
+  static JobCommand.CreateJob once(String id, Instant due, String url) {
     return create(id, new Schedule.Once(due), due, ONCE, Bounds.NONE, url);
   }
 
-  static Command.CreateJob create(
+  static JobCommand.CreateJob create(
       String id, Schedule schedule, Instant firstDue, Policies policies, Bounds bounds) {
     return create(id, schedule, firstDue, policies, bounds, "http://receiver.test/" + id);
   }
 
-  private static Command.CreateJob create(
+  private static JobCommand.CreateJob create(
       String id,
       Schedule schedule,
       Instant firstDue,
@@ -75,11 +75,11 @@ final class JobSamples {
     JobSpec spec =
         new JobSpec(
             new JobId(id), schedule, bounds, policies, target, retry, new TreeMap<>(), null);
-    return new Command.CreateJob(spec, firstDue, null, null);
+    return new JobCommand.CreateJob(spec, firstDue, null, null);
   }
 
   /// Returns the job with this queue and concurrency key.
-  static Command.CreateJob in(QueuePlacement placement, Command.CreateJob create) {
+  static JobCommand.CreateJob in(QueuePlacement placement, JobCommand.CreateJob create) {
     JobSpec spec = create.spec();
     JobSpec inLine =
         new JobSpec(
@@ -93,11 +93,11 @@ final class JobSamples {
             spec.jitter(),
             spec.exclude(),
             placement);
-    return new Command.CreateJob(inLine, create.firstDue(), null, null);
+    return new JobCommand.CreateJob(inLine, create.firstDue(), null, null);
   }
 
   /// Returns the job without a webhook URL.
-  static Command.CreateJob uncalled(Command.CreateJob create) {
+  static JobCommand.CreateJob uncalled(JobCommand.CreateJob create) {
     JobSpec spec = create.spec();
     Target before = spec.target();
     Target nobody = new Target.None(null, before.timeout(), Target.Proof.NONE);
@@ -113,7 +113,7 @@ final class JobSamples {
             spec.jitter(),
             spec.exclude(),
             spec.placement());
-    return new Command.CreateJob(uncalled, create.firstDue(), null, null);
+    return new JobCommand.CreateJob(uncalled, create.firstDue(), null, null);
   }
 
   /// Returns the draft of a one-time job.

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 class LimitsTest {
   @TempDir Path directory;
 
-  private static Command.CreateJob at(Command.CreateJob job, String url) {
+  private static JobCommand.CreateJob at(JobCommand.CreateJob job, String url) {
     JobSpec spec = job.spec();
     Target target =
         new Target.Http(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
-    return new Command.CreateJob(
+    return new JobCommand.CreateJob(
         new JobSpec(
             spec.id(),
             spec.schedule(),

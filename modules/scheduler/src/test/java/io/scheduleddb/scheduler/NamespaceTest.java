@@ -19,7 +19,9 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
@@ -358,13 +360,13 @@ class NamespaceTest {
     simulation.askServices(services -> services.namespaces().delete(BILLING, false));
     for (Command late :
         List.of(
-            new Command.PutQueue(Queue.unlimited("billing/mail"), false),
-            new Command.PutSecret("billing/token", "x", in(0)),
-            new Command.PauseQueue("billing/mail", true, null))) {
+            new QueueCommand.PutQueue(Queue.unlimited("billing/mail"), false),
+            new CredentialCommand.PutSecret("billing/token", "x", in(0)),
+            new QueueCommand.PauseQueue("billing/mail", true, null))) {
       assertTrue(simulation.apply(late) instanceof Reply.Refused, late.toString());
     }
     assertTrue(
-        simulation.apply(new Command.PutQueue(Queue.unlimited("mail"), false))
+        simulation.apply(new QueueCommand.PutQueue(Queue.unlimited("mail"), false))
             instanceof Reply.QueueSet);
   }
 

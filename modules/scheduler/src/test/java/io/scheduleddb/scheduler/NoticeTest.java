@@ -16,7 +16,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Streak;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
@@ -155,7 +155,8 @@ class NoticeTest {
     JobNotices ofQueue = new JobNotices(new NoticeRule(ALARMS, 2), null);
     simulation.askServices(services ->
         services.queues().put(new Queue("q", null, 0, 1, false, null, null, ofQueue), null));
-    simulation.apply(new Command.SetDefaultNotices(new JobNotices(new NoticeRule(DONE), null)));
+    simulation.apply(
+        new NoticeCommand.SetDefaultNotices(new JobNotices(new NoticeRule(DONE), null)));
     create(JobSamples.draft("alone", in(5)).with(JobSchema.MAX_ATTEMPTS, 1L));
     create(everyMinute("queued").with(JobSchema.QUEUE, "q"));
     create(
@@ -175,7 +176,8 @@ class NoticeTest {
   @Test
   void aNamespaceDoesNotSeeTheDefaultUrl() {
     failWhile(_ -> true);
-    simulation.apply(new Command.SetDefaultNotices(new JobNotices(new NoticeRule(DONE), null)));
+    simulation.apply(
+        new NoticeCommand.SetDefaultNotices(new JobNotices(new NoticeRule(DONE), null)));
     NamespaceName team = new NamespaceName("team");
     simulation.askServices(services -> services.namespaces().put(team, Quota.NONE));
     Map.of("team/inherits", new NoticeRule(null, 2), "team/own", new NoticeRule(ALARMS))

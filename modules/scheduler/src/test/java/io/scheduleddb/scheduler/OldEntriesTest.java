@@ -8,9 +8,12 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.testkit.store.MemoryJobStore;
@@ -52,9 +55,9 @@ class OldEntriesTest {
     List<Command> commands =
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0)),
-            new Command.AdvanceJob(1, in(10), in(20)),
-            new Command.PauseJob(ID, null, inFlight),
-            new Command.CancelJob(ID, null, inFlight));
+            new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
+            new PauseCommand.PauseJob(ID, null, inFlight),
+            new JobCommand.CancelJob(ID, null, inFlight));
     apply(store, format, commands);
     return store.reader().executions(1, null, 9).reversed().stream()
         .<@Nullable Outcome>map(Execution::outcome)
@@ -69,7 +72,7 @@ class OldEntriesTest {
         format,
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0)),
-            new Command.SkipOccurrences(
+            new OccurrenceCommand.SkipOccurrences(
                 new SlotEntry(Simulation.START.getEpochSecond() / 10 + 1, in(10), 1, in(10), 1),
                 0,
                 List.of(in(20), in(30)),
@@ -95,8 +98,9 @@ class OldEntriesTest {
         format,
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0)),
-            new Command.AdvanceJob(1, in(10), in(20)),
-            new Command.SkipOccurrences(first, 0, List.of(), Outcome.MISSED, null, in(20))));
+            new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
+            new OccurrenceCommand.SkipOccurrences(
+                first, 0, List.of(), Outcome.MISSED, null, in(20))));
     return Objects.requireNonNull(store.reader().job(ID)).occurrences();
   }
 

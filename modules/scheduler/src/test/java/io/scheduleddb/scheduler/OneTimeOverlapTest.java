@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -150,7 +150,7 @@ class OneTimeOverlapTest {
     advanceTo(4);
     replace(5);
     advanceTo(6);
-    simulation.apply(new Command.PauseJob(ID, null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(ID, null, List.of()));
     advanceTo(50);
     simulation.resume("once");
     assertCallsAt(1, 50, 70);

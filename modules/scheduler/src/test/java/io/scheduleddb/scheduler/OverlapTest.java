@@ -14,7 +14,8 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
@@ -163,7 +164,7 @@ class OverlapTest {
     responses(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     advanceTo(100);
     assertEquals(List.of(in(20)), dues());
     assertEquals(Outcome.SKIPPED, outcome(40));
@@ -171,7 +172,7 @@ class OverlapTest {
     simulation.apply(JobSamples.every("c", EVERY, in(100), queue(), Bounds.NONE));
     simulation.receiver = _ -> null;
     advanceTo(145);
-    simulation.apply(new Command.CancelJob(new JobId("c"), "enough", List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("c"), "enough", List.of()));
     Execution only = simulation.ledger("c").getFirst();
     assertEquals(in(140), only.due(), "the call of the one before is under way");
     assertEquals(Outcome.CANCELLED, only.outcome());

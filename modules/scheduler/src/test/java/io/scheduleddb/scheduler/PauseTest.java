@@ -19,8 +19,10 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -161,7 +163,7 @@ class PauseTest {
     pause(null, null);
     advance(30);
     assertEquals(JobStatus.PAUSED, simulation.job("r").status());
-    simulation.apply(new Command.EndPause(new JobId("r"), in(35), null, null));
+    simulation.apply(new PauseCommand.EndPause(new JobId("r"), in(35), null, null));
     assertEquals(JobStatus.PAUSED, simulation.job("r").status(), "that was of an earlier one");
     assertThrows(ProblemException.class, () -> pause(in(10), null));
   }
@@ -171,7 +173,7 @@ class PauseTest {
     for (int i = 0; i < 1_500; i++) {
       simulation.post(JobSamples.once("a" + i, in(100)));
       simulation.post(
-          new Command.PauseJob(new JobId("a" + i), null, List.of(), new Pause(in(10), null)));
+          new PauseCommand.PauseJob(new JobId("a" + i), null, List.of(), new Pause(in(10), null)));
     }
     simulation.advance(Duration.ofMillis(8_700));
     assertEquals(0, simulation.store().reader().counts().get(JobStatus.PAUSED));
@@ -190,8 +192,8 @@ class PauseTest {
 
   @Test
   void aJobWhoseLastOccurrenceWasSkippedCompletesOnResume() {
-    simulation.apply(new Command.PauseQueue("mail", true, null));
-    Command.CreateJob once =
+    simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
+    JobCommand.CreateJob once =
         JobSamples.every("r", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1));
     simulation.apply(JobSamples.in(new QueuePlacement("mail", 5, null), once));
     advance(10);
@@ -203,11 +205,11 @@ class PauseTest {
 
   @Test
   void theMaxAgeDoesNotApplyToAPausesBacklogEvenInAQueue() {
-    simulation.apply(new Command.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
+    simulation.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
     Policies policies =
         new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(20));
     Schedule.Once once = new Schedule.Once(in(10));
-    Command.CreateJob create = JobSamples.create("r", once, in(10), policies, Bounds.NONE);
+    JobCommand.CreateJob create = JobSamples.create("r", once, in(10), policies, Bounds.NONE);
     simulation.apply(JobSamples.in(new QueuePlacement("mail", 5, null), create));
     pause(null, null);
     advance(60);
@@ -232,7 +234,7 @@ class PauseTest {
 
   @Test
   void anOccurrenceDelayedByJitterIsNotMissed() {
-    Command.CreateJob plain = JobSamples.every("r", Duration.ofMinutes(10), in(0));
+    JobCommand.CreateJob plain = JobSamples.every("r", Duration.ofMinutes(10), in(0));
     JobSpec spec = plain.spec();
     JobSpec spread =
         new JobSpec(
@@ -246,7 +248,7 @@ class PauseTest {
             Duration.ofMinutes(5),
             JobExclusions.NOTHING,
             QueuePlacement.NONE);
-    simulation.apply(new Command.CreateJob(spread, in(600), null, null));
+    simulation.apply(new JobCommand.CreateJob(spread, in(600), null, null));
     advance(600);
     pause(null, null);
     advance(1);
@@ -271,7 +273,7 @@ class PauseTest {
       advance(1);
       assertEquals(
           misfire == null ? JobStatus.COMPLETED : JobStatus.FAILED, simulation.job("r").status());
-      simulation.apply(new Command.DeleteJob(new JobId("r")));
+      simulation.apply(new JobCommand.DeleteJob(new JobId("r")));
     }
     assertEquals(1, simulation.deliveries().size());
   }
@@ -296,7 +298,7 @@ class PauseTest {
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
-    simulation.apply(new Command.EndPause(new JobId("r"), null, Misfire.SKIP, null));
+    simulation.apply(new PauseCommand.EndPause(new JobId("r"), null, Misfire.SKIP, null));
     simulation.ask(jobs ->
         jobs.replace(JobSamples.draft("r", Duration.ofSeconds(7), in(0), Bounds.NONE), ANY));
     advance(10);
@@ -320,7 +322,7 @@ class PauseTest {
       assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"), overlap.toString());
       Instant waited = simulation.deliveries().getLast().due();
       assertEquals(anchor.plusSeconds(120), waited, overlap.toString());
-      simulation.apply(new Command.DeleteJob(new JobId("r")));
+      simulation.apply(new JobCommand.DeleteJob(new JobId("r")));
     }
   }
 
@@ -332,8 +334,8 @@ class PauseTest {
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(1_500));
     advance(1);
     // When the second call is due, the log hasn't applied these or the first call's result yet.
-    simulation.post(new Command.PauseJob(new JobId("r"), null, List.of(), null));
-    simulation.post(new Command.EndPause(new JobId("r"), null, null, null));
+    simulation.post(new PauseCommand.PauseJob(new JobId("r"), null, List.of(), null));
+    simulation.post(new PauseCommand.EndPause(new JobId("r"), null, null, null));
     advance(15);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
     assertEquals(List.of(in(10), in(30)), simulation.arrivals("r"));

@@ -17,7 +17,10 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.store.QueueStore.Load;
@@ -52,7 +55,7 @@ class QueueTest {
   }
 
   private void set(Queue queue) {
-    simulation.apply(new Command.PutQueue(queue, false));
+    simulation.apply(new QueueCommand.PutQueue(queue, false));
   }
 
   private static Queue concurrency(int most) {
@@ -60,7 +63,7 @@ class QueueTest {
   }
 
   private void pause(boolean paused) {
-    simulation.apply(new Command.PauseQueue("mail", paused, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", paused, null));
   }
 
   private void create(String id, int second, QueuePlacement placement) {
@@ -128,7 +131,7 @@ class QueueTest {
     simulation.advance(Duration.between(simulation.now(), retry.plusMillis(2)));
     assertEquals(List.of("failing", "busy"), delivered());
     simulation.sleep(Duration.ofMillis(-400));
-    simulation.apply(new Command.PutQueue(concurrency(2), false));
+    simulation.apply(new QueueCommand.PutQueue(concurrency(2), false));
     simulation.advance(Duration.ofSeconds(3));
     assertEquals(3, delivered().size());
     Instant second = simulation.arrivals("failing").getLast();
@@ -200,7 +203,7 @@ class QueueTest {
     set(concurrency(4));
     simulation.advance(SECOND);
     assertEquals(4, simulation.deliveries().size());
-    simulation.apply(new Command.DeleteQueue("mail"));
+    simulation.apply(new QueueCommand.DeleteQueue("mail"));
     simulation.advance(SECOND);
     assertEquals(10, simulation.deliveries().size());
   }
@@ -338,8 +341,8 @@ class QueueTest {
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, once)));
     advanceTo(15);
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
-    simulation.apply(new Command.ResumeJob(new JobId("r"), in(20)));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.ResumeJob(new JobId("r"), in(20)));
     assertEquals(List.of(Outcome.SKIPPED), simulation.outcomes("r"));
     assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
   }
@@ -358,9 +361,9 @@ class QueueTest {
             mail(),
             JobSamples.every("paused", Duration.ofSeconds(10), in(0), policies, Bounds.NONE)));
     advanceTo(15);
-    simulation.apply(new Command.CancelJob(new JobId("cancelled"), "no", List.of()));
-    simulation.apply(new Command.DeleteJob(new JobId("deleted")));
-    simulation.apply(new Command.PauseJob(new JobId("paused"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("cancelled"), "no", List.of()));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("deleted")));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("paused"), null, List.of()));
     assertEquals(new Load(1, 1, in(10)), load());
     advanceTo(60);
     assertEquals(List.of("first", "last"), delivered());
@@ -377,7 +380,7 @@ class QueueTest {
     pause(true);
     advanceTo(12);
     assertEquals(1, load().waiting());
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     simulation.receiver = _ -> new Response(200, SECOND);
     pause(false);
     advanceTo(15);
@@ -416,7 +419,7 @@ class QueueTest {
             .findFirst()
             .orElseThrow();
     assertEquals(
-        new Reply.Done(0), simulation.apply(new Command.LineUp(next, grant.fence(), in(40))));
+        new Reply.Done(), simulation.apply(new QueueCommand.LineUp(next, grant.fence(), in(40))));
     assertEquals(List.of(Outcome.MISSED), simulation.outcomes("r"));
     assertEquals(in(40), simulation.job("r").nextDue());
     assertEquals(3, simulation.job("r").occurrences(), "those of 20, 30 and 40 s");
@@ -434,19 +437,19 @@ class QueueTest {
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, twice)));
     advanceTo(21);
-    simulation.apply(new Command.TriggerJob(id, in(21), null, null, null, List.of()));
+    simulation.apply(new ManualRunCommand.TriggerJob(id, in(21), null, null, null, List.of()));
     advanceTo(34);
     // The pause is logged right after the first call ends, when the second occurrence is too old.
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
     advanceTo(36);
-    simulation.post(new Command.PauseJob(id, null, List.of()));
+    simulation.post(new PauseCommand.PauseJob(id, null, List.of()));
     simulation.settle();
     simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(100);
     assertEquals(
         List.of(Outcome.COMPLETED, Outcome.MISSED, Outcome.COMPLETED), simulation.outcomes("r"));
     assertEquals(JobStatus.PAUSED, simulation.job("r").status());
-    simulation.apply(new Command.EndPause(id, null, null, null));
+    simulation.apply(new PauseCommand.EndPause(id, null, null, null));
     advanceTo(200);
     assertEquals(3, simulation.arrivals("r").size(), "two of the schedule, and the triggered one");
     assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
@@ -455,15 +458,16 @@ class QueueTest {
   @Test
   void aQueuedTriggerWaitsForAnEarlierOccurrenceThatArrivesLater() {
     Policies skip = new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
-    Command.CreateJob job = JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
+    JobCommand.CreateJob job =
+        JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
     JobId id = new JobId("r");
     simulation.apply(JobSamples.in(mail(), job));
-    simulation.apply(new Command.PauseJob(id, null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(id, null, List.of()));
     pause(true);
     advanceTo(11);
-    simulation.apply(new Command.TriggerJob(id, in(11), null, null, null, List.of()));
+    simulation.apply(new ManualRunCommand.TriggerJob(id, in(11), null, null, null, List.of()));
     advanceTo(12);
-    simulation.apply(new Command.EndPause(id, null, Misfire.FIRE_ALL, null));
+    simulation.apply(new PauseCommand.EndPause(id, null, Misfire.FIRE_ALL, null));
     advanceTo(13);
     pause(false);
     advanceTo(19);
@@ -476,11 +480,13 @@ class QueueTest {
   void anOccurrenceIsQueuedWhileATriggerOfItsJobIsApplied() {
     set(concurrency(5));
     Policies skip = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
-    Command.CreateJob job = JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
+    JobCommand.CreateJob job =
+        JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
     simulation.apply(JobSamples.in(mail(), job));
     advanceTo(9);
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
-    simulation.post(new Command.TriggerJob(new JobId("r"), in(9), null, null, null, List.of()));
+    simulation.post(
+        new ManualRunCommand.TriggerJob(new JobId("r"), in(9), null, null, null, List.of()));
     simulation.settle();
     simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(15);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ class QueuesTableTest {
       try (Simulation simulation = new Simulation(place, 1)) {
         simulation.receiver = _ -> new Response(200, Duration.ofSeconds(10));
         simulation.advance(Duration.ofSeconds(1));
-        simulation.apply(new Command.PutQueue(queue(rows.get(i)[1]), false));
+        simulation.apply(new QueueCommand.PutQueue(queue(rows.get(i)[1]), false));
         Matcher job = JOB.matcher(rows.get(i)[2]);
         while (job.find()) {
           simulation.apply(create(job));

@@ -16,7 +16,14 @@ import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.namespace.Quota;
@@ -64,7 +71,7 @@ class QuotaTest {
   }
 
   private void limit(Quota quota) {
-    simulation.apply(new Command.PutNamespace(TEAM, quota));
+    simulation.apply(new NamespaceCommand.PutNamespace(TEAM, quota));
   }
 
   private void limitBytes(long bytes) {
@@ -82,13 +89,13 @@ class QuotaTest {
   }
 
   private static Command calendar(String description) {
-    return new Command.PutCalendar(
+    return new CalendarCommand.PutCalendar(
         "team/days", Exclusions.parse("zone UTC\ndates 2026-06-02"), description);
   }
 
   private static Command key(String id, KeyBinding binding) {
     List<KeySecret> secrets = List.of(new KeySecret("salt", "hash", null));
-    return new Command.CreateKey(
+    return new CredentialCommand.CreateKey(
         new ApiKey(id, id, Set.of(Scope.READ), binding, secrets, in(0), null, null));
   }
 
@@ -99,36 +106,37 @@ class QuotaTest {
   private void storeOneOfEach() {
     simulation.apply(JobSamples.every("team/job", Duration.ofHours(1), in(3_600)));
     simulation.apply(calendar("a description"));
-    simulation.apply(new Command.PutSecret("team/old", "sealed", in(0)));
+    simulation.apply(new CredentialCommand.PutSecret("team/old", "sealed", in(0)));
     simulation.apply(key("old", KeyBinding.NONE.in(TEAM)));
   }
 
   private static List<Command> growing() {
     return List.of(
         JobSamples.once("team/new", in(60)),
-        new Command.CreateJobs(List.of(JobSamples.once("team/new", in(60))), null),
-        new Command.ReplaceJob(
+        new JobCommand.CreateJobs(List.of(JobSamples.once("team/new", in(60))), null),
+        new JobCommand.ReplaceJob(
             JobSamples.once("team/job", in(60), DONE + "x".repeat(500)),
             in(1),
             List.of(),
             List.of(),
             List.of()),
-        new Command.BackfillJob(new JobId("team/job"), List.of(in(-3_600)), null, false, null),
+        new ManualRunCommand.BackfillJob(
+            new JobId("team/job"), List.of(in(-3_600)), null, false, null),
         calendar("a much longer description"),
-        new Command.PutSecret("team/new", "sealed", in(0)),
-        new Command.PutSecret("team/old", "x".repeat(4_000), in(0)),
-        new Command.PutQueue(Queue.unlimited("team/new"), false),
+        new CredentialCommand.PutSecret("team/new", "sealed", in(0)),
+        new CredentialCommand.PutSecret("team/old", "x".repeat(4_000), in(0)),
+        new QueueCommand.PutQueue(Queue.unlimited("team/new"), false),
         key("new", KeyBinding.NONE.in(TEAM)));
   }
 
   private static List<Command> notGrowing() {
     return List.of(
         calendar("shorter"),
-        new Command.PutSecret("team/old", "rotated value", in(60)),
-        new Command.RotateKey("old", new KeySecret("other", "hash", null), in(60)),
-        new Command.PauseQueue("team/mail", true, "receiver is down"),
+        new CredentialCommand.PutSecret("team/old", "rotated value", in(60)),
+        new CredentialCommand.RotateKey("old", new KeySecret("other", "hash", null), in(60)),
+        new QueueCommand.PauseQueue("team/mail", true, "receiver is down"),
         key("operator", KeyBinding.NONE),
-        new Command.DeleteJob(new JobId("team/job")));
+        new JobCommand.DeleteJob(new JobId("team/job")));
   }
 
   @Test
@@ -163,8 +171,9 @@ class QuotaTest {
 
   @Test
   void aJobThatFitsExactlyIsStoredAndItsRequestCanBeRepeated() {
-    Command.CreateJob sample = JobSamples.once("team/a", in(60));
-    Command.CreateJob job = new Command.CreateJob(sample.spec(), sample.firstDue(), "print", null);
+    JobCommand.CreateJob sample = JobSamples.once("team/a", in(60));
+    JobCommand.CreateJob job =
+        new JobCommand.CreateJob(sample.spec(), sample.firstDue(), "print", null);
     limitBytes(StoredSize.of(job.spec()));
 
     assertFalse(isRefused(job));
@@ -178,7 +187,7 @@ class QuotaTest {
       simulation.post(key("k" + i, KeyBinding.NONE.in(TEAM)));
     }
     NamespaceName other = new NamespaceName("other");
-    simulation.apply(new Command.PutNamespace(other, Quota.NONE));
+    simulation.apply(new NamespaceCommand.PutNamespace(other, Quota.NONE));
 
     assertTrue(isRefused(key("more", KeyBinding.NONE.in(TEAM))));
     assertFalse(isRefused(key("others", KeyBinding.NONE.in(other))));
@@ -224,7 +233,7 @@ class QuotaTest {
     simulation.advance(Duration.ofMillis(500));
     int completed = 0;
     for (int i = 0; i < 3; i++) {
-      simulation.apply(new Command.PauseJob(new JobId("team/j" + i), null, List.of()));
+      simulation.apply(new PauseCommand.PauseJob(new JobId("team/j" + i), null, List.of()));
       completed += simulation.arrivals("team/j" + i).size();
     }
     simulation.advance(Duration.ofMinutes(10));
@@ -244,7 +253,7 @@ class QuotaTest {
     createNotifyingJobs();
     assertEverythingIsReportedWithinOneExtraJob();
 
-    simulation.apply(new Command.DeleteJob(new JobId("team/j0")));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("team/j0")));
     assertFalse(
         isRefused(JobSamples.once("team/new", in(9_000))), "the overflow job takes no room");
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +32,8 @@ class RateTest {
   private void play(Queue.Rate rate, int jobs, boolean busy) {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.advance(SECOND);
-      simulation.apply(new Command.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
+      simulation.apply(
+          new QueueCommand.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
       simulation.connecting = Duration.ofMillis(90);
       simulation.logBehavior =
           () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(random.nextInt(15)));

@@ -16,8 +16,9 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -135,9 +136,9 @@ class RedeliveryTest {
     assertEquals(Problem.Kind.CONFLICT, refused("r", in(20)).kind(), "to come");
     assertEquals(Problem.Kind.NOT_FOUND, refused("none", in(10)).kind());
     advance(2);
-    simulation.apply(new Command.CancelJob(new JobId("r"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("r"), null, List.of()));
     assertEquals("job \"r\" is cancelled", refused("r", in(10)).detail());
-    simulation.apply(new Command.DeleteJob(new JobId("r")));
+    simulation.apply(new JobCommand.DeleteJob(new JobId("r")));
     assertEquals(Problem.Kind.NOT_FOUND, refused("r", in(10)).kind());
   }
 
@@ -179,7 +180,7 @@ class RedeliveryTest {
     }
     every(2);
     advance(10);
-    simulation.apply(new Command.CancelJob(new JobId("r"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("r"), null, List.of()));
     advance(3);
     int cancelled = (int) simulation.outcomes("r").stream().filter(Outcome.FAILED::equals).count();
     status = 200;
@@ -231,7 +232,7 @@ class RedeliveryTest {
     every(10);
     advance(12);
     status = 200;
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     redeliver("r", in(10), null);
     advance(20);
     assertEquals(1, simulation.deliveries().size());

@@ -22,7 +22,10 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
@@ -87,7 +90,7 @@ class ReplaceTest {
       simulation.advance(seconds(5));
       assertEquals(List.of(), simulation.deliveries());
       assertEquals(end, simulation.job("r").nextDue());
-      simulation.apply(new Command.DeleteJob(new JobId("r")));
+      simulation.apply(new JobCommand.DeleteJob(new JobId("r")));
     }
   }
 
@@ -112,7 +115,7 @@ class ReplaceTest {
     simulation.crash();
     replace(JobSamples.draft("r", seconds(10), in(0), placement));
     simulation.advance(seconds(1));
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     assertEquals(List.of(), simulation.outcomes("r"));
     simulation.advance(seconds(120));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
@@ -127,15 +130,15 @@ class ReplaceTest {
     replace(JobSamples.draft("r", seconds(10), in(0), mail));
     simulation.advance(seconds(10));
     assertEquals(List.of(in(10)), simulation.arrivals("r"));
-    simulation.apply(new Command.PauseQueue("mail", true, null));
-    simulation.apply(new Command.PauseQueue("sms", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("sms", true, null));
     simulation.crash();
     simulation.advance(seconds(1));
     replace(JobSamples.draft("r", seconds(10), in(0), sms));
     simulation.advance(seconds(1));
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     assertEquals(List.of(), simulation.outcomes("r"));
-    simulation.apply(new Command.PauseQueue("sms", false, null));
+    simulation.apply(new QueueCommand.PauseQueue("sms", false, null));
     simulation.advance(seconds(120));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
@@ -144,11 +147,11 @@ class ReplaceTest {
   /// the future; for the leader, it is due and waiting.
   private void replaceByASlowClock(Overlap overlap, QueuePlacement placement) {
     Policies policies = new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
-    Command.CreateJob faster =
+    JobCommand.CreateJob faster =
         JobSamples.in(placement, JobSamples.every("r", seconds(5), in(0), policies, Bounds.NONE));
     simulation.apply(
-        new Command.ReplaceJob(
-            new Command.CreateJob(faster.spec(), in(20), null, null),
+        new JobCommand.ReplaceJob(
+            new JobCommand.CreateJob(faster.spec(), in(20), null, null),
             in(20).minusMillis(500),
             List.of(),
             List.of(),
@@ -172,11 +175,11 @@ class ReplaceTest {
   void startsAtAnInstantAtWhichTheOldScheduleWaitedForItsQueue() {
     QueuePlacement mail = new QueuePlacement("mail", 5, null);
     replace(JobSamples.draft("r", seconds(10), in(20), mail));
-    simulation.apply(new Command.PauseQueue("mail", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
     simulation.advance(seconds(19));
     replaceByASlowClock(Overlap.ALLOW, mail);
     simulation.advance(seconds(2));
-    simulation.apply(new Command.PauseQueue("mail", false, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", false, null));
     simulation.advance(seconds(5));
     assertEquals(List.of(in(20), in(25)), dues());
   }
@@ -284,11 +287,11 @@ class ReplaceTest {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(Duration.ofMillis(8_500));
     simulation.logBehavior = () -> new LogBehavior(true, true, seconds(2));
-    Command.CreateJob job =
+    JobCommand.CreateJob job =
         JobSamples.every("r", seconds(10), in(3), JobSamples.RECURRING, Bounds.NONE);
     var reply =
         simulation.submit(
-            new Command.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of()));
+            new JobCommand.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of()));
     simulation.advance(seconds(1));
     assertTrue(!reply.isDone());
     assertEquals(List.of(), simulation.deliveries(), "held from the proposal on");
@@ -305,10 +308,10 @@ class ReplaceTest {
     every(5, Misfire.FIRE_LAST);
     simulation.advance(seconds(11));
     simulation.crash();
-    Command.CreateJob job =
+    JobCommand.CreateJob job =
         JobSamples.every("r", seconds(1), in(12), JobSamples.RECURRING, Bounds.NONE);
     Command replace =
-        new Command.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of());
+        new JobCommand.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of());
     assertEquals(new Reply.Stale(), simulation.apply(replace), "that of 15 s is open");
   }
 
@@ -317,9 +320,9 @@ class ReplaceTest {
     every(10, Misfire.FIRE_LAST);
     simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
     simulation.advance(seconds(9));
-    Command.CreateJob job =
+    JobCommand.CreateJob job =
         JobSamples.every("r", seconds(5), in(5), JobSamples.RECURRING, Bounds.NONE);
-    Command slow = new Command.ReplaceJob(job, in(9), List.of(), List.of(), List.of());
+    Command slow = new JobCommand.ReplaceJob(job, in(9), List.of(), List.of(), List.of());
     assertEquals(new Reply.Stale(), simulation.apply(slow), "under way");
     simulation.advance(seconds(6));
     assertEquals(new Reply.Stale(), simulation.apply(slow), "over");
@@ -335,9 +338,9 @@ class ReplaceTest {
     simulation.advance(seconds(22));
     assertEquals(List.of(in(10)), simulation.arrivals("r"));
     Policies allow = new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE);
-    Command.CreateJob job = JobSamples.every("r", seconds(10), in(0), allow, Bounds.NONE);
+    JobCommand.CreateJob job = JobSamples.every("r", seconds(10), in(0), allow, Bounds.NONE);
     simulation.apply(
-        new Command.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of()));
+        new JobCommand.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of()));
     simulation.advance(seconds(1));
     assertEquals(List.of(in(10), in(23).plusMillis(1)), simulation.arrivals("r"));
   }
@@ -384,7 +387,7 @@ class ReplaceTest {
   @Test
   void aPausedJobStaysPausedAndResumesByItsNewSchedule() {
     every(10, Misfire.FIRE_LAST);
-    simulation.apply(new Command.PauseJob(new JobId("r"), "wait", List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), "wait", List.of()));
     Job after = replace(7, 0);
     assertEquals(JobStatus.PAUSED, after.status());
     assertEquals("wait", after.reason());
@@ -437,8 +440,9 @@ class ReplaceTest {
     simulation.apply(JobSamples.once("last", in(4)));
     simulation.advance(seconds(4));
     for (String id : moved) {
-      Command.CreateJob elsewhere = JobSamples.once(id, in(3), "http://" + id + ".test/");
-      simulation.apply(new Command.ReplaceJob(elsewhere, in(5), List.of(), List.of(), List.of()));
+      JobCommand.CreateJob elsewhere = JobSamples.once(id, in(3), "http://" + id + ".test/");
+      simulation.apply(
+          new JobCommand.ReplaceJob(elsewhere, in(5), List.of(), List.of(), List.of()));
     }
     simulation.advance(seconds(20));
     assertEquals(
@@ -486,7 +490,7 @@ class ReplaceTest {
   void changesOnlyTheRevisionThatIsExpected() {
     simulation.apply(JobSamples.once("a", in(5)));
     JobId id = new JobId("a");
-    Command.PauseJob pause = new Command.PauseJob(id, null, List.of());
+    PauseCommand.PauseJob pause = new PauseCommand.PauseJob(id, null, List.of());
     Reply refused = simulation.apply(Envelope.conditional(id, new Precondition.Revision(2), pause));
     assertEquals(
         "job \"a\" has revision 1, not 2",
@@ -498,7 +502,7 @@ class ReplaceTest {
             Envelope.conditional(
                 new JobId("b"),
                 new Precondition.Revision(1),
-                new Command.DeleteJob(new JobId("b"))));
+                new JobCommand.DeleteJob(new JobId("b"))));
     assertEquals(
         Problem.Kind.NOT_FOUND, assertInstanceOf(Reply.Refused.class, gone).problem().kind());
   }

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
@@ -43,7 +45,8 @@ class RescheduleTest {
   }
 
   private Reply reschedule(@Nullable Instant expected, @Nullable Instant next) {
-    return simulation.apply(new Command.RescheduleJob(new JobId("r"), expected, next, List.of()));
+    return simulation.apply(
+        new CalendarCommand.RescheduleJob(new JobId("r"), expected, next, List.of()));
   }
 
   private void assertStale(@Nullable Instant expected, @Nullable Instant next) {
@@ -93,7 +96,7 @@ class RescheduleTest {
 
   @Test
   void movesAPausedJobWithoutStartingIt() {
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     assertDone(in(10), in(40));
     assertDone(in(40), in(20));
     assertDone(in(20), null);
@@ -119,11 +122,12 @@ class RescheduleTest {
         JobSamples.every("last", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1)));
     JobId last = new JobId("last");
     simulation.advance(Duration.ofSeconds(11));
-    simulation.apply(new Command.PauseJob(last, null, List.of(in(10)), new Pause(in(35), null)));
+    simulation.apply(
+        new PauseCommand.PauseJob(last, null, List.of(in(10)), new Pause(in(35), null)));
     simulation.advance(Duration.ofSeconds(4));
     assertEquals(JobStatus.COMPLETED, simulation.job("last").status());
     simulation.crash();
-    simulation.apply(new Command.RescheduleJob(last, null, in(40), List.of()));
+    simulation.apply(new CalendarCommand.RescheduleJob(last, null, in(40), List.of()));
     assertEquals(JobStatus.PAUSED, simulation.job("last").status());
     simulation.advance(Duration.ofSeconds(22));
     assertEquals(JobStatus.PENDING, simulation.job("last").status(), "its pause ends all the same");
@@ -133,7 +137,8 @@ class RescheduleTest {
 
   @Test
   void doesNotMoveOntoAnotherOccurrence() {
-    simulation.apply(new Command.TriggerJob(new JobId("r"), in(5), null, null, null, List.of()));
+    simulation.apply(
+        new ManualRunCommand.TriggerJob(new JobId("r"), in(5), null, null, null, List.of()));
     assertStale(in(10), in(5));
     simulation.advance(Duration.ofSeconds(12));
     assertEquals(List.of(in(5), in(10)), simulation.arrivals("r"));
@@ -144,7 +149,8 @@ class RescheduleTest {
     simulation.advance(Duration.ofMillis(8_999));
     // Logged before the instant, and applied after it.
     var reply =
-        simulation.submit(new Command.RescheduleJob(new JobId("r"), in(10), in(40), List.of()));
+        simulation.submit(
+            new CalendarCommand.RescheduleJob(new JobId("r"), in(10), in(40), List.of()));
     simulation.applyLog();
     simulation.sleep(Duration.ofMillis(10));
     simulation.settle();

@@ -12,8 +12,10 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.store.JobStore;
@@ -174,9 +176,9 @@ class RestorationTest {
   @Test
   void aQueuedAtMostOnceOccurrenceIsNotRepeated() throws Exception {
     slowly();
-    old.apply(new Command.PutQueue(new Queue("mail", null, 1, 1, false, null), true));
+    old.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), true));
     Queue.Rate rate = new Queue.Rate(4, Duration.ofMinutes(1));
-    old.apply(new Command.PutQueue(new Queue("sms", rate, 0, 1, false, null), true));
+    old.apply(new QueueCommand.PutQueue(new Queue("sms", rate, 0, 1, false, null), true));
     for (String job : List.of("a", "b", "c")) {
       old.apply(
           JobSamples.in(
@@ -205,7 +207,7 @@ class RestorationTest {
     assertEquals(3, old.deliveries().size());
     slowly();
     List<Instant> dues = List.of(in(3), in(6), in(9));
-    old.apply(new Command.BackfillJob(new JobId("r"), dues, null, true, null));
+    old.apply(new ManualRunCommand.BackfillJob(new JobId("r"), dues, null, true, null));
     backUpAndLose();
     assertEquals(6, old.deliveries().size());
     return dues;
@@ -270,9 +272,10 @@ class RestorationTest {
     backUpAndLose();
     try (Simulation restored = restored()) {
       Reply meanwhile =
-          restored.apply(new Command.CancelJob(new JobId("meanwhile"), null, List.of(), List.of()));
+          restored.apply(
+              new JobCommand.CancelJob(new JobId("meanwhile"), null, List.of(), List.of()));
       Reply later =
-          restored.apply(new Command.CancelJob(new JobId("later"), null, List.of(), List.of()));
+          restored.apply(new JobCommand.CancelJob(new JobId("later"), null, List.of(), List.of()));
       assertTrue(meanwhile.toString().contains("inFlight=true"), meanwhile.toString());
       assertTrue(later.toString().contains("inFlight=false"), later.toString());
       restored.advance(Duration.ofSeconds(400));

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.scheduler.RestoreForecast.Group;
 import io.scheduleddb.scheduler.RestoreForecast.Kind;
@@ -72,7 +73,7 @@ class RestoreForecastTest {
     try (Simulation cluster = Simulation.resumed(directory, restored, NOW)) {
       cluster.advance(Duration.ofSeconds(15));
       assertEquals(List.of(), cluster.deliveries());
-      cluster.apply(new Command.ResumeDeliveries());
+      cluster.apply(new PauseCommand.ResumeDeliveries());
       cluster.advance(Duration.ofSeconds(5));
       assertEquals(
           List.of("all", "all", "all", "all", "all", "last", "overdue", "retrying"),

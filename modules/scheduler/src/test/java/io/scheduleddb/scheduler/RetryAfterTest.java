@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
@@ -96,7 +96,7 @@ class RetryAfterTest {
     advanceTo(20);
     var queues = simulation.store().reader().queues();
     assertEquals(in(3_610), queues.load("mail").heldUntil());
-    simulation.apply(new Command.PauseQueue("mail", false, null));
+    simulation.apply(new QueueCommand.PauseQueue("mail", false, null));
     advanceTo(21);
     assertEquals(1, simulation.arrivals("second").size());
     assertEquals(null, queues.load("mail").heldUntil());

@@ -15,9 +15,11 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,7 +152,7 @@ class RetryNowTest {
     simulation.advance(Duration.between(simulation.now(), due.minusMillis(100)));
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(3));
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(500));
-    simulation.post(new Command.RetryJob(new JobId("a"), null, List.of()));
+    simulation.post(new ManualRunCommand.RetryJob(new JobId("a"), null, List.of()));
     advance(60);
     assertEquals(List.of(1, 2), attempts());
   }
@@ -171,13 +173,13 @@ class RetryNowTest {
     simulation.receiver = _ -> new Response(500, Duration.ofMillis(3), Duration.ofMinutes(30));
     simulation.apply(JobSamples.in(new QueuePlacement("q", 0, "key"), JobSamples.once("a", in(1))));
     advance(20);
-    simulation.apply(new Command.PauseQueue("q", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("q", true, null));
     retry(null);
     advance(20);
     retry(null);
     assertEquals(List.of(1), attempts());
     assertEquals(in(20).plusMillis(1), Objects.requireNonNull(pending()).nextAttemptAt());
-    simulation.apply(new Command.PauseQueue("q", false, null));
+    simulation.apply(new QueueCommand.PauseQueue("q", false, null));
     advance(1);
     assertEquals(List.of(1, 2), attempts());
   }
@@ -185,7 +187,7 @@ class RetryNowTest {
   @Test
   void aPausedJobIsRetriedAndStaysPaused() {
     failOnce();
-    simulation.apply(new Command.PauseJob(new JobId("a"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("a"), null, List.of()));
     retry(null);
     advance(1);
     assertEquals(List.of(1, 2), attempts());

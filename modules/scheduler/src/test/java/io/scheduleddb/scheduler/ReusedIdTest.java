@@ -10,7 +10,8 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
@@ -52,7 +53,7 @@ class ReusedIdTest {
   /// The two commands reach the log after the next request has read the job, and before its
   /// command.
   private void recreateDuringTheNextRequest() {
-    simulation.post(new Command.DeleteJob(ID));
+    simulation.post(new JobCommand.DeleteJob(ID));
     simulation.post(JobSamples.every("r", Duration.ofHours(1), in(7)));
   }
 
@@ -97,7 +98,7 @@ class ReusedIdTest {
 
   @Test
   void aBulkActionSkipsAJobThatNoLongerMatches() {
-    simulation.apply(new Command.PauseJob(ID, null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(ID, null, List.of()));
     JobFilter paused = new JobFilter(Set.of(JobStatus.PAUSED), null, Map.of());
     SelectedJob selected = SelectedJob.of(simulation.job("r"), paused);
     simulation.resume("r");
@@ -112,7 +113,7 @@ class ReusedIdTest {
   @Test
   void aBulkActionReachesAJobThatChangedAndStillMatches() {
     SelectedJob selected = SelectedJob.of(simulation.job("r"), JobFilter.ALL);
-    simulation.apply(new Command.PauseJob(ID, null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(ID, null, List.of()));
 
     simulation.askServices(services -> delete(selected, services));
     assertNull(simulation.store().reader().job(ID));

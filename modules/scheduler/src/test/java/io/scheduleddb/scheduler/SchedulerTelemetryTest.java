@@ -3,8 +3,11 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.JobService.Backlog;
 import io.scheduleddb.api.store.Capacity;
@@ -87,21 +90,23 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
 
   @Test
   void reportsOnlyGrantsToThisNode() {
-    apply(new Command.GrantSlot(5, 1, List.of("node-2")));
+    apply(new SlotCommand.GrantSlot(5, 1, List.of("node-2")));
     assertEquals(0, granted);
-    apply(new Command.GrantSlot(6, 1, List.of("node-1")));
-    apply(new Command.GrantSlot(6, 1, List.of("node-1")));
+    apply(new SlotCommand.GrantSlot(6, 1, List.of("node-1")));
+    apply(new SlotCommand.GrantSlot(6, 1, List.of("node-1")));
     assertEquals(1, granted, "the second is stale");
-    apply(new Command.GrantSlot(6, 2, List.of("node-1")));
+    apply(new SlotCommand.GrantSlot(6, 2, List.of("node-1")));
     assertEquals(2, granted);
   }
 
   @Test
   void reportsPurgedJobs() {
     apply(JobSamples.once("a", now.plusSeconds(5)), JobSamples.once("b", now.plusSeconds(5)));
-    apply(new Command.CancelJob(JobSamples.once("a", now).spec().id(), null, List.of(), List.of()));
+    apply(
+        new JobCommand.CancelJob(
+            JobSamples.once("a", now).spec().id(), null, List.of(), List.of()));
     now = now.plus(Duration.ofDays(40));
-    apply(new Command.PurgeHistory(now, now, 100, null));
+    apply(new HistoryCommand.PurgeHistory(now, now, 100, null));
     assertEquals(1, purged);
   }
 

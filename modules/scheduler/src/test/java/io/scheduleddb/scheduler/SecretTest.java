@@ -14,6 +14,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -243,7 +244,8 @@ class SecretTest {
   @Test
   void twoConcurrentCopiesOfARotationKeepThePreviousValue() {
     put("signing", "old", null);
-    Command rotation = new Command.PutSecret("signing", CIPHER.seal("signing", "new"), in(3_600));
+    Command rotation =
+        new CredentialCommand.PutSecret("signing", CIPHER.seal("signing", "new"), in(3_600));
     simulation.apply(rotation);
     simulation.apply(rotation);
     assertEquals(List.of("new", "old"), signaturesAt(20));
@@ -263,7 +265,8 @@ class SecretTest {
   @Test
   void aValueThatChangesWhileItIsStoredAgainIsNotMistakenForTheSame() {
     put("signing", "old", null);
-    simulation.post(new Command.PutSecret("signing", CIPHER.seal("signing", "other"), in(0)));
+    simulation.post(
+        new CredentialCommand.PutSecret("signing", CIPHER.seal("signing", "other"), in(0)));
     put("signing", "old", HOUR);
     assertEquals(List.of("old", "other"), signaturesAt(20));
   }

@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
@@ -130,8 +130,8 @@ class StallTest {
           JobSamples.every(
               "r", Duration.ofSeconds(5), in(1), JobSamples.RECURRING, new Bounds(null, null, 1)));
       simulation.advance(Duration.ofSeconds(6));
-      simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
-      simulation.apply(new Command.ResumeJob(new JobId("r"), in(11)));
+      simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+      simulation.apply(new PauseCommand.ResumeJob(new JobId("r"), in(11)));
       simulation.advance(Duration.ofSeconds(20));
       assertEquals(1, simulation.arrivals("r").size());
       assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
@@ -143,8 +143,8 @@ class StallTest {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(5), in(1)));
       simulation.advance(Duration.ofSeconds(6));
-      simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
-      simulation.apply(new Command.ResumeJob(new JobId("r"), in(6)));
+      simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+      simulation.apply(new PauseCommand.ResumeJob(new JobId("r"), in(6)));
       simulation.advance(Duration.ofSeconds(7));
       assertEquals(List.of(in(6), in(11)), simulation.arrivals("r"));
     }

@@ -17,7 +17,11 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.TestClock.Move;
@@ -122,7 +126,7 @@ class SteppedSchedulerTest {
     }
   }
 
-  private static Command.CreateJob hourly(String id, Misfire misfire) {
+  private static JobCommand.CreateJob hourly(String id, Misfire misfire) {
     var policies = new Policies(misfire, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE);
     return JobSamples.every(id, HOUR, START, policies, Bounds.NONE);
   }
@@ -183,7 +187,7 @@ class SteppedSchedulerTest {
   @Test
   void aQueueReleasesCallsAtItsRate() {
     Queue.Rate rate = new Queue.Rate(1, Duration.ofMinutes(1));
-    apply(new Command.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
+    apply(new QueueCommand.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
     for (int i = 0; i < 5; i++) {
       apply(JobSamples.in(new QueuePlacement("mail", 5, null), JobSamples.once("m" + i, START)));
     }
@@ -195,7 +199,7 @@ class SteppedSchedulerTest {
   @Test
   void aJobWithAKeyIsDeliveredAtItsInstant() {
     for (int i = 0; i < 3; i++) {
-      Command.CreateJob job = JobSamples.once("k" + i, START.plus(HOUR));
+      JobCommand.CreateJob job = JobSamples.once("k" + i, START.plus(HOUR));
       apply(JobSamples.in(new QueuePlacement(null, 5, "customer-7"), job));
     }
     assertEquals(new Moved(START.plus(HOUR), 3), advance(HOUR));
@@ -206,7 +210,8 @@ class SteppedSchedulerTest {
   void aTriggerIsDeliveredImmediately() {
     apply(JobSamples.every("report", DAY, START));
     for (int i = 0; i < 5; i++) {
-      apply(new Command.TriggerJob(new JobId("report"), START, null, null, null, List.of()));
+      apply(
+          new ManualRunCommand.TriggerJob(new JobId("report"), START, null, null, null, List.of()));
     }
     assertEquals(5, calls.size());
     assertEquals(new Moved(START.plus(DAY), 1), advance(DAY));
@@ -217,8 +222,8 @@ class SteppedSchedulerTest {
     apply(hourly("all", Misfire.FIRE_ALL), hourly("last", Misfire.FIRE_LAST));
     Pause pause = new Pause(START.plus(Duration.ofMinutes(330)), null);
     apply(
-        new Command.PauseJob(new JobId("all"), null, List.of(), pause),
-        new Command.PauseJob(new JobId("last"), null, List.of(), pause));
+        new PauseCommand.PauseJob(new JobId("all"), null, List.of(), pause),
+        new PauseCommand.PauseJob(new JobId("last"), null, List.of(), pause));
     advance(Duration.ofHours(6));
     long all = calls.stream().filter(call -> call.startsWith("all")).count();
     assertEquals(List.of("all PT6H", "last PT6H"), calls.subList(calls.size() - 2, calls.size()));

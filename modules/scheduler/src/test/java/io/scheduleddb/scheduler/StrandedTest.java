@@ -14,7 +14,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -138,7 +138,7 @@ class StrandedTest {
   void aCancelNeedsNoZone() {
     minutely("job", JobSamples.RECURRING);
     MovingZone.forget();
-    simulation.apply(new Command.CancelJob(new JobId("job"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("job"), null, List.of()));
     assertEquals(List.of(Outcome.CANCELLED), simulation.outcomes("job"));
     var scheduling = simulation.scheduler().services().jobs();
     assertEquals(JobStatus.CANCELLED, scheduling.job(new JobId("job"), Consistency.LOCAL).status());

@@ -17,8 +17,12 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -192,9 +196,9 @@ class TakeoverTest {
     advanceTo(three, 9_950);
     overthrow(three);
     three.advance(Duration.ofMillis(100));
-    Reply soon = apply(three, new Command.CancelJob(new JobId("soon"), null, List.of()));
+    Reply soon = apply(three, new JobCommand.CancelJob(new JobId("soon"), null, List.of()));
     assertTrue(assertInstanceOf(Reply.Cancelled.class, soon).inFlight());
-    Reply later = apply(three, new Command.CancelJob(new JobId("later"), null, List.of()));
+    Reply later = apply(three, new JobCommand.CancelJob(new JobId("later"), null, List.of()));
     assertTrue(!assertInstanceOf(Reply.Cancelled.class, later).inFlight());
     three.advance(Duration.ofSeconds(10));
     assertEquals(List.of(new Arrival("n1", "soon", in(10_800))), arrivals("soon"));
@@ -245,9 +249,10 @@ class TakeoverTest {
     overthrow(three);
     three.advance(Duration.ofSeconds(4));
     Command skip =
-        new Command.SkipOccurrences(entry, old.fence(), List.of(), Outcome.MISSED, null, null);
+        new OccurrenceCommand.SkipOccurrences(
+            entry, old.fence(), List.of(), Outcome.MISSED, null, null);
     assertEquals(new Reply.Stale(), apply(three, skip));
-    Command grant = new Command.GrantSlot(old.slot() + 5, old.epoch(), old.owners());
+    Command grant = new SlotCommand.GrantSlot(old.slot() + 5, old.epoch(), old.owners());
     assertEquals(new Reply.Stale(), apply(three, grant));
     three.advance(Duration.ofSeconds(5));
     assertEquals(List.of(new Arrival("n2", "job", in(15_000))), arrivals);
@@ -260,10 +265,10 @@ class TakeoverTest {
     advanceTo(three, 9_000);
     Grant grant = three.nodes().getLast().reader().grants().getLast();
     SlotEntry entry = new SlotEntry(grant.slot(), in(14_000), 1, in(14_000), 1);
-    apply(three, new Command.AdvanceJob(1, in(14_000), in(16_000)));
+    apply(three, new OccurrenceCommand.AdvanceJob(1, in(14_000), in(16_000)));
     apply(
         three,
-        new Command.SkipOccurrences(
+        new OccurrenceCommand.SkipOccurrences(
             entry, grant.fence(), List.of(in(16_000)), Outcome.MISSED, null, in(18_000)));
     advanceTo(three, 17_000);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.MISSED), outcomes(three, "job"));
@@ -312,13 +317,13 @@ class TakeoverTest {
     advanceTo(three, 10_950);
     overthrow(three);
     three.advance(Duration.ofMillis(100));
-    Command.CreateJob slower =
+    JobCommand.CreateJob slower =
         JobSamples.every(
             "job", Duration.ofSeconds(5), in(5_000), JobSamples.RECURRING, Bounds.NONE);
     Instant from = three.now();
     Command replace =
-        new Command.ReplaceJob(
-            new Command.CreateJob(slower.spec(), in(15_000), null, null),
+        new JobCommand.ReplaceJob(
+            new JobCommand.CreateJob(slower.spec(), in(15_000), null, null),
             from,
             List.of(),
             List.of(),
@@ -345,7 +350,8 @@ class TakeoverTest {
     overthrow(three);
     three.advance(Duration.ofMillis(100));
     Instant at = three.now();
-    Command trigger = new Command.TriggerJob(new JobId("job"), at, null, null, null, List.of());
+    Command trigger =
+        new ManualRunCommand.TriggerJob(new JobId("job"), at, null, null, null, List.of());
     assertInstanceOf(Reply.Placed.class, apply(three, trigger));
     three.advance(Duration.ofSeconds(10));
     assertEquals(List.of("n2"), arrivals("job").stream().map(Arrival::node).toList());

@@ -16,8 +16,10 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
@@ -126,7 +128,7 @@ class TriggerTest {
   void isNotSkippedWhenItMayHaveBeenCalled() {
     simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
     every(10, Overlap.SKIP);
-    simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     simulation.advance(seconds(10));
     Instant triggered = trigger("r", null).due();
     simulation.advance(seconds(1));
@@ -193,7 +195,7 @@ class TriggerTest {
     every(10, Overlap.SKIP);
     simulation.apply(JobSamples.once("a", in(100)));
     for (String id : List.of("r", "a")) {
-      simulation.apply(new Command.PauseJob(new JobId(id), null, List.of()));
+      simulation.apply(new PauseCommand.PauseJob(new JobId(id), null, List.of()));
       trigger(id, null);
     }
     simulation.advance(seconds(30));
@@ -210,7 +212,7 @@ class TriggerTest {
   @Test
   void aCancelledJobCannotBeTriggered() {
     simulation.apply(JobSamples.once("a", in(100)));
-    simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
     ProblemException refusal = assertThrows(ProblemException.class, () -> trigger("a", null));
     assertEquals(Problem.Kind.CONFLICT, refusal.problem().kind());
     assertThrows(ProblemException.class, () -> trigger("none", null));
@@ -221,7 +223,7 @@ class TriggerTest {
     simulation.confirmed = () -> false;
     every(10, Overlap.SKIP);
     trigger("r", null);
-    simulation.apply(new Command.CancelJob(new JobId("r"), "no", List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("r"), "no", List.of()));
     simulation.confirmed = () -> true;
     simulation.advance(seconds(20));
     assertEquals(List.of(), simulation.deliveries());
@@ -235,13 +237,13 @@ class TriggerTest {
   void aRepeatedRequestIsAppliedOnce() {
     every(10, Overlap.ALLOW);
     IdempotencyKey key = new IdempotencyKey("k", "print");
-    Command.TriggerJob trigger =
-        new Command.TriggerJob(new JobId("r"), at(1_500), null, null, key, List.of());
+    ManualRunCommand.TriggerJob trigger =
+        new ManualRunCommand.TriggerJob(new JobId("r"), at(1_500), null, null, key, List.of());
     Reply first = simulation.apply(trigger);
     simulation.advance(seconds(3));
     Reply again =
         simulation.apply(
-            new Command.TriggerJob(new JobId("r"), at(4_500), null, null, key, List.of()));
+            new ManualRunCommand.TriggerJob(new JobId("r"), at(4_500), null, null, key, List.of()));
     assertEquals(
         assertInstanceOf(Reply.Placed.class, first).due(),
         assertInstanceOf(Reply.Placed.class, again).due());
@@ -250,7 +252,8 @@ class TriggerTest {
     IdempotencyKey other = new IdempotencyKey("k", "other");
     Reply reused =
         simulation.apply(
-            new Command.TriggerJob(new JobId("r"), at(4_500), null, null, other, List.of()));
+            new ManualRunCommand.TriggerJob(
+                new JobId("r"), at(4_500), null, null, other, List.of()));
     assertEquals(
         Problem.Kind.KEY_REUSED, assertInstanceOf(Reply.Refused.class, reused).problem().kind());
   }

@@ -9,8 +9,10 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.Explanation;
@@ -85,7 +87,7 @@ class UncalledTest {
     simulation.ask(jobs -> jobs.trigger(id, null, "now", null, Precondition.none()));
     advanceTo(12);
     assertEquals(List.of(in(1), in(10)), dues("r"));
-    simulation.apply(new Command.RedeliverOccurrence(id, in(10), null, null));
+    simulation.apply(new ManualRunCommand.RedeliverOccurrence(id, in(10), null, null));
     advanceTo(13);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("r"));
     Explanation why =
@@ -102,9 +104,9 @@ class UncalledTest {
   @Test
   void anAtMostOnceCallIsNotRepeatedAfterItsJobWasQueuedWithoutAUrl() {
     simulation.receiver = _ -> null;
-    Command.CreateJob job = JobSamples.atMostOnce("a", in(10));
+    JobCommand.CreateJob job = JobSamples.atMostOnce("a", in(10));
     simulation.apply(job);
-    simulation.apply(new Command.PauseQueue("held", true, null));
+    simulation.apply(new QueueCommand.PauseQueue("held", true, null));
     advanceTo(11);
     replace(JobSamples.in(new QueuePlacement("held", 5, null), JobSamples.uncalled(job)));
     simulation.crash();
@@ -115,8 +117,8 @@ class UncalledTest {
     assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("a"));
   }
 
-  private void replace(Command.CreateJob job) {
+  private void replace(JobCommand.CreateJob job) {
     simulation.apply(
-        new Command.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of()));
+        new JobCommand.ReplaceJob(job, simulation.now(), List.of(), List.of(), List.of()));
   }
 }

@@ -10,7 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ZoneData;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
@@ -115,7 +116,7 @@ class ZoneImpactTest {
   @Test
   void skipsAJobThatHasChangedInTheMeantime() {
     MovingZone.set(3);
-    simulation.post(new Command.PauseJob(new JobId("first"), "wait", List.of()));
+    simulation.post(new PauseCommand.PauseJob(new JobId("first"), "wait", List.of()));
     ZoneImpact applied = simulation.askServices(services -> services.insight().applyZones(0, 10));
     assertEquals(List.of("first", "second"), ids(applied));
     assertEquals(List.of(false, true), applied.jobs().stream().map(Affected::moved).toList());
@@ -144,8 +145,8 @@ class ZoneImpactTest {
 
   @Test
   void omitsPausedAndFinishedJobs() {
-    simulation.apply(new Command.PauseJob(new JobId("first"), null, List.of()));
-    simulation.apply(new Command.CancelJob(new JobId("second"), null, List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("first"), null, List.of()));
+    simulation.apply(new JobCommand.CancelJob(new JobId("second"), null, List.of()));
     MovingZone.set(3);
     assertEquals(List.of(), look(0, 10).jobs());
   }

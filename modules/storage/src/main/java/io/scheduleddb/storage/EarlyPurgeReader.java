@@ -2,7 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command.Recorded;
+import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
 import java.time.Instant;

@@ -10,6 +10,7 @@ import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.receiver.CollectedSpan;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the spans that a collector receives.
 @Timeout(30)
 class OtlpTracingTest {
-  private static final Command COMMAND = new Command.DeleteJob(new JobId("job-1"));
+  private static final Command COMMAND = new JobCommand.DeleteJob(new JobId("job-1"));
 
   private final Collector collector = new Collector();
   private final OtlpTracing tracing = TracingSamples.tracing(collector.url());

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The complete definition of a job, with defaults filled in and relative times resolved. A stored
-/// spec is only ever replaced as a whole, by `Command.ReplaceJob`. Components that cache a [Job]
+/// spec is only ever replaced as a whole, by `JobCommand.ReplaceJob`. Components that cache a [Job]
 /// are then notified and reload it.
 ///
 /// @param jitter the upper bound of the start delay, or null for no delay. Every occurrence of the

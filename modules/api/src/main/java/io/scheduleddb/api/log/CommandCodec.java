@@ -41,7 +41,7 @@ public final class CommandCodec {
             inner.message(2, it, CommandCodec::writeConditional);
           });
     }
-    out.maybeMessage(REQUEST, envelope.request(), HistoryCommandTypes::writeRequest);
+    out.maybeMessage(REQUEST, envelope.request(), HistoryCommand.Types::writeRequest);
   }
 
   private static void writeConditional(ProtoWriter out, Envelope envelope) {
@@ -77,7 +77,7 @@ public final class CommandCodec {
     int unknown = 0;
     while (in.next()) {
       switch (in.field()) {
-        case REQUEST -> request = in.message(HistoryCommandTypes::readRequest);
+        case REQUEST -> request = in.message(HistoryCommand.Types::readRequest);
         case RECKONED -> command = readReckoned(in.message(ProtoReader::fields));
         case CONDITIONAL -> command = readConditional(in.message(ProtoReader::fields));
         default -> {

@@ -12,17 +12,17 @@ final class CommandTypes {
   private static final Map<Integer, CommandType<?>> BY_FIELD = new HashMap<>();
 
   static {
-    add(JobCommandTypes.ALL);
-    add(PauseCommandTypes.ALL);
-    add(ManualRunCommandTypes.ALL);
-    add(SlotCommandTypes.ALL);
-    add(OccurrenceCommandTypes.ALL);
-    add(QueueCommandTypes.ALL);
-    add(CalendarCommandTypes.ALL);
-    add(NamespaceCommandTypes.ALL);
-    add(CredentialCommandTypes.ALL);
-    add(NoticeCommandTypes.ALL);
-    add(HistoryCommandTypes.ALL);
+    add(JobCommand.Types.ALL);
+    add(PauseCommand.Types.ALL);
+    add(ManualRunCommand.Types.ALL);
+    add(SlotCommand.Types.ALL);
+    add(OccurrenceCommand.Types.ALL);
+    add(QueueCommand.Types.ALL);
+    add(CalendarCommand.Types.ALL);
+    add(NamespaceCommand.Types.ALL);
+    add(CredentialCommand.Types.ALL);
+    add(NoticeCommand.Types.ALL);
+    add(HistoryCommand.Types.ALL);
   }
 
   private CommandTypes() {}

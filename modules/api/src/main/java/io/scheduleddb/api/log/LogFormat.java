@@ -99,10 +99,10 @@ public final class LogFormat {
     return entry.cause().equals(SlotEntry.Cause.SCHEDULE) ? FIRST : RELEASE_0_1;
   }
 
-  static int of(Command.Verdict verdict) {
+  static int of(OccurrenceCommand.Verdict verdict) {
     return switch (verdict) {
-      case Command.Verdict.Final end -> end.reason() == null ? FIRST : RELEASE_0_1;
-      case Command.Verdict.Retry _ -> FIRST;
+      case OccurrenceCommand.Verdict.Final end -> end.reason() == null ? FIRST : RELEASE_0_1;
+      case OccurrenceCommand.Verdict.Retry _ -> FIRST;
     };
   }
 }

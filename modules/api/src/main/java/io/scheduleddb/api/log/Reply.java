@@ -66,7 +66,7 @@ public sealed interface Reply {
   record Purged(int count) implements Reply {}
 
   /// The command was applied and has no result.
-  record Done(int count) implements Reply {}
+  record Done() implements Reply {}
 
   /// The command is obsolete, because another command has already changed the state.
   record Stale() implements Reply {}

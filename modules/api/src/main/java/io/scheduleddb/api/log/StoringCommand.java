@@ -3,12 +3,12 @@ package io.scheduleddb.api.log;
 /// Marks a [Command] that stores user data in a namespace. It is refused if it would exceed a quota
 /// of the namespace, or if it would increase the amount of data while a disk is over its limit.
 public sealed interface StoringCommand
-    permits Command.CreateJob,
-        Command.CreateJobs,
-        Command.ReplaceJob,
-        Command.BackfillJob,
-        Command.PutCalendar,
-        Command.PutSecret,
-        Command.PutQueue,
-        Command.PauseQueue,
-        Command.CreateKey {}
+    permits JobCommand.CreateJob,
+        JobCommand.CreateJobs,
+        JobCommand.ReplaceJob,
+        ManualRunCommand.BackfillJob,
+        CalendarCommand.PutCalendar,
+        CredentialCommand.PutSecret,
+        QueueCommand.PutQueue,
+        QueueCommand.PauseQueue,
+        CredentialCommand.CreateKey {}

@@ -3,7 +3,7 @@ package io.scheduleddb.api.store;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command.Recorded;
+import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import java.time.Instant;
@@ -70,7 +70,7 @@ public interface NamespaceStore {
 
     /// Returns the namespace's first finished execution whose job number is at least `fromJob`, or
     /// null if there is none. Executions are ordered by job number and then by scheduled time.
-    Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob);
+    HistoryCommand.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob);
 
     /// Returns the highest job number among the namespace's jobs that have a finished execution, or
     /// 0 if there is no such job.

@@ -1,7 +1,7 @@
 package io.scheduleddb.cluster.membership;
 
 import io.scheduleddb.api.log.ClusterView;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ public final class RunningMembership {
   /// Starts a comparison of the replicas' content.
   public void check() {
     // Each node reports the result in its cluster view.
-    var _ = replicator.submit(new Command.CheckContent());
+    var _ = replicator.submit(new HistoryCommand.CheckContent());
   }
 
   /// Executes a change and waits for it. Throws a [io.scheduleddb.api.ProblemException] if it

@@ -1,7 +1,7 @@
 package io.scheduleddb.consensus.replication;
 
 import io.scheduleddb.api.Invariant;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Reply;
@@ -76,7 +76,7 @@ public final class LogApplier implements AutoCloseable {
 
       /// Returns whether the content must be checked right after this entry.
       boolean checks() {
-        return entry.commands().stream().anyMatch(Command.CheckContent.class::isInstance);
+        return entry.commands().stream().anyMatch(HistoryCommand.CheckContent.class::isInstance);
       }
     }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.consensus.replication;
 
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator;
 import java.time.Duration;
 
@@ -22,7 +22,7 @@ public final class ReplicaCheckTimer {
       if (replicator.view().leads()) {
         // Ignore the reply: the member poll collects the digests. If the command isn't logged, the
         // check runs in the next period.
-        var _ = replicator.submit(new Command.CheckContent());
+        var _ = replicator.submit(new HistoryCommand.CheckContent());
       }
     }
   }

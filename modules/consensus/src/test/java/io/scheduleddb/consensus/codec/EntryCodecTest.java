@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.consensus.Commands;
 import io.scheduleddb.consensus.LogSamples;
 import io.scheduleddb.consensus.LogSchema;
@@ -134,7 +136,8 @@ class EntryCodecTest {
         });
     out.text(904, "new");
     assertEquals(
-        new Command.DeleteJob(new io.scheduleddb.api.job.JobId("job")), onlyCommand(out.toBytes()));
+        new JobCommand.DeleteJob(new io.scheduleddb.api.job.JobId("job")),
+        onlyCommand(out.toBytes()));
   }
 
   @Test
@@ -194,7 +197,7 @@ class EntryCodecTest {
     assertThrows(IllegalStateException.class, () -> write(micros, List.of()));
     assertThrows(
         IllegalArgumentException.class,
-        () -> write(LogSamples.TIME, List.of(new Command.GrantSlot(1, 1, List.of("\uD83D")))));
+        () -> write(LogSamples.TIME, List.of(new SlotCommand.GrantSlot(1, 1, List.of("\uD83D")))));
   }
 
   private static final class LogSchemaHolder {

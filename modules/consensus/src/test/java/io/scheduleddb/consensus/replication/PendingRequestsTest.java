@@ -9,6 +9,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.RecordedProposals;
@@ -23,7 +24,7 @@ class PendingRequestsTest {
 
   private final RecordedProposals proposals = new RecordedProposals();
   private final PendingRequests requests = new PendingRequests(Duration.ofMinutes(1), proposals);
-  private final Command command = new Command.DeleteJob(new JobId("a"));
+  private final Command command = new JobCommand.DeleteJob(new JobId("a"));
 
   @Test
   void completesOnlyItsOwnRequestsInAnEntry() {

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.TestNodes;
@@ -98,15 +101,17 @@ class ProposerTest {
         new CommandAdmission(new FormatNegotiation(List::of), () -> "the disk is full", () -> null);
     for (Command command :
         List.of(
-            new Command.PutCalendar("c", Exclusions.parse("zone UTC\ndates 2026-06-02"), null),
-            new Command.PutSecret("s", "sealed", Instant.EPOCH),
-            new Command.PutQueue(Queue.unlimited("q"), false))) {
+            new CalendarCommand.PutCalendar(
+                "c", Exclusions.parse("zone UTC\ndates 2026-06-02"), null),
+            new CredentialCommand.PutSecret("s", "sealed", Instant.EPOCH),
+            new QueueCommand.PutQueue(Queue.unlimited("q"), false))) {
       assertEquals(
           Problem.Kind.CAPACITY,
           admission.rejectionReason(command, LogFormat.NEWEST, machine).kind());
     }
     assertNull(
-        admission.rejectionReason(new Command.DeleteCalendar("c"), LogFormat.NEWEST, machine));
+        admission.rejectionReason(
+            new CalendarCommand.DeleteCalendar("c"), LogFormat.NEWEST, machine));
   }
 
   private void offer(long number) {

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClusterView;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.consensus.Company;
 import io.scheduleddb.consensus.RatisReplicator;
@@ -120,12 +121,12 @@ class ReplicaCheckTest {
             .filter(each -> each != leader)
             .findFirst()
             .orElseThrow();
-    stray.machine.commands.add(new Command.DeleteJob(new JobId("stray")));
+    stray.machine.commands.add(new JobCommand.DeleteJob(new JobId("stray")));
     return stray;
   }
 
   private static void check(Trio trio) {
-    trio.company.leader().node().submit(new Command.CheckContent()).join();
+    trio.company.leader().node().submit(new HistoryCommand.CheckContent()).join();
   }
 
   /// Runs two checks in sequence. Once the second is done, every node has compared the first.

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.leader.CommandSender;
@@ -58,7 +59,7 @@ public final class AttemptRecorder {
     Instant next = dueTimes.after(job, due, 0);
     Command advance =
         dueTimes.withCalendarCheck(
-            index, job.spec(), new Command.AdvanceJob(job.number(), due, next));
+            index, job.spec(), new OccurrenceCommand.AdvanceJob(job.number(), due, next));
     return UnknownZones.stays(due, next)
         ? List.of(advance, UnknownZones.pause(job))
         : List.of(advance);
@@ -85,7 +86,7 @@ public final class AttemptRecorder {
   /// Records the end of a call. If the result may pause the job, locks the job until the command is
   /// applied. The lock is needed because a pause removes the job's next entry, and assumes that the
   /// call for that entry hasn't started.
-  void ended(InFlightAttempt flight, Command.RecordAttempt attempt) {
+  void ended(InFlightAttempt flight, OccurrenceCommand.RecordAttempt attempt) {
     if (mayPause(flight.job(), attempt) && lockedForPause.add(flight.entry())) {
       jobLocks.hold(flight.job().id(), flight);
     }
@@ -97,9 +98,9 @@ public final class AttemptRecorder {
     }
   }
 
-  private static boolean mayPause(Job job, Command.RecordAttempt attempt) {
+  private static boolean mayPause(Job job, OccurrenceCommand.RecordAttempt attempt) {
     boolean failed =
-        attempt.verdict() instanceof Command.Verdict.Final(Outcome outcome, _)
+        attempt.verdict() instanceof OccurrenceCommand.Verdict.Final(Outcome outcome, _)
             && outcome != Outcome.COMPLETED;
     return attempt.pauseJob() || (failed && job.spec().policies().pauseAfterFailures() > 0);
   }

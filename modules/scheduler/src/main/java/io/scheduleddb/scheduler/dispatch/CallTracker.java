@@ -11,7 +11,9 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
@@ -178,7 +180,7 @@ public final class CallTracker {
 
   /// Records the result of a call. Drops the reference to its payload immediately, because new
   /// calls need that memory while the result is being logged.
-  void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
+  void record(InFlightAttempt flight, OccurrenceCommand.RecordAttempt attempt) {
     Started started = unsettled.get(flight.entry());
     if (started != null) {
       InFlightAttempt over = flight.over();
@@ -209,14 +211,14 @@ public final class CallTracker {
 
   /// For each slot that has unsettled calls, returns the latest planned start time among those
   /// calls.
-  List<Command.InFlight> inFlight() {
+  List<SlotCommand.InFlight> inFlight() {
     SortedMap<Long, Instant> latest = new TreeMap<>();
     Stream.concat(unsettled.keySet().stream(), lost.keySet().stream())
         .forEach(entry ->
             latest.merge(
                 entry.slot(), entry.at(), (one, other) -> one.isAfter(other) ? one : other));
     return latest.entrySet().stream()
-        .map(slot -> new Command.InFlight(slot.getKey(), slot.getValue()))
+        .map(slot -> new SlotCommand.InFlight(slot.getKey(), slot.getValue()))
         .toList();
   }
 }

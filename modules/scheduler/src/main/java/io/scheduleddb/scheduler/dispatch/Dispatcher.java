@@ -6,8 +6,12 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
@@ -40,7 +44,7 @@ public final class Dispatcher {
 
   /// Records the version of this node's time zone data. The log rejects this command until all
   /// members support it, so the leader sends it periodically.
-  private static final Command ZONE_DATA = new Command.NoteZoneData(ZoneData.VERSION);
+  private static final Command ZONE_DATA = new CalendarCommand.NoteZoneData(ZoneData.VERSION);
 
   /// How long an idempotency key is honored.
   private static final Duration KEY_RETENTION = Duration.ofHours(24);
@@ -302,12 +306,13 @@ public final class Dispatcher {
     processor.ended(flight);
     Attempt attempt = evaluator.attempt(call, deliveryPause.state());
     if (leading && flight.epoch() == granter.epoch()) {
-      Command.Verdict verdict = processor.calls().verdict(flight, result, evaluator.verdict(call));
+      OccurrenceCommand.Verdict verdict =
+          processor.calls().verdict(flight, result, evaluator.verdict(call));
       failures.ended(flight, attempt, verdict, now);
       queues.ended(flight.job().spec(), result);
       processor.record(
           flight,
-          new Command.RecordAttempt(
+          new OccurrenceCommand.RecordAttempt(
               flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict)));
     }
   }
@@ -332,7 +337,7 @@ public final class Dispatcher {
       commandSender.sendOnce(ZONE_DATA);
       notices.replicateDefaults();
       commandSender.send(
-          new Command.PurgeHistory(
+          new HistoryCommand.PurgeHistory(
               now.minus(options.retention()),
               now.minus(KEY_RETENTION),
               PURGE_LIMIT,
@@ -371,7 +376,8 @@ public final class Dispatcher {
       }
     } else if ((releasingGrants && !sharing.isStarting()) || processor.calls().allSettled()) {
       releasing = true;
-      commandSender.send(new Command.ReleaseGrants(granter.epoch(), processor.calls().inFlight()));
+      commandSender.send(
+          new SlotCommand.ReleaseGrants(granter.epoch(), processor.calls().inFlight()));
     }
   }
 

@@ -8,6 +8,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
@@ -174,7 +176,7 @@ public final class DueEntryProcessor {
   }
 
   /// Sends the result of a call to the log.
-  void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
+  void record(InFlightAttempt flight, OccurrenceCommand.RecordAttempt attempt) {
     fastHosts.completed(flight.entry(), attempt.attempt().result().responseTime());
     gate.ended(flight.entry());
     if (calls.isInFlight(flight.entry())) {
@@ -328,14 +330,15 @@ public final class DueEntryProcessor {
       return;
     }
     Instant next = rules.next(job, entry);
-    decide(entry, job, index, new Command.LineUp(entry, grant.fence(), next), next);
+    decide(entry, job, index, new QueueCommand.LineUp(entry, grant.fence(), next), next);
   }
 
   /// Completes the occurrence of a job without a URL, which makes no call.
   private void complete(SlotEntry entry, Job job, Grant grant, long index) {
     Instant next = rules.next(job, entry);
     Command end =
-        new Command.SkipOccurrences(entry, grant.fence(), List.of(), Outcome.COMPLETED, null, next);
+        new OccurrenceCommand.SkipOccurrences(
+            entry, grant.fence(), List.of(), Outcome.COMPLETED, null, next);
     decide(entry, job, index, end, next);
   }
 
@@ -348,11 +351,12 @@ public final class DueEntryProcessor {
     long fence = grant.fence();
     switch (decision) {
       case DispatchDecision.Skip(var others, var outcome, var reason, var next) -> {
-        Command skip = new Command.SkipOccurrences(entry, fence, others, outcome, reason, next);
+        Command skip =
+            new OccurrenceCommand.SkipOccurrences(entry, fence, others, outcome, reason, next);
         decide(entry, job, index, skip, next);
       }
       case DispatchDecision.Defer(var reason, var next) -> {
-        Command defer = new Command.DeferOccurrence(entry, fence, reason, next);
+        Command defer = new OccurrenceCommand.DeferOccurrence(entry, fence, reason, next);
         decide(entry, job, index, defer, next);
       }
       case DispatchDecision.Replace(var reason) -> {
@@ -394,7 +398,8 @@ public final class DueEntryProcessor {
     List<SlotEntry> earlier = rules.replacedBy(entry, job);
     earlier.forEach(each -> calls.replace(each, reason));
     if (!earlier.stream().allMatch(calls::isInFlight)) {
-      commandSender.send(new Command.ReplaceOccurrences(job.id(), entry, fence, List.of(), reason));
+      commandSender.send(
+          new OccurrenceCommand.ReplaceOccurrences(job.id(), entry, fence, List.of(), reason));
     }
   }
 

@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.notice.NoticeJobFactory;
 import java.time.Duration;

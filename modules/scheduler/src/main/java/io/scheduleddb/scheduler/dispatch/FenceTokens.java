@@ -1,8 +1,8 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.leader.CommandSender;
@@ -51,7 +51,7 @@ final class FenceTokens {
   void lost(InFlightAttempt flight) {
     if (flight.fence() == log.index() && isReady()) {
       lastLost = flight.fence();
-      commandSender.send(new Command.CloseSlot(NO_SLOT, flight.epoch()));
+      commandSender.send(new SlotCommand.CloseSlot(NO_SLOT, flight.epoch()));
     }
   }
 }

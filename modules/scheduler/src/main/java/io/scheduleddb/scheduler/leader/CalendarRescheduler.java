@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.CalendarStore.Change;
@@ -69,10 +70,10 @@ public final class CalendarRescheduler {
 
   /// One page of the jobs that use a changed calendar.
   private static final class Page {
-    private final Command.FollowCalendar progress;
+    private final CalendarCommand.FollowCalendar progress;
     private int open;
 
-    Page(Command.FollowCalendar progress, int open) {
+    Page(CalendarCommand.FollowCalendar progress, int open) {
       this.progress = progress;
       this.open = open;
     }
@@ -114,7 +115,7 @@ public final class CalendarRescheduler {
   /// Handles the log's reply to a command. The log refuses to move a job that changed after it was
   /// checked, and such a job is checked again.
   public void replied(Command command, Reply reply) {
-    if (command instanceof Command.FollowCalendar) {
+    if (command instanceof CalendarCommand.FollowCalendar) {
       scanAgain |= pages.values().removeIf(page -> page.open == 0 && page.progress.equals(command));
       return;
     }
@@ -190,7 +191,7 @@ public final class CalendarRescheduler {
     Long through = users.size() < PAGE_JOBS ? null : users.getLast();
     Page page =
         new Page(
-            new Command.FollowCalendar(change.calendar(), change.revision(), through),
+            new CalendarCommand.FollowCalendar(change.calendar(), change.revision(), through),
             users.size());
     pages.put(NamespaceName.of(change.calendar()), page);
     users.forEach(job -> ready.add(new Check(job, page)));

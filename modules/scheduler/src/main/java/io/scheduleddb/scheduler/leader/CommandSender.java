@@ -2,10 +2,22 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.PinnedCommands;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +44,7 @@ public final class CommandSender {
   private final Replicator replicator;
   private final Inbox inbox;
   private final List<Command> unsent = new ArrayList<>();
-  private final Queue<Command.SendNotices> refusedNotices = new ConcurrentLinkedQueue<>();
+  private final Queue<NoticeCommand.SendNotices> refusedNotices = new ConcurrentLinkedQueue<>();
   private final AtomicInteger inFlight = new AtomicInteger();
   private @Nullable Instant sendAgainAt;
   private long term;
@@ -76,7 +88,7 @@ public final class CommandSender {
 
   /// Returns the next `SendNotices` command that was refused because of a quota, or null if there
   /// is none.
-  Command.@Nullable SendNotices pollRefusedNotices() {
+  NoticeCommand.@Nullable SendNotices pollRefusedNotices() {
     return refusedNotices.poll();
   }
 
@@ -88,30 +100,44 @@ public final class CommandSender {
 
   private void replied(Command command, Reply reply) {
     switch (command.unwrapped()) {
-      case Command.PurgeHistory purge when reply instanceof Reply.Purged(int rows) ->
+      case HistoryCommand.PurgeHistory purge when reply instanceof Reply.Purged(int rows) ->
           inbox.put(new Inbox.Message.Purged(rows, rows >= purge.limit()));
-      case Command.RescheduleJob _, Command.FollowCalendar _ ->
+      case CalendarCommand.RescheduleJob _, CalendarCommand.FollowCalendar _ ->
           inbox.put(new Inbox.Message.Rescheduled(command, reply));
-      case Command.SkipOccurrences skip -> inbox.put(new Inbox.Message.Decided(skip.entry()));
-      case Command.DeferOccurrence defer -> inbox.put(new Inbox.Message.Decided(defer.entry()));
-      case Command.LineUp lineUp -> inbox.put(new Inbox.Message.Decided(lineUp.entry()));
-      case Command.AdvanceJob advance ->
+      case OccurrenceCommand.SkipOccurrences skip ->
+          inbox.put(new Inbox.Message.Decided(skip.entry()));
+      case OccurrenceCommand.DeferOccurrence defer ->
+          inbox.put(new Inbox.Message.Decided(defer.entry()));
+      case QueueCommand.LineUp lineUp -> inbox.put(new Inbox.Message.Decided(lineUp.entry()));
+      case OccurrenceCommand.AdvanceJob advance ->
           inbox.put(new Inbox.Message.Advanced(advance.job(), advance.due()));
-      case Command.PauseJob pause when reply instanceof Reply.Changed ->
+      case PauseCommand.PauseJob pause when reply instanceof Reply.Changed ->
           inbox.put(new Inbox.Message.PausedFor(pause.id(), pause.reason()));
-      case Command.SendNotices send when reply instanceof Reply.Refused -> {
+      case NoticeCommand.SendNotices send when reply instanceof Reply.Refused -> {
         refusedNotices.add(send);
         inbox.put(new Inbox.Message.NoticesWait());
       }
-      case Command.ReleaseGrants _ -> inbox.put(new Inbox.Message.GrantsReleased());
-      default -> {}
+      case SlotCommand.ReleaseGrants _ -> inbox.put(new Inbox.Message.GrantsReleased());
+      // The dispatcher learns the effects of the other commands from the state machine.
+      case JobCommand _,
+          PauseCommand _,
+          ManualRunCommand _,
+          SlotCommand _,
+          OccurrenceCommand _,
+          QueueCommand _,
+          CalendarCommand _,
+          NamespaceCommand _,
+          CredentialCommand _,
+          NoticeCommand _,
+          HistoryCommand _,
+          Envelope _ -> {}
     }
   }
 
   /// Queues a command for resending, unless it is from an earlier term. In that case, the
   /// dispatcher finds the entry in the store again and makes a new decision.
   public void unsent(Command command, long sentIn, Instant now) {
-    if (sentIn == term && (granting || !(command instanceof Command.GrantSlot))) {
+    if (sentIn == term && (granting || !(command instanceof SlotCommand.GrantSlot))) {
       unsent.add(command);
       sendAgainAt = now.plus(RESEND_DELAY);
     }
@@ -157,7 +183,7 @@ public final class CommandSender {
   /// `ReleaseGrants` would never be released.
   public void stopGranting() {
     granting = false;
-    unsent.removeIf(Command.GrantSlot.class::isInstance);
+    unsent.removeIf(SlotCommand.GrantSlot.class::isInstance);
   }
 
   public void forget() {

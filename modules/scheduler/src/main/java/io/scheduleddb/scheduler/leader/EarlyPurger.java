@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
@@ -52,7 +53,7 @@ public final class EarlyPurger {
   private final EarlyPurge setting;
   private final JobStore.Reader reader;
   private final Replicator replicator;
-  private final Map<NamespaceName, Command.Recorded> cursors = new HashMap<>();
+  private final Map<NamespaceName, HistoryCommand.Recorded> cursors = new HashMap<>();
   private final Set<NamespaceName> exhausted = new HashSet<>();
   private final Map<NamespaceName, Long> unreported = new LinkedHashMap<>();
   private List<NamespaceName> nearQuota = List.of();
@@ -63,7 +64,7 @@ public final class EarlyPurger {
   private boolean warned;
 
   private record Batch(
-      NamespaceName namespace, Command.Recorded last, CompletableFuture<Reply> reply) {}
+      NamespaceName namespace, HistoryCommand.Recorded last, CompletableFuture<Reply> reply) {}
 
   public EarlyPurger(EarlyPurge setting, JobStore.Reader reader, Replicator replicator) {
     this.setting = setting;
@@ -125,13 +126,13 @@ public final class EarlyPurger {
         reader
             .earlyPurge()
             .scan(namespace, cursors.get(namespace), now.minus(MIN_AGE), WINDOW_EXECUTIONS);
-    Command.Recorded last = scan.last();
+    HistoryCommand.Recorded last = scan.last();
     if (last == null) {
       exhausted.add(namespace);
     } else if (scan.completed().isEmpty()) {
       cursors.put(namespace, last);
     } else {
-      Command command = new Command.PurgeSuccesses(scan.completed());
+      Command command = new HistoryCommand.PurgeSuccesses(scan.completed());
       inFlight = new Batch(namespace, last, replicator.submit(command));
       return AFTER_COMMAND;
     }

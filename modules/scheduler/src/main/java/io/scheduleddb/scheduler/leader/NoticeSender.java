@@ -4,7 +4,8 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.JobNotices;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
@@ -104,7 +105,7 @@ public final class NoticeSender {
   /// nodes support notifications, so this must be called periodically.
   public void replicateDefaults() {
     if (!reader.notices().defaults().equals(options.defaults())) {
-      commandSender.sendOnce(new Command.SetDefaultNotices(options.defaults()));
+      commandSender.sendOnce(new NoticeCommand.SetDefaultNotices(options.defaults()));
     }
   }
 
@@ -178,14 +179,14 @@ public final class NoticeSender {
       return;
     }
     Waiting all = reader.notices().waiting(recipient);
-    Command.CreateJob job =
+    JobCommand.CreateJob job =
         all.count() == 1
             ? overflowJobs.create(notices.getFirst(), now)
             : overflowJobs.digest(notices, all, now);
     limits.overflowed(owner, now);
     sent.put(recipient, all.last());
     commandSender.send(
-        new Command.SendNotices(all.last(), job == null ? List.of() : List.of(job), true));
+        new NoticeCommand.SendNotices(all.last(), job == null ? List.of() : List.of(job), true));
     Event.of("notifications-limited")
         .with("namespace", owner.value())
         .with("count", all.count())
@@ -233,10 +234,10 @@ public final class NoticeSender {
     return now.plus(APPLY_POLL);
   }
 
-  private List<Command.CreateJob> createAll(List<Notice> notices, Instant now) {
-    List<Command.CreateJob> all = new ArrayList<>();
+  private List<JobCommand.CreateJob> createAll(List<Notice> notices, Instant now) {
+    List<JobCommand.CreateJob> all = new ArrayList<>();
     for (Notice notice : notices) {
-      Command.CreateJob job = jobs.create(notice, now);
+      JobCommand.CreateJob job = jobs.create(notice, now);
       if (job != null) {
         all.add(job);
       }
@@ -249,9 +250,9 @@ public final class NoticeSender {
     send(all.last(), recipient, List.of(jobs.digest(first, all, now)));
   }
 
-  private void send(Notice.Place last, Recipient recipient, List<Command.CreateJob> notices) {
+  private void send(Notice.Place last, Recipient recipient, List<JobCommand.CreateJob> notices) {
     sent.put(recipient, last);
     limits.sent(notices.size());
-    commandSender.send(new Command.SendNotices(last, notices));
+    commandSender.send(new NoticeCommand.SendNotices(last, notices));
   }
 }

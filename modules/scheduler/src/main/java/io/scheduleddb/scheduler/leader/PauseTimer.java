@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.leader;
 
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.PauseEnd;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class PauseTimer {
     List<PauseEnd> over = first.stream().filter(end -> !end.until().isAfter(now)).toList();
     for (PauseEnd end : over) {
       if (sent.add(end)) {
-        commandSender.send(new Command.EndPause(end.job(), end.until(), null, null));
+        commandSender.send(new PauseCommand.EndPause(end.job(), end.until(), null, null));
       }
     }
     sent.retainAll(Set.copyOf(over));

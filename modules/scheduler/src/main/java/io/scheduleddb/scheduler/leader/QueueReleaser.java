@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.statemachine.QueuePromoter;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class QueueReleaser {
       Duration hold = requestedDelay.compareTo(LONGEST_HOLD) < 0 ? requestedDelay : LONGEST_HOLD;
       // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
       // only this attempt's retry.
-      commandSender.sendOnce(new Command.HoldQueue(queue, result.endedAt().plus(hold)));
+      commandSender.sendOnce(new QueueCommand.HoldQueue(queue, result.endedAt().plus(hold)));
     }
   }
 
@@ -79,7 +79,7 @@ public final class QueueReleaser {
       if (!at.isAfter(now)
           && !crowded.getAsBoolean()
           && !reader.queues().hasAdmitted(queue, MAX_WAITING + inFlight)) {
-        commandSender.send(new Command.Proceed(queue));
+        commandSender.send(new QueueCommand.Proceed(queue));
         it.remove();
       } else {
         at = at.isAfter(now) ? at : now.plus(RECHECK_DELAY);

@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
@@ -152,7 +152,7 @@ public final class SlotGranter {
       }
     }
     for (Grant over : slotReader.over(now.minus(LAG), slots)) {
-      commandSender.send(new Command.CloseSlot(over.slot(), epoch));
+      commandSender.send(new SlotCommand.CloseSlot(over.slot(), epoch));
     }
     Instant opening = slots.start(last + 1).minus(LEAD);
     Instant closing = slots.end(slots.of(now.minus(LAG))).plus(LAG);
@@ -178,7 +178,7 @@ public final class SlotGranter {
   private void ask(long slot) {
     if (!pendingGrants.containsKey(slot)) {
       pendingGrants.put(slot, tracing.granting(slot, epoch));
-      commandSender.send(new Command.GrantSlot(slot, epoch, owners.get()));
+      commandSender.send(new SlotCommand.GrantSlot(slot, epoch, owners.get()));
     }
   }
 }

@@ -15,7 +15,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -55,7 +55,7 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
 
   /// Returns the job for one notification, or null if the job that the notification is about no
   /// longer exists.
-  public Command.@Nullable CreateJob create(Notice notice, Instant now) {
+  public JobCommand.@Nullable CreateJob create(Notice notice, Instant now) {
     Job job = reader.job(notice.place().job());
     if (job == null) {
       return null;
@@ -72,7 +72,7 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
   /// Returns one job that summarizes all pending notifications of a recipient.
   ///
   /// @param first the oldest of the pending notifications
-  public Command.CreateJob digest(List<Notice> first, Waiting all, Instant now) {
+  public JobCommand.CreateJob digest(List<Notice> first, Waiting all, Instant now) {
     Set<String> ids = new LinkedHashSet<>();
     for (Notice notice : first) {
       Job job = ids.size() < MAX_JOBS_IN_DIGEST ? reader.job(notice.place().job()) : null;
@@ -90,7 +90,7 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
     return notice.place().owner(reader.notices().defaults());
   }
 
-  private Command.CreateJob job(
+  private JobCommand.CreateJob job(
       Notice notice,
       NoticeMessage message,
       String title,
@@ -118,7 +118,7 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
             JobExclusions.NOTHING,
             ordered ? inOrder(notice, owner) : QueuePlacement.NONE,
             JobNotices.SILENT);
-    return new Command.CreateJob(spec, now, null, null);
+    return new JobCommand.CreateJob(spec, now, null, null);
   }
 
   /// Gives the notifications about one job the same concurrency key. Otherwise a failure

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.policy;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.Precondition;
@@ -109,8 +110,8 @@ public final class DueTimes {
   ///
   /// @param index see [#withCalendarCheck]
   public Command move(long index, Job job, @Nullable Instant next) {
-    Command.RescheduleJob move =
-        new Command.RescheduleJob(job.id(), job.nextDue(), next, List.of());
+    CalendarCommand.RescheduleJob move =
+        new CalendarCommand.RescheduleJob(job.id(), job.nextDue(), next, List.of());
     Precondition same = new Precondition.Revision(job.revision()).pinnedTo(job);
     return withCalendarCheck(index, job.spec(), Envelope.conditional(job.id(), same, move));
   }

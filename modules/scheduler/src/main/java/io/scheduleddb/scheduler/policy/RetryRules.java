@@ -10,7 +10,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

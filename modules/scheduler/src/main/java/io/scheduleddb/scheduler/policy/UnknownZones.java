@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
@@ -48,7 +49,8 @@ public final class UnknownZones {
   }
 
   public static Command pause(Job job) {
-    Command.PauseJob pause = new Command.PauseJob(job.id(), reason(job.spec()), List.of());
+    PauseCommand.PauseJob pause =
+        new PauseCommand.PauseJob(job.id(), reason(job.spec()), List.of());
     return Envelope.conditional(job.id(), Precondition.none().pinnedTo(job), pause);
   }
 

@@ -5,7 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.DueTimes;
@@ -24,7 +24,7 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
   /// @param expected the precondition of the command that follows
   void settle(JobId id, Precondition expected, Instant until) {
     for (int parts = 0; parts < MAX_COMMANDS; parts++) {
-      Command.PassPause pass = part(commandClient.reader().job(id), until);
+      PauseCommand.PassPause pass = part(commandClient.reader().job(id), until);
       if (pass == null || !submit(id, expected, pass)) {
         return;
       }
@@ -38,7 +38,7 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
 
   /// Returns the next command. Returns null if the job isn't paused, if its next due time is after
   /// `until`, or if no later due time can be computed.
-  private Command.@Nullable PassPause part(@Nullable Job job, Instant until) {
+  private PauseCommand.@Nullable PassPause part(@Nullable Job job, Instant until) {
     Instant first = job == null || job.status() != JobStatus.PAUSED ? null : job.nextDue();
     if (job == null || first == null || first.isAfter(until)) {
       return null;
@@ -46,16 +46,16 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
     DueTimes.Span span = dueTimes.span(job.spec(), first, until);
     Instant last = span.dues().getLast();
     if (span.next() != null && span.next().isAfter(last)) {
-      return new Command.PassPause(job.id(), span.dues(), span.next());
+      return new PauseCommand.PassPause(job.id(), span.dues(), span.next());
     }
     // The schedule has no later instant. Leave the last one unrecorded, as the job's next due time.
     List<Instant> before = span.dues().subList(0, span.dues().size() - 1);
-    return before.isEmpty() ? null : new Command.PassPause(job.id(), before, last);
+    return before.isEmpty() ? null : new PauseCommand.PassPause(job.id(), before, last);
   }
 
   /// Submits a command and returns whether it was applied. Returns false during a rolling upgrade,
   /// while older nodes don't support the command; the missed occurrences then aren't recorded.
-  private boolean submit(JobId id, Precondition expected, Command.PassPause pass) {
+  private boolean submit(JobId id, Precondition expected, PauseCommand.PassPause pass) {
     try {
       return commandClient.submit(id, expected, pass) instanceof Reply.Done;
     } catch (ProblemException refusal) {

@@ -5,7 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
@@ -25,7 +25,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
   /// @param from the last instant at which the old schedule applies
   /// @param trace the span of the request
   /// @throws ProblemException if a field is invalid
-  Command.ReplaceJob replacement(
+  JobCommand.ReplaceJob replacement(
       JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
     JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, from), stored);
     boolean dueAsBefore = stored != null && spec.isDueAs(stored.spec());
@@ -42,8 +42,8 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
     }
     Instant first =
         dueAsBefore ? asBefore(spec, from) : firstDue(draft, spec, stored, overdue, from);
-    return new Command.ReplaceJob(
-        new Command.CreateJob(spec, first, draft.fingerprint(), null, trace),
+    return new JobCommand.ReplaceJob(
+        new JobCommand.CreateJob(spec, first, draft.fingerprint(), null, trace),
         from,
         List.of(),
         overdue.due(),

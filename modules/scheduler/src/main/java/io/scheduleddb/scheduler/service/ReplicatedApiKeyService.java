@@ -6,7 +6,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.access.KeyToken;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.JobService.Page;
@@ -49,14 +49,15 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
             now(),
             draft.expiresAt(),
             null);
-    return new Issued(commandClient.submit(new Command.CreateKey(key)).key(), token);
+    return new Issued(commandClient.submit(new CredentialCommand.CreateKey(key)).key(), token);
   }
 
   @Override
   public Issued rotate(String id, Duration overlap) {
     KeyToken token = KeyToken.draw(id, random);
     Instant until = now().plus(overlap);
-    Command.RotateKey rotate = new Command.RotateKey(id, KeySecret.of(token, random), until);
+    CredentialCommand.RotateKey rotate =
+        new CredentialCommand.RotateKey(id, KeySecret.of(token, random), until);
     return new Issued(commandClient.submit(rotate).key(), token);
   }
 
@@ -66,7 +67,7 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
 
   @Override
   public void delete(String id) {
-    commandClient.submit(new Command.DeleteKey(id));
+    commandClient.submit(new CredentialCommand.DeleteKey(id));
     lastRecordedUse.remove(id);
   }
 
@@ -124,7 +125,10 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
     Instant last = lastRecordedUse.get(key.id());
     if (last == null || !last.isAfter(before)) {
       lastRecordedUse.put(key.id(), now);
-      var _ = commandClient.propose(new Command.NoteKeyUse(key.id(), now)).exceptionally(_ -> null);
+      var _ =
+          commandClient
+              .propose(new CredentialCommand.NoteKeyUse(key.id(), now))
+              .exceptionally(_ -> null);
     }
   }
 }

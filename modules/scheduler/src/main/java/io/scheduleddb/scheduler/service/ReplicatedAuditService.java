@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditFilter;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.AuditService;
 import io.scheduleddb.api.store.AuditStore;
@@ -20,6 +20,6 @@ public record ReplicatedAuditService(CommandClient commandClient) implements Aud
 
   @Override
   public void note(List<AuditEntry> entries) {
-    var _ = commandClient.propose(new Command.NoteAudit(entries)).exceptionally(_ -> null);
+    var _ = commandClient.propose(new HistoryCommand.NoteAudit(entries)).exceptionally(_ -> null);
   }
 }

@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
@@ -25,7 +25,7 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
       String name, Exclusions exclusions, @Nullable String description) {
     Exclusions read =
         new ExclusionsValidator("", ExclusionsValidator.MAX_PER_CALENDAR).read(exclusions);
-    return commandClient.submit(new Command.PutCalendar(name, read, description));
+    return commandClient.submit(new CalendarCommand.PutCalendar(name, read, description));
   }
 
   @Override
@@ -47,7 +47,7 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
 
   @Override
   public void delete(String name) {
-    commandClient.submit(new Command.DeleteCalendar(name));
+    commandClient.submit(new CalendarCommand.DeleteCalendar(name));
   }
 
   @Override

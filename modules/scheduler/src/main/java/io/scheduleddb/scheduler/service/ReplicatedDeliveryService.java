@@ -3,8 +3,9 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record ReplicatedDeliveryService(CommandClient commandClient) implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
-    Job bare = commandClient.submit(id, expected, new Command.RetryJob(id, key, List.of())).job();
+    Job bare =
+        commandClient.submit(id, expected, new ManualRunCommand.RetryJob(id, key, List.of())).job();
     Job stored = commandClient.reader().job(bare.number());
     return stored == null ? bare : stored;
   }
@@ -33,13 +35,13 @@ public record ReplicatedDeliveryService(CommandClient commandClient) implements 
 
   @Override
   public DeliveryState pause(@Nullable String reason) {
-    commandClient.submit(new Command.PauseDeliveries(reason, null));
+    commandClient.submit(new PauseCommand.PauseDeliveries(reason, null));
     return commandClient.reader().deliveryState();
   }
 
   @Override
   public DeliveryState resume() {
-    commandClient.submit(new Command.ResumeDeliveries());
+    commandClient.submit(new PauseCommand.ResumeDeliveries());
     return commandClient.reader().deliveryState();
   }
 }

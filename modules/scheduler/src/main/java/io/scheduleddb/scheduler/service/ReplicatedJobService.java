@@ -14,6 +14,8 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -99,16 +101,16 @@ public final class ReplicatedJobService implements JobService {
   public CompletableFuture<Reply.Stored> propose(JobDraft draft) {
     refusals.check(draft.namespace());
     long index = dueTimes.index();
-    Command.CreateJob create = command(draft);
+    JobCommand.CreateJob create = command(draft);
     checkCapacity(1);
     return commandClient
         .proposeAs(create, dueTimes.withCalendarCheck(index, create.spec(), create))
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
 
-  private Command.CreateJob command(JobDraft draft) {
+  private JobCommand.CreateJob command(JobDraft draft) {
     JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
-    return new Command.CreateJob(
+    return new JobCommand.CreateJob(
         admitted.spec(),
         admitted.firstDue(),
         draft.fingerprint(),
@@ -119,7 +121,7 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
     long index = dueTimes.index();
-    List<Command.CreateJob> creates = new ArrayList<>(drafts.size());
+    List<JobCommand.CreateJob> creates = new ArrayList<>(drafts.size());
     for (int i = 0; i < drafts.size(); i++) {
       try {
         creates.add(command(drafts.get(i)));
@@ -128,9 +130,9 @@ public final class ReplicatedJobService implements JobService {
       }
     }
     checkCapacity(creates.size());
-    Command.CreateJobs all = new Command.CreateJobs(creates, key);
+    JobCommand.CreateJobs all = new JobCommand.CreateJobs(creates, key);
     Command sent = all;
-    for (Command.CreateJob create : creates) {
+    for (JobCommand.CreateJob create : creates) {
       sent = dueTimes.withCalendarCheck(index, create.spec(), sent);
     }
     return commandClient.submitAs(all, sent).jobs();
@@ -138,7 +140,7 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public void use(IdempotencyKey key) {
-    commandClient.submit(new Command.UseKey(key));
+    commandClient.submit(new JobCommand.UseKey(key));
   }
 
   private void checkCapacity(int more) {
@@ -176,7 +178,7 @@ public final class ReplicatedJobService implements JobService {
       return preview(draft, count);
     }
     Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    Command.CreateJob job = replaceCommands.replacement(draft, stored, from, null).job();
+    JobCommand.CreateJob job = replaceCommands.replacement(draft, stored, from, null).job();
     boolean over = stored.nextDue() == null;
     List<Instant> next =
         job.spec().isDueAs(stored.spec())
@@ -222,7 +224,7 @@ public final class ReplicatedJobService implements JobService {
 
   private Reply replace(JobDraft draft, @Nullable Job stored, Instant from, Precondition expected) {
     long index = dueTimes.index();
-    Command.ReplaceJob replace =
+    JobCommand.ReplaceJob replace =
         replaceCommands.replacement(draft, stored, from, CommandClient.trace());
     Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
@@ -242,13 +244,13 @@ public final class ReplicatedJobService implements JobService {
     // Read the job again, because recording its missed occurrences may have advanced it.
     List<Instant> passed =
         new MisfireRules(dueTimes).passed(commandClient.job(id), clock.instant());
-    Command.CancelJob cancel = new Command.CancelJob(id, reason, List.of(), passed);
+    JobCommand.CancelJob cancel = new JobCommand.CancelJob(id, reason, List.of(), passed);
     return commandClient.submit(id, pinned, cancel);
   }
 
   @Override
   public void delete(JobId id, Precondition expected) {
-    commandClient.submit(id, expected, new Command.DeleteJob(id));
+    commandClient.submit(id, expected, new JobCommand.DeleteJob(id));
   }
 
   @Override
@@ -262,7 +264,8 @@ public final class ReplicatedJobService implements JobService {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant at =
         Objects.requireNonNull(UnknownZones.nextOr(now, () -> firstUnscheduled(job.spec(), now)));
-    Command.TriggerJob trigger = new Command.TriggerJob(id, at, overlap, reason, key, List.of());
+    ManualRunCommand.TriggerJob trigger =
+        new ManualRunCommand.TriggerJob(id, at, overlap, reason, key, List.of());
     return commandClient.submit(id, expected.pinnedTo(job), trigger);
   }
 

@@ -5,7 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
@@ -24,12 +24,12 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
 
   @Override
   public Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotices notices) {
-    return commandClient.submit(new Command.PutNamespace(name, quota, notices));
+    return commandClient.submit(new NamespaceCommand.PutNamespace(name, quota, notices));
   }
 
   @Override
   public boolean delete(NamespaceName name, boolean force) {
-    return commandClient.submit(new Command.DeleteNamespace(name, force)).complete();
+    return commandClient.submit(new NamespaceCommand.DeleteNamespace(name, force)).complete();
   }
 
   @Override

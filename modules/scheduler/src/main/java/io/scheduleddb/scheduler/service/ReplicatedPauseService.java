@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -39,7 +40,8 @@ public record ReplicatedPauseService(
             ? null
             : new Pause(until == null ? Pause.OPEN : until, misfire);
     return changed(
-        commandClient.submit(id, expected, new Command.PauseJob(id, reason, List.of(), pause)));
+        commandClient.submit(
+            id, expected, new PauseCommand.PauseJob(id, reason, List.of(), pause)));
   }
 
   /// Returns the changed job. The reply omits the job's spec, so this reads it from the store.
@@ -65,12 +67,12 @@ public record ReplicatedPauseService(
             ? once.due()
             : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
     try {
-      Command.EndPause end = new Command.EndPause(id, null, misfire, reason);
+      PauseCommand.EndPause end = new PauseCommand.EndPause(id, null, misfire, reason);
       return changed(commandClient.submit(id, expected.pinnedTo(job), end));
     } catch (ProblemException refusal) {
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {
-        Command.ResumeJob resume = new Command.ResumeJob(id, next);
+        PauseCommand.ResumeJob resume = new PauseCommand.ResumeJob(id, next);
         Command sent = CommandClient.given(id, expected, resume);
         return changed(
             commandClient.submitAs(resume, dueTimes.withCalendarCheck(index, job.spec(), sent)));

@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
@@ -49,25 +49,25 @@ public final class ReplicatedQueueService implements QueueService {
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
     check(queue);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
-    return commandClient.submit(new Command.PutQueue(wanted, paused == null));
+    return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null));
   }
 
   @Override
   public void delete(String name) {
-    commandClient.submit(new Command.DeleteQueue(name));
+    commandClient.submit(new QueueCommand.DeleteQueue(name));
   }
 
   @Override
   public Queue pause(String name, @Nullable String reason) {
-    return pause(new Command.PauseQueue(name, true, reason));
+    return pause(new QueueCommand.PauseQueue(name, true, reason));
   }
 
   @Override
   public Queue resume(String name) {
-    return pause(new Command.PauseQueue(name, false, null));
+    return pause(new QueueCommand.PauseQueue(name, false, null));
   }
 
-  private Queue pause(Command.PauseQueue pause) {
+  private Queue pause(QueueCommand.PauseQueue pause) {
     return commandClient.submit(pause).queue();
   }
 

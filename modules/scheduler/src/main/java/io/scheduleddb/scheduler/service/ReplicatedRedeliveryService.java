@@ -9,8 +9,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -43,7 +44,8 @@ public record ReplicatedRedeliveryService(
       @Nullable String reason,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    Command.RedeliverOccurrence redeliver = new Command.RedeliverOccurrence(id, due, reason, key);
+    ManualRunCommand.RedeliverOccurrence redeliver =
+        new ManualRunCommand.RedeliverOccurrence(id, due, reason, key);
     commandClient.catchUp(Consistency.LINEARIZABLE);
     // Submit the command even if the job is gone, because this may be a repeated request whose
     // idempotency key the state machine knows.
@@ -97,19 +99,20 @@ public record ReplicatedRedeliveryService(
       @Nullable String reason) {
     // Pass a size limit of 0, because the executions' attempts aren't needed here.
     LedgerEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
-    List<Command.Recorded> all =
+    List<HistoryCommand.Recorded> all =
         Stream.concat(found.page().items().stream(), found.page().left().stream())
             .map(ReplicatedRedeliveryService::recorded)
             .toList();
     if (all.isEmpty()) {
       return new Redelivered(0, 0, found.next());
     }
-    int taken = commandClient.submit(new Command.RedeliverOccurrences(all, reason)).count();
+    int taken =
+        commandClient.submit(new ManualRunCommand.RedeliverOccurrences(all, reason)).count();
     return new Redelivered(taken, all.size() - taken, found.next());
   }
 
-  private static Command.Recorded recorded(LedgerEntry it) {
-    return new Command.Recorded(it.job(), it.execution().due(), it.place().recordedAt());
+  private static HistoryCommand.Recorded recorded(LedgerEntry it) {
+    return new HistoryCommand.Recorded(it.job(), it.execution().due(), it.place().recordedAt());
   }
 
   /// Splits the backfill into as many commands as needed. If one fails, the earlier ones remain
@@ -120,8 +123,8 @@ public record ReplicatedRedeliveryService(
     int taken = 0;
     for (int from = 0; from < span.times.size(); from += DueTimes.MAX_AT_ONCE) {
       int to = Math.min(span.times.size(), from + DueTimes.MAX_AT_ONCE);
-      Command.BackfillJob part =
-          new Command.BackfillJob(
+      ManualRunCommand.BackfillJob part =
+          new ManualRunCommand.BackfillJob(
               id,
               span.times.subList(from, to),
               backfill.overlap(),

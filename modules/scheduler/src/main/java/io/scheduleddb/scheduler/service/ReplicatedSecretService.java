@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
@@ -48,7 +48,7 @@ public record ReplicatedSecretService(
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant until = overlap == null ? now : now.plus(overlap);
     if (stored == null || !value.equals(openOrNull(name, stored.values().getFirst()))) {
-      return submit(new Command.PutSecret(name, sealed, until));
+      return submit(new CredentialCommand.PutSecret(name, sealed, until));
     }
     List<Sealed> previous =
         stored.values().stream()
@@ -57,9 +57,10 @@ public record ReplicatedSecretService(
             .filter(older -> older.isValid(now))
             .map(older -> resealed(name, older, shared))
             .toList();
-    var unchanged = new Command.PutSecret.Unchanged(stored.values().getFirst().text(), previous);
+    var unchanged =
+        new CredentialCommand.PutSecret.Unchanged(stored.values().getFirst().text(), previous);
     try {
-      return submit(new Command.PutSecret(name, sealed, now, unchanged));
+      return submit(new CredentialCommand.PutSecret(name, sealed, now, unchanged));
     } catch (ProblemException e) {
       if (e.problem().kind() != Problem.Kind.NOT_UPGRADED) {
         throw e;
@@ -67,7 +68,7 @@ public record ReplicatedSecretService(
       // Until all nodes are upgraded, the only way to store the value again is a rotation, which
       // drops the older values. If any of those are still valid, leave the secret unchanged.
       return previous.isEmpty()
-          ? submit(new Command.PutSecret(name, sealed, now))
+          ? submit(new CredentialCommand.PutSecret(name, sealed, now))
           : new Reply.SecretStored(stored, false);
     }
   }
@@ -88,13 +89,13 @@ public record ReplicatedSecretService(
     }
   }
 
-  private Reply.SecretStored submit(Command.PutSecret put) {
+  private Reply.SecretStored submit(CredentialCommand.PutSecret put) {
     return commandClient.submit(put);
   }
 
   @Override
   public void delete(String name) {
-    commandClient.submit(new Command.DeleteSecret(name));
+    commandClient.submit(new CredentialCommand.DeleteSecret(name));
   }
 
   @Override

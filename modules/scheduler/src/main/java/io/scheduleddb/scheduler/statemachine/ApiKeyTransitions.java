@@ -4,7 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeyBinding;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.ApiKeyStore;
@@ -18,7 +18,7 @@ public final class ApiKeyTransitions {
 
   private ApiKeyTransitions() {}
 
-  static Reply create(Command.CreateKey create, ApplyContext context) {
+  static Reply create(CredentialCommand.CreateKey create, ApplyContext context) {
     ApiKeyStore.Writer keys = context.writer().apiKeys();
     if (keys.key(create.key().id()) != null) {
       return JobTransitions.refused(
@@ -33,7 +33,7 @@ public final class ApiKeyTransitions {
     return new Reply.KeyStored(create.key());
   }
 
-  static Reply rotate(Command.RotateKey rotate, ApplyContext context) {
+  static Reply rotate(CredentialCommand.RotateKey rotate, ApplyContext context) {
     ApiKey key = context.writer().apiKeys().key(rotate.id());
     if (key == null) {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(rotate.id()));
@@ -46,7 +46,7 @@ public final class ApiKeyTransitions {
     return new Reply.KeyStored(rotated);
   }
 
-  static Reply delete(Command.DeleteKey delete, ApplyContext context) {
+  static Reply delete(CredentialCommand.DeleteKey delete, ApplyContext context) {
     if (context.writer().apiKeys().key(delete.id()) == null) {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.id()));
     }
@@ -76,13 +76,13 @@ public final class ApiKeyTransitions {
 
   /// Records the use of a key. Nodes report uses independently, so a later use may already be
   /// stored.
-  static Reply use(Command.NoteKeyUse use, ApplyContext context) {
+  static Reply use(CredentialCommand.NoteKeyUse use, ApplyContext context) {
     ApiKey key = context.writer().apiKeys().key(use.id());
     if (key == null || (key.lastUsedAt() != null && !key.lastUsedAt().isBefore(use.at()))) {
       return new Reply.Stale();
     }
     context.writer().apiKeys().put(key.used(use.at()));
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   public static String missing(String id) {

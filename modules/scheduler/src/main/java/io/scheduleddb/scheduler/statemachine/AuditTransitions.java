@@ -3,6 +3,8 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.AuditStore;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,8 @@ final class AuditTransitions {
           all.jobs().stream()
               .filter(Reply.Stored::created)
               .forEach(stored -> add(request, stored.job().id().value(), 1, context));
-      case Reply.Stored stored when !stored.created() && command instanceof Command.CreateJob -> {}
+      case Reply.Stored stored
+          when !stored.created() && command instanceof JobCommand.CreateJob -> {}
       case Reply.Rescheduled rescheduled when !rescheduled.moved() -> {}
       case Reply.Repaired(int count) when count == 0 -> {}
       case Reply.Repaired(int count) -> add(request, command.auditSubject(), count, context);
@@ -37,9 +40,9 @@ final class AuditTransitions {
     context.writer().audit().add(context.now(), entry);
   }
 
-  static Reply note(Command.NoteAudit note, ApplyContext context) {
+  static Reply note(HistoryCommand.NoteAudit note, ApplyContext context) {
     AuditStore.Writer audit = context.writer().audit();
     note.entries().forEach(entry -> audit.add(context.now(), entry));
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 }

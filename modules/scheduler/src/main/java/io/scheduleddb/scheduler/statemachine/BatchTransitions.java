@@ -3,8 +3,8 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchTransitions {
   private BatchTransitions() {}
 
-  static Reply create(Command.CreateJobs create, ApplyContext context) {
+  static Reply create(JobCommand.CreateJobs create, ApplyContext context) {
     IdempotencyKey key = create.key();
     Reply.Refused reused =
         key == null ? null : IdempotencyTransitions.rejectionReason(key, context);
@@ -39,13 +39,14 @@ final class BatchTransitions {
     return new Reply.StoredAll(create.jobs().stream().map(each -> store(each, context)).toList());
   }
 
-  private static Reply.Stored store(Command.CreateJob create, ApplyContext context) {
+  private static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
     Reply repeated = JobTransitions.repeatedRequestReply(create, context);
     return (Reply.Stored) (repeated != null ? repeated : JobTransitions.store(create, context));
   }
 
   /// Returns a refusal if the new jobs together exceed a namespace's limit, or null.
-  private static Reply.@Nullable Refused limit(List<Command.CreateJob> jobs, ApplyContext context) {
+  private static Reply.@Nullable Refused limit(
+      List<JobCommand.CreateJob> jobs, ApplyContext context) {
     Map<NamespaceName, Integer> more = new TreeMap<>(Comparator.comparing(NamespaceName::value));
     jobs.stream()
         .filter(job -> JobTransitions.repeatedRequestReply(job, context) == null)
@@ -64,10 +65,10 @@ final class BatchTransitions {
 
   /// Returns the problem of the first job that can't be stored, or null if all can.
   private static @Nullable Problem rejectionReason(
-      List<Command.CreateJob> jobs, ApplyContext context) {
+      List<JobCommand.CreateJob> jobs, ApplyContext context) {
     Map<JobId, @Nullable String> before = HashMap.newHashMap(jobs.size());
     for (int i = 0; i < jobs.size(); i++) {
-      Command.CreateJob job = jobs.get(i);
+      JobCommand.CreateJob job = jobs.get(i);
       JobId id = job.spec().id();
       if (JobTransitions.repeatedRequestReply(job, context) instanceof Reply.Refused refused) {
         return refused.problem().of(i);

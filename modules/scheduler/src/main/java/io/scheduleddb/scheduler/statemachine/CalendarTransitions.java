@@ -3,9 +3,14 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.schedule.Calendar;
@@ -34,7 +39,7 @@ public final class CalendarTransitions {
 
   private CalendarTransitions() {}
 
-  static Reply put(Command.PutCalendar put, ApplyContext context) {
+  static Reply put(CalendarCommand.PutCalendar put, ApplyContext context) {
     CalendarStore.Writer calendars = context.writer().calendars();
     Calendar before = calendars.calendar(put.name());
     if (before != null
@@ -58,7 +63,7 @@ public final class CalendarTransitions {
     return new Reply.CalendarStored(after, before == null);
   }
 
-  static Reply delete(Command.DeleteCalendar delete, ApplyContext context) {
+  static Reply delete(CalendarCommand.DeleteCalendar delete, ApplyContext context) {
     CalendarStore.Writer calendars = context.writer().calendars();
     if (calendars.calendar(delete.name()) == null) {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
@@ -90,7 +95,7 @@ public final class CalendarTransitions {
 
   /// Records the progress of rescheduling a calendar's jobs. The command is stale if the calendar
   /// has changed again, or if this progress is already recorded.
-  static Reply recordProgress(Command.FollowCalendar follow, ApplyContext context) {
+  static Reply recordProgress(CalendarCommand.FollowCalendar follow, ApplyContext context) {
     CalendarStore.Writer calendars = context.writer().calendars();
     Change change = calendars.change(follow.calendar());
     Long through = follow.through();
@@ -104,7 +109,7 @@ public final class CalendarTransitions {
     } else {
       calendars.saveReschedulingProgress(new Change(follow.calendar(), follow.revision(), through));
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Applies a command, and checks its calendars if its due instants were computed from them.
@@ -148,15 +153,15 @@ public final class CalendarTransitions {
       return Stream.of();
     }
     return switch (storing) {
-      case Command.CreateJob create -> Stream.of(create.spec());
-      case Command.CreateJobs create -> create.jobs().stream().map(Command.CreateJob::spec);
-      case Command.ReplaceJob replace -> Stream.of(replace.job().spec());
-      case Command.BackfillJob _,
-          Command.PutCalendar _,
-          Command.PutSecret _,
-          Command.PutQueue _,
-          Command.PauseQueue _,
-          Command.CreateKey _ ->
+      case JobCommand.CreateJob create -> Stream.of(create.spec());
+      case JobCommand.CreateJobs create -> create.jobs().stream().map(JobCommand.CreateJob::spec);
+      case JobCommand.ReplaceJob replace -> Stream.of(replace.job().spec());
+      case ManualRunCommand.BackfillJob _,
+          CalendarCommand.PutCalendar _,
+          CredentialCommand.PutSecret _,
+          QueueCommand.PutQueue _,
+          QueueCommand.PauseQueue _,
+          CredentialCommand.CreateKey _ ->
           Stream.of();
     };
   }

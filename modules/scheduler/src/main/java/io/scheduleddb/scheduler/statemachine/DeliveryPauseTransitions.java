@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.DeliveryState;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 
@@ -12,7 +12,7 @@ final class DeliveryPauseTransitions {
 
   /// Pauses deliveries. If they are already paused, only the reason changes, and only if the
   /// command has one.
-  static Reply pause(Command.PauseDeliveries pause, ApplyContext context) {
+  static Reply pause(PauseCommand.PauseDeliveries pause, ApplyContext context) {
     DeliveryState.Paused paused =
         context.writer().deliveryState() instanceof DeliveryState.Paused before
             ? new DeliveryState.Paused(
@@ -34,6 +34,6 @@ final class DeliveryPauseTransitions {
   private static Reply store(DeliveryState state, ApplyContext context) {
     context.writer().put(state);
     context.effects().add(new Inbox.Message.DeliveryStateChanged());
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 }

@@ -5,7 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import java.time.Instant;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class EarlyPurgeTransitions {
   private EarlyPurgeTransitions() {}
 
-  static Reply purge(Command.PurgeSuccesses command, ApplyContext context) {
+  static Reply purge(HistoryCommand.PurgeSuccesses command, ApplyContext context) {
     int executions = 0;
-    for (Command.Recorded execution : command.executions()) {
+    for (HistoryCommand.Recorded execution : command.executions()) {
       Job job = context.writer().job(execution.job());
       if (job != null && isPurgeable(job, execution, context)) {
         executions++;
@@ -37,7 +37,8 @@ public final class EarlyPurgeTransitions {
   /// if it was redelivered in the meantime, or if the job hasn't advanced past the execution's
   /// scheduled time. In the second case, only the recorded outcome prevents a second run at that
   /// time.
-  private static boolean isPurgeable(Job job, Command.Recorded execution, ApplyContext context) {
+  private static boolean isPurgeable(
+      Job job, HistoryCommand.Recorded execution, ApplyContext context) {
     Instant due = execution.due();
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return context.writer().outcome(job.number(), due) == Outcome.COMPLETED
@@ -47,7 +48,7 @@ public final class EarlyPurgeTransitions {
         && context.entry(job, due) == null;
   }
 
-  private static void remove(Job job, Command.Recorded execution, ApplyContext context) {
+  private static void remove(Job job, HistoryCommand.Recorded execution, ApplyContext context) {
     EarlyPurgeStore.Writer store = context.writer().earlyPurge();
     store.removeExecution(job.number(), execution.due());
     Instant through = execution.at().isAfter(execution.due()) ? execution.at() : execution.due();

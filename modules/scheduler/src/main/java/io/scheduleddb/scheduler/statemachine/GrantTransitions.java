@@ -3,8 +3,8 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -24,7 +24,7 @@ final class GrantTransitions {
   /// Grants a slot, at most once per epoch. A request from an older epoch is stale, because a grant
   /// is useless after its term has ended. If the previous holder never released the slot, that
   /// holder may have started any entry that was due up to now.
-  static Reply grant(Command.GrantSlot command, ApplyContext context) {
+  static Reply grant(SlotCommand.GrantSlot command, ApplyContext context) {
     if (command.epoch() < context.position().term()) {
       return new Reply.Stale();
     }
@@ -46,7 +46,7 @@ final class GrantTransitions {
             uncertainUntil(earlier, context));
     context.writer().put(grant);
     context.effects().add(new Inbox.Message.Granted(grant));
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Returns the time up to which a new grant marks entries as uncertain. During a delivery pause,
@@ -106,7 +106,7 @@ final class GrantTransitions {
   }
 
   /// Removes the grant of a slot that has no entries left.
-  static Reply close(Command.CloseSlot command, ApplyContext context) {
+  static Reply close(SlotCommand.CloseSlot command, ApplyContext context) {
     Grant grant = context.writer().grant(command.slot());
     if (grant == null
         || grant.epoch() != command.epoch()
@@ -114,19 +114,19 @@ final class GrantTransitions {
       return new Reply.Stale();
     }
     context.writer().removeGrant(command.slot());
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Releases a holder's grants. A slot with calls in flight keeps a grant without owners, which
   /// marks those calls as uncertain. The holder never started any other entry.
-  static Reply release(Command.ReleaseGrants command, ApplyContext context) {
-    for (Command.InFlight inFlight : command.inFlight()) {
+  static Reply release(SlotCommand.ReleaseGrants command, ApplyContext context) {
+    for (SlotCommand.InFlight inFlight : command.inFlight()) {
       Grant grant = context.writer().grant(inFlight.slot());
       if (grant != null && grant.epoch() == command.epoch()) {
         context.writer().put(uncertain(grant, inFlight.until()));
       }
     }
     context.writer().releaseGrants(command.epoch());
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 }

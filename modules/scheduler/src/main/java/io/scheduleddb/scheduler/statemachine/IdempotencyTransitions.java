@@ -70,7 +70,7 @@ final class IdempotencyTransitions {
     if (context.writer().idempotencyKey(key.value()) == null) {
       put(key.value(), new KeyUse(0, key.fingerprint()), context);
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Returns a refusal if the key was used for a different request, or null.

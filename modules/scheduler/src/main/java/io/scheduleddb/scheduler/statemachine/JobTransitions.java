@@ -8,7 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore.KeyUse;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class JobTransitions {
   private JobTransitions() {}
 
-  static Reply create(Command.CreateJob create, ApplyContext context) {
+  static Reply create(JobCommand.CreateJob create, ApplyContext context) {
     Reply repeated = repeatedRequestReply(create, context);
     if (repeated != null) {
       return repeated;
@@ -32,7 +32,7 @@ final class JobTransitions {
   }
 
   /// Stores a new job.
-  static Reply store(Command.CreateJob create, ApplyContext context) {
+  static Reply store(JobCommand.CreateJob create, ApplyContext context) {
     Instant now = context.now();
     Job job =
         new Job(
@@ -57,7 +57,7 @@ final class JobTransitions {
 
   /// Returns the reply if the request repeats or conflicts with an earlier one, or null if it is
   /// new.
-  static @Nullable Reply repeatedRequestReply(Command.CreateJob create, ApplyContext context) {
+  static @Nullable Reply repeatedRequestReply(JobCommand.CreateJob create, ApplyContext context) {
     String key = create.idempotencyKey();
     Reply repeated =
         key == null
@@ -79,7 +79,7 @@ final class JobTransitions {
             "job \"" + job.id() + "\" already exists with different content");
   }
 
-  static Reply cancel(Command.CancelJob cancel, ApplyContext context) {
+  static Reply cancel(JobCommand.CancelJob cancel, ApplyContext context) {
     Job job = context.writer().job(cancel.id());
     if (job == null) {
       return notFound(cancel.id());
@@ -111,7 +111,7 @@ final class JobTransitions {
   }
 
   /// Cancels the occurrences that became due during an outage and never got an entry.
-  private static void settlePassed(Job job, Command.CancelJob cancel, ApplyContext context) {
+  private static void settlePassed(Job job, JobCommand.CancelJob cancel, ApplyContext context) {
     Instant newest = job.nextDue();
     if (newest != null && job.status() != JobStatus.PAUSED) {
       cancel.passed().stream()
@@ -144,7 +144,7 @@ final class JobTransitions {
     return open;
   }
 
-  static Reply delete(Command.DeleteJob delete, ApplyContext context) {
+  static Reply delete(JobCommand.DeleteJob delete, ApplyContext context) {
     Job job = context.writer().job(delete.id());
     boolean purged = context.writer().earlyPurge().unmark(delete.id());
     if (job == null) {

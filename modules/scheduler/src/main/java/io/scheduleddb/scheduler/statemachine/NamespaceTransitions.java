@@ -4,8 +4,13 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -21,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates, updates and deletes namespaces, and enforces their job quotas.
 ///
 /// A deleted namespace is emptied in steps, like expired history: the leader proposes
-/// [Command.PurgeHistory] until nothing is left.
+/// [HistoryCommand.PurgeHistory] until nothing is left.
 public final class NamespaceTransitions {
   /// The maximum number of namespaces. For finer grouping, use labels.
   static final int MAX_NAMESPACES = 10_000;
@@ -37,7 +42,7 @@ public final class NamespaceTransitions {
 
   private NamespaceTransitions() {}
 
-  static Reply put(Command.PutNamespace put, ApplyContext context) {
+  static Reply put(NamespaceCommand.PutNamespace put, ApplyContext context) {
     NamespaceStore.Writer namespaces = context.writer().namespaces();
     Namespace before = namespaces.namespace(put.name());
     if (before != null && before.deleting()) {
@@ -63,7 +68,7 @@ public final class NamespaceTransitions {
   }
 
   /// Starts deleting a namespace.
-  static Reply delete(Command.DeleteNamespace delete, ApplyContext context) {
+  static Reply delete(NamespaceCommand.DeleteNamespace delete, ApplyContext context) {
     if (delete.name().isDefault()) {
       return JobTransitions.refused(
           Problem.Kind.CONFLICT,
@@ -104,7 +109,7 @@ public final class NamespaceTransitions {
     List<Long> jobs = namespaces.jobs(namespace.name(), limit);
     for (long number : jobs) {
       Job job = Objects.requireNonNull(context.writer().job(number));
-      JobTransitions.delete(new Command.DeleteJob(job.id()), context);
+      JobTransitions.delete(new JobCommand.DeleteJob(job.id()), context);
     }
     List<Content> others = namespaces.contents(namespace.name(), limit - jobs.size());
     others.forEach(each -> remove(each, context));
@@ -119,10 +124,11 @@ public final class NamespaceTransitions {
   private static void remove(Content content, ApplyContext context) {
     String name = content.name();
     switch (content.kind()) {
-      case QUEUE -> QueueTransitions.delete(new Command.DeleteQueue(name), context);
-      case CALENDAR -> CalendarTransitions.delete(new Command.DeleteCalendar(name), context);
-      case SECRET -> SecretTransitions.delete(new Command.DeleteSecret(name), context);
-      case API_KEY -> ApiKeyTransitions.delete(new Command.DeleteKey(name), context);
+      case QUEUE -> QueueTransitions.delete(new QueueCommand.DeleteQueue(name), context);
+      case CALENDAR ->
+          CalendarTransitions.delete(new CalendarCommand.DeleteCalendar(name), context);
+      case SECRET -> SecretTransitions.delete(new CredentialCommand.DeleteSecret(name), context);
+      case API_KEY -> ApiKeyTransitions.delete(new CredentialCommand.DeleteKey(name), context);
     }
   }
 

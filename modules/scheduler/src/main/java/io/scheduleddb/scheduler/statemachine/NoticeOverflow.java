@@ -3,8 +3,9 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
 import java.time.Duration;
@@ -12,10 +13,11 @@ import java.util.List;
 
 /// Keeps notifications within quotas without losing any.
 ///
-/// Notification jobs count like other jobs. When they don't fit, [Command.SendNotices] is refused
-/// and the notifications stay stored. The leader then delivers them through the namespace's single
-/// overflow job, which replaces the previous overflow job once that has finished. A namespace
-/// therefore exceeds its limits by at most one job, and its recipients still learn of failures.
+/// Notification jobs count like other jobs. When they don't fit, [NoticeCommand.SendNotices] is
+/// refused and the notifications stay stored. The leader then delivers them through the namespace's
+/// single overflow job, which replaces the previous overflow job once that has finished. A
+/// namespace therefore exceeds its limits by at most one job, and its recipients still learn of
+/// failures.
 final class NoticeOverflow {
   /// How many notifications are held for one recipient before they are merged into a count.
   static final int MAX_HELD = 100;
@@ -31,7 +33,7 @@ final class NoticeOverflow {
   }
 
   /// Makes room for the jobs of a command; returns false if it must be refused.
-  static boolean admit(Command.SendNotices send, ApplyContext context) {
+  static boolean admit(NoticeCommand.SendNotices send, ApplyContext context) {
     if (!context.has(LogFeature.STORAGE_QUOTAS)
         || send.jobs().isEmpty()
         || isStale(send, context)) {
@@ -42,7 +44,7 @@ final class NoticeOverflow {
         || (send.overflow() ? removeFinished(owner, context) : fitsQuota(send, owner, context));
   }
 
-  private static boolean isStale(Command.SendNotices send, ApplyContext context) {
+  private static boolean isStale(NoticeCommand.SendNotices send, ApplyContext context) {
     List<Notice> first = context.writer().notices().notices(Recipient.of(send.last()), 1);
     return first.isEmpty() || first.getFirst().place().isBehind(send.last());
   }
@@ -50,7 +52,7 @@ final class NoticeOverflow {
   /// Checks `max_bytes` first, because the check of the job quotas uses up `create_rate` when it
   /// passes.
   private static boolean fitsQuota(
-      Command.SendNotices send, NamespaceName owner, ApplyContext context) {
+      NoticeCommand.SendNotices send, NamespaceName owner, ApplyContext context) {
     return StorageQuotas.newJobs(send.jobs(), context) == null
         && NamespaceTransitions.rejectionReason(owner, send.jobs().size(), context) == null;
   }
@@ -58,7 +60,7 @@ final class NoticeOverflow {
   private static boolean removeFinished(NamespaceName owner, ApplyContext context) {
     Job previous = context.writer().job(Notice.overflowJob(owner));
     if (previous != null && previous.status().isFinal()) {
-      JobTransitions.delete(new Command.DeleteJob(previous.id()), context);
+      JobTransitions.delete(new JobCommand.DeleteJob(previous.id()), context);
       return true;
     }
     return previous == null;

@@ -15,8 +15,9 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Streak;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -162,7 +163,7 @@ final class NoticeTransitions {
         || !Objects.requireNonNull(destination).format().opensAlerts();
   }
 
-  static Reply send(Command.SendNotices send, ApplyContext context) {
+  static Reply send(NoticeCommand.SendNotices send, ApplyContext context) {
     if (!NoticeOverflow.admit(send, context)) {
       return JobTransitions.refused(
           Problem.Kind.LIMITED, "the namespace has no room for notifications");
@@ -170,7 +171,7 @@ final class NoticeTransitions {
     if (context.writer().notices().remove(send.last()) == 0) {
       return new Reply.Stale();
     }
-    for (Command.CreateJob job : send.jobs()) {
+    for (JobCommand.CreateJob job : send.jobs()) {
       // Don't overwrite a job that has this ID, and don't notify a deleted namespace.
       JobId id = job.spec().id();
       if (context.writer().job(id) == null
@@ -178,13 +179,13 @@ final class NoticeTransitions {
         JobTransitions.store(job, context);
       }
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
-  static Reply defaults(Command.SetDefaultNotices set, ApplyContext context) {
+  static Reply defaults(NoticeCommand.SetDefaultNotices set, ApplyContext context) {
     if (!context.writer().notices().defaults().equals(set.notices())) {
       context.writer().notices().defaults(set.notices());
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 }

@@ -7,9 +7,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class OccurrenceTransitions {
   private OccurrenceTransitions() {}
 
-  static Reply advance(Command.AdvanceJob advance, ApplyContext context) {
+  static Reply advance(OccurrenceCommand.AdvanceJob advance, ApplyContext context) {
     Job job = context.writer().job(advance.job());
     if (job == null) {
       return new Reply.Stale();
     }
     Job moved = advance(job, advance.due(), 0, advance.nextDue(), context);
-    return moved.revision() == job.revision() ? new Reply.Stale() : new Reply.Done(0);
+    return moved.revision() == job.revision() ? new Reply.Stale() : new Reply.Done();
   }
 
   /// Advances a job from its newest occurrence, `due`, to the next one. Returns the job unchanged
@@ -63,7 +63,7 @@ final class OccurrenceTransitions {
 
   /// Records an attempt made under the current grant. A late report from an earlier holder is
   /// stale, because the current holder repeats the attempt.
-  static Reply attempt(Command.RecordAttempt command, ApplyContext context) {
+  static Reply attempt(OccurrenceCommand.RecordAttempt command, ApplyContext context) {
     SlotEntry entry = command.entry();
     if (!isCurrent(command.attempt(), entry, context) || !context.occurrences().remove(entry)) {
       return new Reply.Stale();
@@ -94,12 +94,12 @@ final class OccurrenceTransitions {
     if (pause != null) {
       pause(entry, pause, context);
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Returns why this attempt pauses the job, or null if it doesn't.
   private static @Nullable String pauseReason(
-      Job job, Command.RecordAttempt command, ApplyContext context) {
+      Job job, OccurrenceCommand.RecordAttempt command, ApplyContext context) {
     if (command.pauseJob()) {
       return "the receiver answered 410 Gone";
     }
@@ -140,7 +140,7 @@ final class OccurrenceTransitions {
 
   /// Ends occurrences without an attempt, if that was decided under the current grant. A deposed
   /// holder may have based its decision on outdated state, so the current holder decides again.
-  static Reply skip(Command.SkipOccurrences skip, ApplyContext context) {
+  static Reply skip(OccurrenceCommand.SkipOccurrences skip, ApplyContext context) {
     SlotEntry entry = skip.entry();
     Job job = context.writer().job(entry.job());
     // Commands from earlier versions carry no fence.
@@ -167,7 +167,7 @@ final class OccurrenceTransitions {
       moved = decrementCount(job, context);
     }
     end(moved, entry, skip.outcome(), skip.reason(), context);
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   private static boolean hasAdvancedPast(SlotEntry entry, Job job) {

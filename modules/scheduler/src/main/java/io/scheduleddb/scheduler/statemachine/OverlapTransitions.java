@@ -8,8 +8,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class OverlapTransitions {
   private OverlapTransitions() {}
 
-  static Reply defer(Command.DeferOccurrence defer, ApplyContext context) {
+  static Reply defer(OccurrenceCommand.DeferOccurrence defer, ApplyContext context) {
     SlotEntry entry = defer.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
@@ -31,7 +31,7 @@ final class OverlapTransitions {
     }
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
       OneTimeOverlapTransitions.defer(job, entry, context);
-      return new Reply.Done(0);
+      return new Reply.Done();
     }
     Job moved = OccurrenceTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     List<SlotEntry> earlier = earlier(entry, context);
@@ -46,7 +46,7 @@ final class OverlapTransitions {
     } else {
       context.occurrences().restore(moved, entry, entry.attempt(), PARKED);
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   private static List<SlotEntry> earlier(SlotEntry entry, ApplyContext context) {
@@ -57,7 +57,7 @@ final class OverlapTransitions {
   }
 
   /// Ends the open occurrences that precede an entry, except those whose calls are being aborted.
-  static Reply replace(Command.ReplaceOccurrences replace, ApplyContext context) {
+  static Reply replace(OccurrenceCommand.ReplaceOccurrences replace, ApplyContext context) {
     SlotEntry entry = replace.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
@@ -78,7 +78,7 @@ final class OverlapTransitions {
             .drop(open, unknown ? Outcome.UNKNOWN : Outcome.CANCELLED, replace.reason());
       }
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   private static List<SlotEntry> replacedBy(SlotEntry entry, Job job, ApplyContext context) {

@@ -7,8 +7,8 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PauseTransitions {
   private PauseTransitions() {}
 
-  static Reply pause(Command.PauseJob pause, ApplyContext context) {
+  static Reply pause(PauseCommand.PauseJob pause, ApplyContext context) {
     Job job = context.writer().job(pause.id());
     if (job == null) {
       return JobTransitions.notFound(pause.id());
@@ -71,7 +71,7 @@ final class PauseTransitions {
     }
   }
 
-  static Reply end(Command.EndPause end, ApplyContext context) {
+  static Reply end(PauseCommand.EndPause end, ApplyContext context) {
     Job job = context.writer().job(end.id());
     if (job == null) {
       return JobTransitions.notFound(end.id());
@@ -106,14 +106,14 @@ final class PauseTransitions {
     return new Reply.Changed(after);
   }
 
-  private static Misfire misfire(Job job, Command.EndPause end) {
+  private static Misfire misfire(Job job, PauseCommand.EndPause end) {
     Misfire named = job.pause() == null ? null : job.pause().misfire();
     Misfire standard = job.spec().schedule().recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
     return end.misfire() != null ? end.misfire() : named != null ? named : standard;
   }
 
   /// Records occurrences as missed while their job is still paused.
-  static Reply pass(Command.PassPause pass, ApplyContext context) {
+  static Reply pass(PauseCommand.PassPause pass, ApplyContext context) {
     Job job = context.writer().job(pass.id());
     boolean pausedAtFirst =
         job != null
@@ -127,11 +127,11 @@ final class PauseTransitions {
         .forEach(
             due -> context.occurrences().pass(job.number(), due, Outcome.MISSED, Pause.REASON));
     context.writer().update(job, job.standing(pass.nextDue()));
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
-  /// Applies [Command.ResumeJob], which records no outcomes for the instants during the pause.
-  static Reply resume(Command.ResumeJob resume, ApplyContext context) {
+  /// Applies [PauseCommand.ResumeJob], which records no outcomes for the instants during the pause.
+  static Reply resume(PauseCommand.ResumeJob resume, ApplyContext context) {
     Job job = context.writer().job(resume.id());
     if (job == null) {
       return JobTransitions.notFound(resume.id());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One command releases a bounded number of occurrences. If more can start, either now or when the
 /// rate limit allows, the dispatcher is notified. It proposes
-/// [io.scheduleddb.api.log.Command.Proceed] when it has room for them.
+/// [io.scheduleddb.api.log.QueueCommand.Proceed] when it has room for them.
 public final class QueuePromoter {
   /// The maximum number of occurrences that one command releases.
   public static final int MAX_RELEASED = 256;

@@ -10,8 +10,8 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +46,7 @@ final class QueueTicketTransitions {
     }
   }
 
-  static Reply lineUp(Command.LineUp lineUp, ApplyContext context) {
+  static Reply lineUp(QueueCommand.LineUp lineUp, ApplyContext context) {
     SlotEntry entry = lineUp.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
@@ -74,7 +74,7 @@ final class QueueTicketTransitions {
       OccurrenceTransitions.advance(
           Objects.requireNonNull(current), entry.due(), 0, lineUp.nextDue(), context);
     }
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Returns whether an attempt was free to start: it had been released, or its queue had no limits
@@ -206,9 +206,9 @@ final class QueueTicketTransitions {
     }
   }
 
-  static Reply proceed(Command.Proceed proceed, ApplyContext context) {
+  static Reply proceed(QueueCommand.Proceed proceed, ApplyContext context) {
     new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_RELEASED);
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
   /// Removes the tickets of the entries that the last command removed or parked, and promotes

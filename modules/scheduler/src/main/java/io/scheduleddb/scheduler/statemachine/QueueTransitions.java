@@ -2,8 +2,8 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.QueueStore;
 import java.time.Instant;
@@ -11,14 +11,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Applies commands to the settings of queues. The dispatcher releases any occurrences that a
-/// change unblocks, a few at a time ([Command.Proceed]).
+/// change unblocks, a few at a time ([QueueCommand.Proceed]).
 final class QueueTransitions {
   /// The limit per cluster, without [LogFeature#STORAGE_QUOTAS].
   static final int MAX_PER_CLUSTER = 10_000;
 
   private QueueTransitions() {}
 
-  static Reply put(Command.PutQueue put, ApplyContext context) {
+  static Reply put(QueueCommand.PutQueue put, ApplyContext context) {
     QueueStore.Writer queues = context.writer().queues();
     Queue before = queues.queue(put.queue().name());
     Queue after = put.queue();
@@ -29,7 +29,7 @@ final class QueueTransitions {
     return set(before, after, context);
   }
 
-  static Reply pause(Command.PauseQueue pause, ApplyContext context) {
+  static Reply pause(QueueCommand.PauseQueue pause, ApplyContext context) {
     Queue before = context.writer().queues().queue(pause.name());
     Queue known = Objects.requireNonNullElse(before, Queue.unlimited(pause.name()));
     if (!pause.paused() && context.has(LogFeature.RECEIVER_THROTTLING)) {
@@ -58,16 +58,16 @@ final class QueueTransitions {
   }
 
   /// Throttles a queue. If several receivers send `Retry-After`, the latest time wins.
-  static Reply hold(Command.HoldQueue hold, ApplyContext context) {
+  static Reply hold(QueueCommand.HoldQueue hold, ApplyContext context) {
     Instant before = context.writer().queues().heldUntil(hold.queue());
     if (before != null && !hold.until().isAfter(before)) {
       return new Reply.Stale();
     }
     context.writer().queues().hold(hold.queue(), hold.until());
-    return new Reply.Done(0);
+    return new Reply.Done();
   }
 
-  static Reply delete(Command.DeleteQueue delete, ApplyContext context) {
+  static Reply delete(QueueCommand.DeleteQueue delete, ApplyContext context) {
     if (!context.writer().queues().remove(delete.name())) {
       return new Reply.Refused(
           Problem.of(Problem.Kind.NOT_FOUND, "queue \"" + delete.name() + "\" has no settings"));

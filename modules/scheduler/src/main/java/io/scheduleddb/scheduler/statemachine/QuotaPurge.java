@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
@@ -64,15 +64,15 @@ final class QuotaPurge {
   private static int purge(Namespace namespace, int limit, ApplyContext context) {
     NamespaceStore.Writer store = context.writer().namespaces();
     Instant before = context.now().minus(MIN_AGE);
-    PriorityQueue<Command.Recorded> oldest = sample(namespace.name(), context);
+    PriorityQueue<HistoryCommand.Recorded> oldest = sample(namespace.name(), context);
     int rows = 0;
     while (rows < limit
         && !oldest.isEmpty()
         && oldest.element().at().isBefore(before)
         && needsPurge(namespace, store)) {
-      Command.Recorded execution = oldest.remove();
+      HistoryCommand.Recorded execution = oldest.remove();
       rows += store.purgeExecution(execution.job(), execution.due(), limit - rows);
-      Command.Recorded next = store.firstOutcome(namespace.name(), execution.job());
+      HistoryCommand.Recorded next = store.firstOutcome(namespace.name(), execution.job());
       if (next != null && next.job() == execution.job()) {
         oldest.add(next);
       }
@@ -82,18 +82,20 @@ final class QuotaPurge {
 
   /// Returns the oldest execution of each job in the sample. The sample contains all jobs of the
   /// namespace, unless there are more than [#SAMPLED_JOBS].
-  private static PriorityQueue<Command.Recorded> sample(NamespaceName name, ApplyContext context) {
+  private static PriorityQueue<HistoryCommand.Recorded> sample(
+      NamespaceName name, ApplyContext context) {
     NamespaceStore.Writer store = context.writer().namespaces();
-    PriorityQueue<Command.Recorded> sample =
+    PriorityQueue<HistoryCommand.Recorded> sample =
         new PriorityQueue<>(
-            Comparator.comparing(Command.Recorded::at).thenComparingLong(Command.Recorded::job));
-    Command.Recorded first = store.firstOutcome(name, 0);
+            Comparator.comparing(HistoryCommand.Recorded::at)
+                .thenComparingLong(HistoryCommand.Recorded::job));
+    HistoryCommand.Recorded first = store.firstOutcome(name, 0);
     if (first == null) {
       return sample;
     }
     long start = first.job() + pick(store.lastJobWithOutcome(name) - first.job() + 1, context);
     Set<Long> jobs = new HashSet<>();
-    Command.Recorded next = store.firstOutcome(name, start);
+    HistoryCommand.Recorded next = store.firstOutcome(name, start);
     while (next != null && sample.size() < SAMPLED_JOBS && jobs.add(next.job())) {
       sample.add(next);
       next = Objects.requireNonNullElse(store.firstOutcome(name, next.job() + 1), first);

@@ -10,7 +10,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.RedeliveryService;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public final class RedeliveryTransitions {
 
   private RedeliveryTransitions() {}
 
-  static Reply redeliver(Command.RedeliverOccurrence wanted, ApplyContext context) {
+  static Reply redeliver(ManualRunCommand.RedeliverOccurrence wanted, ApplyContext context) {
     Instant due = wanted.due();
     Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
@@ -60,9 +61,9 @@ public final class RedeliveryTransitions {
     return new Reply.Placed(after, due, Origin.REDELIVERED);
   }
 
-  static Reply redeliver(Command.RedeliverOccurrences wanted, ApplyContext context) {
+  static Reply redeliver(ManualRunCommand.RedeliverOccurrences wanted, ApplyContext context) {
     int taken = 0;
-    for (Command.Recorded each : wanted.occurrences()) {
+    for (HistoryCommand.Recorded each : wanted.occurrences()) {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
@@ -103,7 +104,7 @@ public final class RedeliveryTransitions {
                 + " open redeliveries and backfills");
   }
 
-  static Reply backfill(Command.BackfillJob wanted, ApplyContext context) {
+  static Reply backfill(ManualRunCommand.BackfillJob wanted, ApplyContext context) {
     Job job = context.writer().job(wanted.id());
     if (job == null || job.status() == JobStatus.CANCELLED) {
       return job == null ? JobTransitions.notFound(wanted.id()) : new Reply.Refused(cancelled(job));

@@ -10,7 +10,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.MisfireRules;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
-  static Reply replace(Command.ReplaceJob replace, ApplyContext context) {
+  static Reply replace(JobCommand.ReplaceJob replace, ApplyContext context) {
     Job job = context.writer().job(replace.id());
     JobSpec spec = replace.job().spec();
     if (job != null && spec.equals(job.spec())) {
@@ -60,7 +60,7 @@ final class ReplacementTransitions {
 
   /// Replaces a spec that has the same due instants. Pending entries are kept.
   private static Reply replaceKeepingSchedule(
-      Job job, Command.CreateJob create, ApplyContext context) {
+      Job job, JobCommand.CreateJob create, ApplyContext context) {
     Job after = job.replaced(create.spec(), job.nextDue(), job.occurrences(), context.now());
     context.writer().replace(job, after, create.fingerprint());
     context.entries(job).forEach(context::changed);
@@ -69,7 +69,7 @@ final class ReplacementTransitions {
     return new Reply.Stored(after, false);
   }
 
-  private static Reply reschedule(Job job, Command.ReplaceJob replace, ApplyContext context) {
+  private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant first = replace.job().firstDue();
     boolean over =
         context.writer().outcome(job.number(), first) != null
@@ -117,7 +117,7 @@ final class ReplacementTransitions {
   /// Returns whether a kept entry is due at or after `first`, so that the new schedule could
   /// produce the same instant.
   private static boolean collidesWithKeptEntry(
-      Instant first, Job job, Command.ReplaceJob replace, ApplyContext context) {
+      Instant first, Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     return context.entries(job).stream()
         .anyMatch(entry -> !entry.due().isBefore(first) && isKept(entry, replace, context));
   }
@@ -135,7 +135,8 @@ final class ReplacementTransitions {
     return taken.isBefore(start) ? start : taken.plusMillis(1);
   }
 
-  private static boolean isKept(SlotEntry entry, Command.ReplaceJob replace, ApplyContext context) {
+  private static boolean isKept(
+      SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
     return entry.attempt() > 1
         || entry.cause().origin() != Origin.SCHEDULED
         || !entry.due().isAfter(replace.from())
@@ -143,13 +144,13 @@ final class ReplacementTransitions {
   }
 
   private static boolean mayHaveStarted(
-      SlotEntry entry, Command.ReplaceJob replace, ApplyContext context) {
+      SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
     return replace.inFlight().contains(entry.due())
         || GrantTransitions.mayHaveStarted(entry, context);
   }
 
   /// Removes the entries that aren't kept; returns their number.
-  private static long removeUnkept(Job job, Command.ReplaceJob replace, ApplyContext context) {
+  private static long removeUnkept(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     long removed = 0;
     for (SlotEntry entry : context.entries(job)) {
       if (isKept(entry, replace, context)) {
@@ -164,7 +165,7 @@ final class ReplacementTransitions {
 
   /// Returns 1 if the job's newest occurrence no longer counts, because it is missed or is dropped
   /// without ever having had an entry. Otherwise, returns 0.
-  private static int uncounted(Job job, Command.ReplaceJob replace, ApplyContext context) {
+  private static int uncounted(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
     SlotEntry entry = context.entry(job, next);
     boolean missed =
@@ -182,17 +183,17 @@ final class ReplacementTransitions {
 
   /// Counts the instants in `dues`, up to the replacement's `from`, that the job hasn't advanced to
   /// yet.
-  private static long passed(Job job, List<Instant> dues, Command.ReplaceJob replace) {
+  private static long passed(Job job, List<Instant> dues, JobCommand.ReplaceJob replace) {
     return dues.stream().filter(due -> isAhead(job, due, replace)).count();
   }
 
-  private static boolean isAhead(Job job, Instant due, Command.ReplaceJob replace) {
+  private static boolean isAhead(Job job, Instant due, JobCommand.ReplaceJob replace) {
     return isRunning(job) && due.isAfter(job.nextDue()) && !due.isAfter(replace.from());
   }
 
   /// Records the paused job's next due time as missed, if it has passed. The proposer has already
   /// recorded the earlier due times of the pause.
-  private static void settlePaused(Job job, Command.ReplaceJob replace, ApplyContext context) {
+  private static void settlePaused(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
     if (next != null && !next.isAfter(replace.from()) && context.entry(job, next) == null) {
       context.occurrences().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
@@ -202,7 +203,7 @@ final class ReplacementTransitions {
   /// Handles the overdue instants of the old schedule: each one is either scheduled for delivery or
   /// recorded as missed.
   private static void settleOverdue(
-      Job job, Job after, Command.ReplaceJob replace, ApplyContext context) {
+      Job job, Job after, JobCommand.ReplaceJob replace, ApplyContext context) {
     for (Instant missed : replace.missed()) {
       SlotEntry entry = context.entry(job, missed);
       if (entry != null && !mayHaveStarted(entry, replace, context)) {

@@ -4,7 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ReschedulingTransitions {
   private ReschedulingTransitions() {}
 
-  static Reply reschedule(Command.RescheduleJob command, ApplyContext context) {
+  static Reply reschedule(CalendarCommand.RescheduleJob command, ApplyContext context) {
     Job job = context.writer().job(command.id());
     if (job == null || !Objects.equals(job.nextDue(), command.expected())) {
       return new Reply.Stale();
@@ -64,7 +64,8 @@ final class ReschedulingTransitions {
         : due.isAfter(context.now()) && context.entry(job, due) == null;
   }
 
-  private static boolean isAhead(Job job, Command.RescheduleJob command, ApplyContext context) {
+  private static boolean isAhead(
+      Job job, CalendarCommand.RescheduleJob command, ApplyContext context) {
     Instant due = job.nextDue();
     if (due == null || job.status() == JobStatus.PAUSED) {
       return true;

@@ -7,7 +7,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Guarantee;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.List;
 final class RetryTransitions {
   private RetryTransitions() {}
 
-  static Reply retryNow(Command.RetryJob retry, ApplyContext context) {
+  static Reply retryNow(ManualRunCommand.RetryJob retry, ApplyContext context) {
     Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
             retry.key(), context, (job, _) -> new Reply.Changed(job));
@@ -54,7 +54,7 @@ final class RetryTransitions {
     return new Reply.Changed(job);
   }
 
-  private static String whyNot(Job job, Command.RetryJob retry) {
+  private static String whyNot(Job job, ManualRunCommand.RetryJob retry) {
     if (job.status() != JobStatus.CANCELLED && !retry.inFlight().isEmpty()) {
       return "an attempt is in flight";
     }

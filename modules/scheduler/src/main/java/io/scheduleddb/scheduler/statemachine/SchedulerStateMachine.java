@@ -3,13 +3,24 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.store.JobStore;
@@ -168,65 +179,69 @@ public final class SchedulerStateMachine implements StateMachine {
 
   private Reply execute(Command command, ApplyContext context) {
     return switch (command) {
-      case Command.CreateJob create -> JobTransitions.create(create, context);
-      case Command.CreateJobs create -> BatchTransitions.create(create, context);
-      case Command.UseKey use -> IdempotencyTransitions.use(use.key(), context);
-      case Command.CancelJob cancel -> JobTransitions.cancel(cancel, context);
-      case Command.DeleteJob delete -> JobTransitions.delete(delete, context);
-      case Command.PauseJob pause -> PauseTransitions.pause(pause, context);
-      case Command.ResumeJob resume -> PauseTransitions.resume(resume, context);
-      case Command.EndPause end -> PauseTransitions.end(end, context);
-      case Command.PassPause pass -> PauseTransitions.pass(pass, context);
-      case Command.ReplaceJob replace -> ReplacementTransitions.replace(replace, context);
-      case Command.TriggerJob trigger -> TriggerTransitions.trigger(trigger, context);
-      case Command.RetryJob retry -> RetryTransitions.retryNow(retry, context);
-      case Command.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
-      case Command.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);
-      case Command.RedeliverOccurrence redeliver ->
+      case JobCommand.CreateJob create -> JobTransitions.create(create, context);
+      case JobCommand.CreateJobs create -> BatchTransitions.create(create, context);
+      case JobCommand.UseKey use -> IdempotencyTransitions.use(use.key(), context);
+      case JobCommand.CancelJob cancel -> JobTransitions.cancel(cancel, context);
+      case JobCommand.DeleteJob delete -> JobTransitions.delete(delete, context);
+      case PauseCommand.PauseJob pause -> PauseTransitions.pause(pause, context);
+      case PauseCommand.ResumeJob resume -> PauseTransitions.resume(resume, context);
+      case PauseCommand.EndPause end -> PauseTransitions.end(end, context);
+      case PauseCommand.PassPause pass -> PauseTransitions.pass(pass, context);
+      case JobCommand.ReplaceJob replace -> ReplacementTransitions.replace(replace, context);
+      case ManualRunCommand.TriggerJob trigger -> TriggerTransitions.trigger(trigger, context);
+      case ManualRunCommand.RetryJob retry -> RetryTransitions.retryNow(retry, context);
+      case PauseCommand.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
+      case PauseCommand.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);
+      case ManualRunCommand.RedeliverOccurrence redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);
-      case Command.RedeliverOccurrences redeliver ->
+      case ManualRunCommand.RedeliverOccurrences redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);
-      case Command.BackfillJob backfill -> RedeliveryTransitions.backfill(backfill, context);
+      case ManualRunCommand.BackfillJob backfill ->
+          RedeliveryTransitions.backfill(backfill, context);
       case Envelope envelope -> audited(envelope, context);
-      case Command.GrantSlot grant -> grant(grant, context);
-      case Command.CloseSlot close -> GrantTransitions.close(close, context);
-      case Command.ReleaseGrants release -> GrantTransitions.release(release, context);
-      case Command.AdvanceJob advance -> OccurrenceTransitions.advance(advance, context);
-      case Command.RescheduleJob reschedule ->
+      case SlotCommand.GrantSlot grant -> grant(grant, context);
+      case SlotCommand.CloseSlot close -> GrantTransitions.close(close, context);
+      case SlotCommand.ReleaseGrants release -> GrantTransitions.release(release, context);
+      case OccurrenceCommand.AdvanceJob advance -> OccurrenceTransitions.advance(advance, context);
+      case CalendarCommand.RescheduleJob reschedule ->
           ReschedulingTransitions.reschedule(reschedule, context);
-      case Command.PutCalendar put -> CalendarTransitions.put(put, context);
-      case Command.DeleteCalendar delete -> CalendarTransitions.delete(delete, context);
-      case Command.FollowCalendar follow -> CalendarTransitions.recordProgress(follow, context);
+      case CalendarCommand.PutCalendar put -> CalendarTransitions.put(put, context);
+      case CalendarCommand.DeleteCalendar delete -> CalendarTransitions.delete(delete, context);
+      case CalendarCommand.FollowCalendar follow ->
+          CalendarTransitions.recordProgress(follow, context);
 
-      case Command.RecordAttempt attempt -> OccurrenceTransitions.attempt(attempt, context);
-      case Command.SkipOccurrences skip -> OccurrenceTransitions.skip(skip, context);
-      case Command.DeferOccurrence defer -> OverlapTransitions.defer(defer, context);
-      case Command.ReplaceOccurrences replace -> OverlapTransitions.replace(replace, context);
-      case Command.PutQueue put -> QueueTransitions.put(put, context);
-      case Command.DeleteQueue delete -> QueueTransitions.delete(delete, context);
-      case Command.PauseQueue pause -> QueueTransitions.pause(pause, context);
-      case Command.HoldQueue hold -> QueueTransitions.hold(hold, context);
-      case Command.LineUp lineUp -> QueueTicketTransitions.lineUp(lineUp, context);
-      case Command.Proceed proceed -> QueueTicketTransitions.proceed(proceed, context);
-      case Command.PutNamespace put -> NamespaceTransitions.put(put, context);
-      case Command.DeleteNamespace delete -> NamespaceTransitions.delete(delete, context);
-      case Command.CreateKey create -> ApiKeyTransitions.create(create, context);
-      case Command.RotateKey rotate -> ApiKeyTransitions.rotate(rotate, context);
-      case Command.DeleteKey delete -> ApiKeyTransitions.delete(delete, context);
-      case Command.NoteKeyUse use -> ApiKeyTransitions.use(use, context);
-      case Command.NoteAudit note -> AuditTransitions.note(note, context);
+      case OccurrenceCommand.RecordAttempt attempt ->
+          OccurrenceTransitions.attempt(attempt, context);
+      case OccurrenceCommand.SkipOccurrences skip -> OccurrenceTransitions.skip(skip, context);
+      case OccurrenceCommand.DeferOccurrence defer -> OverlapTransitions.defer(defer, context);
+      case OccurrenceCommand.ReplaceOccurrences replace ->
+          OverlapTransitions.replace(replace, context);
+      case QueueCommand.PutQueue put -> QueueTransitions.put(put, context);
+      case QueueCommand.DeleteQueue delete -> QueueTransitions.delete(delete, context);
+      case QueueCommand.PauseQueue pause -> QueueTransitions.pause(pause, context);
+      case QueueCommand.HoldQueue hold -> QueueTransitions.hold(hold, context);
+      case QueueCommand.LineUp lineUp -> QueueTicketTransitions.lineUp(lineUp, context);
+      case QueueCommand.Proceed proceed -> QueueTicketTransitions.proceed(proceed, context);
+      case NamespaceCommand.PutNamespace put -> NamespaceTransitions.put(put, context);
+      case NamespaceCommand.DeleteNamespace delete -> NamespaceTransitions.delete(delete, context);
+      case CredentialCommand.CreateKey create -> ApiKeyTransitions.create(create, context);
+      case CredentialCommand.RotateKey rotate -> ApiKeyTransitions.rotate(rotate, context);
+      case CredentialCommand.DeleteKey delete -> ApiKeyTransitions.delete(delete, context);
+      case CredentialCommand.NoteKeyUse use -> ApiKeyTransitions.use(use, context);
+      case HistoryCommand.NoteAudit note -> AuditTransitions.note(note, context);
 
-      case Command.PutSecret put -> SecretTransitions.put(put, context);
-      case Command.DeleteSecret delete -> SecretTransitions.delete(delete, context);
-      case Command.SendNotices send -> NoticeTransitions.send(send, context);
-      case Command.SetDefaultNotices set -> NoticeTransitions.defaults(set, context);
-      case Command.CheckContent _ -> new Reply.Done(0);
-      case Command.NoteZoneData(String version) -> {
+      case CredentialCommand.PutSecret put -> SecretTransitions.put(put, context);
+      case CredentialCommand.DeleteSecret delete -> SecretTransitions.delete(delete, context);
+      case NoticeCommand.SendNotices send -> NoticeTransitions.send(send, context);
+      case NoticeCommand.SetDefaultNotices set -> NoticeTransitions.defaults(set, context);
+      case HistoryCommand.CheckContent _ -> new Reply.Done();
+      case CalendarCommand.NoteZoneData(String version) -> {
         context.writer().setZoneData(version);
-        yield new Reply.Done(0);
+        yield new Reply.Done();
       }
-      case Command.PurgeSuccesses purge -> EarlyPurgeTransitions.purge(purge, context);
-      case Command.PurgeHistory purge -> purge(purge, context);
+      case HistoryCommand.PurgeSuccesses purge -> EarlyPurgeTransitions.purge(purge, context);
+      case HistoryCommand.PurgeHistory purge -> purge(purge, context);
     };
   }
 
@@ -249,14 +264,15 @@ public final class SchedulerStateMachine implements StateMachine {
     if (envelope.condition() instanceof Envelope.Condition(var id, var expected)) {
       Job job = context.writer().job(id);
       Problem violation = expected.violation(id, job);
-      if (violation != null && (job != null || envelope.command() instanceof Command.ReplaceJob)) {
+      if (violation != null
+          && (job != null || envelope.command() instanceof JobCommand.ReplaceJob)) {
         return new Reply.Refused(violation);
       }
     }
     return apply(envelope.command(), context);
   }
 
-  private Reply grant(Command.GrantSlot command, ApplyContext context) {
+  private Reply grant(SlotCommand.GrantSlot command, ApplyContext context) {
     Reply reply = GrantTransitions.grant(command, context);
     if (reply instanceof Reply.Done && command.owners().getFirst().equals(node)) {
       telemetry.granted();
@@ -264,7 +280,7 @@ public final class SchedulerStateMachine implements StateMachine {
     return reply;
   }
 
-  private Reply purge(Command.PurgeHistory command, ApplyContext context) {
+  private Reply purge(HistoryCommand.PurgeHistory command, ApplyContext context) {
     JobStore.Purged purged =
         context.writer().purge(command.before(), command.keysBefore(), command.limit());
     telemetry.purged(purged.jobs());

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
@@ -15,7 +15,7 @@ public final class SecretTransitions {
 
   private SecretTransitions() {}
 
-  static Reply put(Command.PutSecret put, ApplyContext context) {
+  static Reply put(CredentialCommand.PutSecret put, ApplyContext context) {
     SecretStore.Writer secrets = context.writer().secrets();
     Secret before = secrets.secret(put.name());
     if (put.unchanged() != null
@@ -43,7 +43,8 @@ public final class SecretTransitions {
     return new Reply.SecretStored(after, before == null);
   }
 
-  private static Secret changed(Secret before, Command.PutSecret put, ApplyContext context) {
+  private static Secret changed(
+      Secret before, CredentialCommand.PutSecret put, ApplyContext context) {
     if (put.unchanged() != null) {
       return before.with(put.sealed(), put.unchanged().previous(), context.now());
     }
@@ -52,7 +53,7 @@ public final class SecretTransitions {
         : before.rotatedKeepingOne(put.sealed(), put.until(), context.now());
   }
 
-  static Reply delete(Command.DeleteSecret delete, ApplyContext context) {
+  static Reply delete(CredentialCommand.DeleteSecret delete, ApplyContext context) {
     if (context.writer().secrets().secret(delete.name()) == null) {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
     }

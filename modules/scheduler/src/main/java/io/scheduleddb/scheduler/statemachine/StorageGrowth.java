@@ -3,7 +3,11 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
@@ -47,31 +51,31 @@ record StorageGrowth(
   /// Returns the growth in the logical bytes of [StoredSize]; negative if the command shrinks data.
   long of(StoringCommand command) {
     return switch (command) {
-      case Command.CreateJob create -> StoredSize.of(create.spec());
-      case Command.CreateJobs create -> create.jobs().stream().mapToLong(this::of).sum();
-      case Command.ReplaceJob replace -> {
+      case JobCommand.CreateJob create -> StoredSize.of(create.spec());
+      case JobCommand.CreateJobs create -> create.jobs().stream().mapToLong(this::of).sum();
+      case JobCommand.ReplaceJob replace -> {
         Job before = jobs.apply(replace.id());
         yield of(replace.job()) - (before == null ? 0 : StoredSize.of(before.spec()));
       }
-      case Command.BackfillJob backfill ->
+      case ManualRunCommand.BackfillJob backfill ->
           backfill.dues().size() * (StoredSize.ofOutcome(backfill.reason()) + StoredSize.ATTEMPT);
-      case Command.PutCalendar put -> {
+      case CalendarCommand.PutCalendar put -> {
         Calendar before = calendars.apply(put.name());
         yield StoredSize.ofCalendar(put.name(), put.exclusions(), put.description())
             - (before == null ? 0 : StoredSize.of(before));
       }
-      case Command.PutQueue put -> {
+      case QueueCommand.PutQueue put -> {
         Queue before = queues.apply(put.queue().name());
         yield StoredSize.of(put.queue()) - (before == null ? 0 : StoredSize.of(before));
       }
-      case Command.PutSecret put -> ofSecret(put);
-      case Command.CreateKey create ->
+      case CredentialCommand.PutSecret put -> ofSecret(put);
+      case CredentialCommand.CreateKey create ->
           create.key().binding().owner().isDefault() ? 0 : StoredSize.of(create.key());
-      case Command.PauseQueue _ -> 0;
+      case QueueCommand.PauseQueue _ -> 0;
     };
   }
 
-  private long ofSecret(Command.PutSecret put) {
+  private long ofSecret(CredentialCommand.PutSecret put) {
     Secret before = secrets.apply(put.name());
     if (before == null) {
       List<Secret.Sealed> values = List.of(new Secret.Sealed(put.sealed(), null));

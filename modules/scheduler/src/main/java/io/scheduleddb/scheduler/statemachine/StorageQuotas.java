@@ -3,8 +3,12 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.namespace.Namespace;
@@ -40,27 +44,27 @@ final class StorageQuotas {
     JobStore.Writer writer = context.writer();
     boolean limited = context.has(LogFeature.STORAGE_QUOTAS);
     return switch (command) {
-      case Command.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
-      case Command.CreateJobs create -> limited ? newJobs(create.jobs(), context) : null;
-      case Command.ReplaceJob replace ->
+      case JobCommand.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
+      case JobCommand.CreateJobs create -> limited ? newJobs(create.jobs(), context) : null;
+      case JobCommand.ReplaceJob replace ->
           limited ? growth(replace.id().namespace(), command, context) : null;
-      case Command.BackfillJob backfill ->
+      case ManualRunCommand.BackfillJob backfill ->
           limited ? growth(backfill.id().namespace(), command, context) : null;
-      case Command.PutCalendar put ->
+      case CalendarCommand.PutCalendar put ->
           item(
               NamespaceName.of(put.name()),
               writer.calendars().has(put.name()) ? null : Usage.Kind.CALENDARS,
               command,
               context);
-      case Command.PutSecret put ->
+      case CredentialCommand.PutSecret put ->
           item(
               NamespaceName.of(put.name()),
               writer.secrets().secret(put.name()) != null ? null : Usage.Kind.SECRETS,
               command,
               context);
-      case Command.PutQueue put -> queue(put.queue().name(), command, context);
-      case Command.PauseQueue pause -> queue(pause.name(), command, context);
-      case Command.CreateKey create ->
+      case QueueCommand.PutQueue put -> queue(put.queue().name(), command, context);
+      case QueueCommand.PauseQueue pause -> queue(pause.name(), command, context);
+      case CredentialCommand.CreateKey create ->
           item(create.key().binding().owner(), Usage.Kind.KEYS, command, context);
     };
   }
@@ -106,10 +110,10 @@ final class StorageQuotas {
 
   /// Checks the combined size of these jobs against `max_bytes`. A repeated request stores nothing,
   /// and so needs no room.
-  static Reply.@Nullable Refused newJobs(List<Command.CreateJob> jobs, ApplyContext context) {
+  static Reply.@Nullable Refused newJobs(List<JobCommand.CreateJob> jobs, ApplyContext context) {
     Map<NamespaceName, Long> bytes = new LinkedHashMap<>();
     Set<JobId> seen = new HashSet<>();
-    for (Command.CreateJob job : jobs) {
+    for (JobCommand.CreateJob job : jobs) {
       NamespaceName name = job.spec().id().namespace();
       if (maxBytes(name, context) > 0
           && seen.add(job.spec().id())

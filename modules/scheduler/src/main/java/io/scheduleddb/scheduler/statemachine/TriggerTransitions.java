@@ -9,8 +9,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TriggerTransitions {
   private TriggerTransitions() {}
 
-  static Reply trigger(Command.TriggerJob trigger, ApplyContext context) {
+  static Reply trigger(ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
             trigger.key(),
@@ -46,7 +46,7 @@ final class TriggerTransitions {
     return place(job, trigger, context);
   }
 
-  private static Reply place(Job job, Command.TriggerJob trigger, ApplyContext context) {
+  private static Reply place(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     SlotEntry pending = pending(job, context);
     if (pending != null && isMovable(pending, trigger, context)) {
       if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
@@ -74,7 +74,7 @@ final class TriggerTransitions {
 
   /// Returns whether the request overrides the overlap policy that `pending` is waiting under.
   private static boolean endsWait(
-      SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
+      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     return context.has(LogFeature.ONE_TIME_OVERLAP)
         && OverlapTransitions.waits(pending)
         && (trigger.overlap() == Overlap.ALLOW || trigger.overlap() == Overlap.REPLACE);
@@ -84,14 +84,14 @@ final class TriggerTransitions {
   /// another execution is open. Such a trigger must not replace `pending`, because the job would
   /// then never run.
   private static boolean isSkipped(
-      SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
+      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     return context.has(LogFeature.ONE_TIME_OVERLAP)
         && trigger.overlap() == Overlap.SKIP
         && context.writer().entries(pending.job()).stream()
             .anyMatch(other -> !other.equals(pending) && !other.cause().origin().isRepair());
   }
 
-  private static Reply skip(Job job, Command.TriggerJob trigger, ApplyContext context) {
+  private static Reply skip(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     Instant due = free(job, trigger.at(), context);
     Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
     SlotEntry entry = context.slots().entry(due, job.number(), due, 1, cause);
@@ -108,7 +108,7 @@ final class TriggerTransitions {
   }
 
   private static boolean isMovable(
-      SlotEntry entry, Command.TriggerJob trigger, ApplyContext context) {
+      SlotEntry entry, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     return !trigger.inFlight().contains(entry.due())
         && !GrantTransitions.mayHaveStarted(entry, context);
   }

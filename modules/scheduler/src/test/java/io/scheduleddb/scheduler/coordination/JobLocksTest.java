@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,14 +18,14 @@ class JobLocksTest {
   private final JobLocks jobLocks = new JobLocks();
 
   private Command prepared() {
-    return jobLocks.prepare(new Command.CancelJob(JOB, null, List.of()));
+    return jobLocks.prepare(new JobCommand.CancelJob(JOB, null, List.of()));
   }
 
   @Test
   void aCommandEitherListsACallAsInFlightOrPreventsIt() {
     assertTrue(jobLocks.start(JOB, null, DUE));
     Command cancel = prepared();
-    assertEquals(new Command.CancelJob(JOB, null, List.of(DUE)), cancel);
+    assertEquals(new JobCommand.CancelJob(JOB, null, List.of(DUE)), cancel);
     assertFalse(jobLocks.start(JOB, null, DUE.plusSeconds(1)));
     jobLocks.release(cancel);
     assertTrue(jobLocks.start(JOB, null, DUE.plusSeconds(1)));
@@ -47,6 +48,6 @@ class JobLocksTest {
     assertTrue(jobLocks.isInFlight(JOB));
     jobLocks.end(JOB, DUE);
     assertFalse(jobLocks.isInFlight(JOB));
-    assertEquals(new Command.CancelJob(JOB, null, List.of()), prepared());
+    assertEquals(new JobCommand.CancelJob(JOB, null, List.of()), prepared());
   }
 }

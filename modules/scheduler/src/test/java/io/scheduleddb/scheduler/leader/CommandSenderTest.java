@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandSenderTest {
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
-  private static final Command CHECK = new Command.CheckContent();
+  private static final Command CHECK = new HistoryCommand.CheckContent();
 
   private final List<Command> sent = new ArrayList<>();
   private final CommandSender commandSender = new CommandSender(new Log(), new Inbox());

@@ -4,7 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.job.Queue.Rate;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.namespace.Usage;
@@ -229,13 +229,13 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   }
 
   @Override
-  public Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob) {
+  public HistoryCommand.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob) {
     JobNumbers numbers = JobNumbers.of(storedNumber(name));
     return session
         .sql(FIRST_OUTCOME)
         .number(Math.max(fromJob, numbers.first()))
         .number(numbers.last())
-        .first(row -> new Command.Recorded(row.number(), row.instant(), row.instant()));
+        .first(row -> new HistoryCommand.Recorded(row.number(), row.instant(), row.instant()));
   }
 
   @Override

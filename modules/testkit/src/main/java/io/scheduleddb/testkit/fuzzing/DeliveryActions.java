@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -37,7 +37,7 @@ final class DeliveryActions {
 
   /// Resumes deliveries, in case an earlier resume request was lost.
   void end(SimulatedNode leader) {
-    var _ = leader.submit(new Command.ResumeDeliveries());
+    var _ = leader.submit(new PauseCommand.ResumeDeliveries());
   }
 
   private boolean isRetrying(JobHistory history) {

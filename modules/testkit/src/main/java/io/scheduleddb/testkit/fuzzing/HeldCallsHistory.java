@@ -2,7 +2,8 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -129,7 +130,7 @@ final class HeldCallsHistory implements AutoCloseable {
     promise.checkOtherNamespaces(leader().reader());
 
     cluster.nodes().forEach(node -> node.cipher().setHasKey(true));
-    var _ = leader().submit(new Command.PutNamespace(HELD, Quota.NONE));
+    var _ = leader().submit(new NamespaceCommand.PutNamespace(HELD, Quota.NONE));
     cluster.advance(DRAIN_TIME);
     promise.checkAllNamespaces(leader().reader());
   }
@@ -143,9 +144,9 @@ final class HeldCallsHistory implements AutoCloseable {
     String sealed = new SimulatedCipher().seal(name, "value");
     SimulatedNode node = cluster.nodes().getFirst();
     while (node.reader().secrets().secret(name) == null) {
-      var _ = node.submit(new Command.PutNamespace(HELD, quota));
+      var _ = node.submit(new NamespaceCommand.PutNamespace(HELD, quota));
       cluster.advance(Duration.ofSeconds(1));
-      var _ = node.submit(new Command.PutSecret(name, sealed, Instant.EPOCH));
+      var _ = node.submit(new CredentialCommand.PutSecret(name, sealed, Instant.EPOCH));
       cluster.advance(Duration.ofSeconds(1));
     }
   }

@@ -12,7 +12,10 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -136,14 +139,16 @@ final class QuotaHistory implements AutoCloseable {
     switch (random.nextInt(12)) {
       case 0, 1 -> submit(limits());
       case 2 -> submit(job("later" + random.nextInt(3), Duration.ofDays(1)));
-      case 3 -> submit(new Command.DeleteJob(new JobId(TEAM.qualify("later" + random.nextInt(3)))));
+      case 3 ->
+          submit(new JobCommand.DeleteJob(new JobId(TEAM.qualify("later" + random.nextInt(3)))));
       case 4, 5 ->
           submit(
-              new Command.PutCalendar(
+              new CalendarCommand.PutCalendar(
                   TEAM.qualify("c" + random.nextInt(2)),
                   Exclusions.parse("zone UTC\ndates 2026-06-02"),
                   "x".repeat(1 + random.nextInt(2_000))));
-      case 6 -> submit(deletesNamespace ? new Command.DeleteNamespace(TEAM, true) : limits());
+      case 6 ->
+          submit(deletesNamespace ? new NamespaceCommand.DeleteNamespace(TEAM, true) : limits());
       default -> {
         for (int burst = random.nextInt(3); burst >= 0; burst--) {
           submit(job("job" + jobs++, Duration.ofSeconds(random.nextInt(3))));
@@ -155,7 +160,7 @@ final class QuotaHistory implements AutoCloseable {
   private Command limits() {
     long maxJobs = random.nextBoolean() ? 0 : 1 + random.nextInt(30);
     long maxBytes = random.nextBoolean() ? 0 : 1 + random.nextInt(12_000);
-    return new Command.PutNamespace(
+    return new NamespaceCommand.PutNamespace(
         TEAM,
         new Quota(maxJobs, maybeRate(), callLimits.callRate(), callLimits.concurrency(), maxBytes));
   }
@@ -190,7 +195,7 @@ final class QuotaHistory implements AutoCloseable {
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
             JobNotices.of(null, new NoticeRule("http://done.test/" + random.nextInt(2))));
-    return new Command.CreateJob(spec, due, null, null);
+    return new JobCommand.CreateJob(spec, due, null, null);
   }
 
   private void submit(Command command) {

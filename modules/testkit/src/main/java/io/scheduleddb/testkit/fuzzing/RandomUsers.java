@@ -8,8 +8,12 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
@@ -117,7 +121,7 @@ final class RandomUsers {
     JobHistory history = recorder.history(id(draft));
     history.requests().askDelete();
     history.requests().askCreation(node.clock());
-    var _ = node.submit(new Command.DeleteJob(history.id()));
+    var _ = node.submit(new JobCommand.DeleteJob(history.id()));
     request(node, history, jobs -> jobs.create(draft));
     request.accept(history);
   }
@@ -162,11 +166,11 @@ final class RandomUsers {
   void removePausesAndRates(SimulatedNode leader) {
     Namespace team = leader.reader().namespaces().namespace(TEAM);
     Quota quota = new Quota(0, null, null, team == null ? 0 : team.quota().concurrency());
-    var _ = leader.submit(new Command.PutNamespace(TEAM, quota));
+    var _ = leader.submit(new NamespaceCommand.PutNamespace(TEAM, quota));
     for (int i = 0; i < JobGenerator.QUEUES; i++) {
       Queue queue = leader.reader().queues().queue("q" + i);
       if (queue != null && (queue.paused() || queue.rate() != null)) {
-        var _ = leader.submit(new Command.DeleteQueue(queue.name()));
+        var _ = leader.submit(new QueueCommand.DeleteQueue(queue.name()));
       }
     }
   }
@@ -286,7 +290,9 @@ final class RandomUsers {
     if (leader != null && expected != null && history.isStored() && history.recurring()) {
       Instant next = history.dueAfter(expected);
       if (next != null) {
-        var _ = leader.submit(new Command.RescheduleJob(history.id(), expected, next, List.of()));
+        var _ =
+            leader.submit(
+                new CalendarCommand.RescheduleJob(history.id(), expected, next, List.of()));
       }
     }
   }
@@ -309,7 +315,7 @@ final class RandomUsers {
   void end(SimulatedNode leader) {
     for (JobDraft draft : drafts) {
       recorder.history(id(draft)).requests().askCancel(now());
-      var _ = leader.submit(new Command.CancelJob(id(draft), null, List.of()));
+      var _ = leader.submit(new JobCommand.CancelJob(id(draft), null, List.of()));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.job.OAuthClient;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ final class SecretActions {
   void change() {
     String name = NAMES.get(users.random().nextInt(NAMES.size()));
     if (users.random().nextInt(6) == 0) {
-      users.log(new Command.DeleteSecret(name));
+      users.log(new CredentialCommand.DeleteSecret(name));
     } else {
       Duration overlap = Duration.ofSeconds(users.random().nextInt(3) * 15L);
       users.request(services -> services.secrets().put(name, nextValue(), overlap));

@@ -5,8 +5,8 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.RedeliveryService;
@@ -65,10 +65,10 @@ final class UserActions {
     String name = users.queue();
     users.log(
         switch (random.nextInt(5)) {
-          case 0 -> new Command.DeleteQueue(name);
-          case 1 -> new Command.PauseQueue(name, true, null);
-          case 2 -> new Command.PauseQueue(name, false, null);
-          default -> new Command.PutQueue(limits(name, random), random.nextBoolean());
+          case 0 -> new QueueCommand.DeleteQueue(name);
+          case 1 -> new QueueCommand.PauseQueue(name, true, null);
+          case 2 -> new QueueCommand.PauseQueue(name, false, null);
+          default -> new QueueCommand.PutQueue(limits(name, random), random.nextBoolean());
         });
   }
 

@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,13 +17,13 @@ public final class AttemptHistory {
   private final Map<Instant, Set<Integer>> throttled = new HashMap<>();
   private final TreeMap<Instant, Outcome> outcomes = new TreeMap<>();
 
-  void log(Command.RecordAttempt record) {
+  void log(OccurrenceCommand.RecordAttempt record) {
     if (isThrottled(record)) {
       throttled
           .computeIfAbsent(record.entry().due(), _ -> new HashSet<>())
           .add(record.attempt().number());
     }
-    if (record.verdict() instanceof Command.Verdict.Retry retry) {
+    if (record.verdict() instanceof OccurrenceCommand.Verdict.Retry retry) {
       retries.put(record.entry().due(), retry.at());
     }
   }
@@ -41,7 +41,7 @@ public final class AttemptHistory {
 
   /// Returns the number of failed attempts of an occurrence, up to and including `record`. A 429
   /// response with `Retry-After` doesn't count.
-  public int failures(Command.RecordAttempt record) {
+  public int failures(OccurrenceCommand.RecordAttempt record) {
     int before = record.entry().cause().before();
     int number = record.attempt().number();
     long excused =
@@ -51,7 +51,7 @@ public final class AttemptHistory {
     return number - before - (int) excused - (isThrottled(record) ? 1 : 0);
   }
 
-  private static boolean isThrottled(Command.RecordAttempt record) {
+  private static boolean isThrottled(OccurrenceCommand.RecordAttempt record) {
     Attempt.Result result = record.attempt().result();
     return result.httpStatus() == 429 && result.retryAfter() != null;
   }

@@ -5,7 +5,9 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
@@ -156,7 +158,7 @@ public final class JobHistory {
     if (created != null) {
       redeliveries.log(logged, created.number()).forEach(attempts::reopen);
     }
-    if (logged.command() instanceof Command.RecordAttempt record
+    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       if (mayPause(logged)) {
         requests.markScheduleAffected();
@@ -170,12 +172,12 @@ public final class JobHistory {
       deviations.log(logged, spec());
       streak.log(logged);
     }
-    if (logged.command() instanceof Command.RescheduleJob move
+    if (logged.command() instanceof CalendarCommand.RescheduleJob move
         && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
         && moved) {
       pauses.move(move.nextDue());
     }
-    if (logged.command() instanceof Command.RetryJob) {
+    if (logged.command() instanceof ManualRunCommand.RetryJob) {
       if (logged.reply() instanceof Reply.Changed) {
         attempts.retryNow(logged.time());
       }
@@ -193,7 +195,7 @@ public final class JobHistory {
   /// Returns whether `logged` may pause the job, because of a 410 response or
   /// `pause_after_failures`. Call this before passing the command to [#log].
   public boolean mayPause(LoggedCommand logged) {
-    if (!(logged.command() instanceof Command.RecordAttempt record)) {
+    if (!(logged.command() instanceof OccurrenceCommand.RecordAttempt record)) {
       return false;
     }
     int limit = created == null ? 0 : spec().policies().pauseAfterFailures();

@@ -4,7 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
   ///
   /// @param asked the time of the first cancel request, which may be long before its log entry
   public static @Nullable LateCancellation of(LoggedCommand logged, @Nullable Instant asked) {
-    if (logged.command() instanceof Command.CancelJob cancel
+    if (logged.command() instanceof JobCommand.CancelJob cancel
         && logged.reply() instanceof Reply.Cancelled(Job job, boolean _)
         && job.updatedAt().equals(logged.time())) {
       List<Instant> passed =

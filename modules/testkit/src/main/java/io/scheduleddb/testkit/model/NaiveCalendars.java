@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.model;
 
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.Exclusions.Period;
 import io.scheduleddb.api.schedule.JobExclusions;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class NaiveCalendars {
   private final Map<String, List<Exclusions>> contents = new TreeMap<>();
 
-  public void put(Command.PutCalendar put) {
+  public void put(CalendarCommand.PutCalendar put) {
     contents.computeIfAbsent(put.name(), _ -> new ArrayList<>()).add(put.exclusions());
   }
 

@@ -1,8 +1,10 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.HashSet;
@@ -24,27 +26,30 @@ public final class RedeliveryHistory {
   /// Records a command of the job and returns the due times whose outcome it may have reset.
   List<Instant> log(LoggedCommand logged, long job) {
     return switch (logged.command()) {
-      case Command.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
+      case OccurrenceCommand.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
         attempts.put(record.entry().due(), record.attempt().number());
         if (record.verdict() instanceof Verdict.Final) {
           finished.add(record.entry().due());
         }
         yield List.of();
       }
-      case Command.SkipOccurrences skip when logged.reply() instanceof Reply.Done -> {
+      case OccurrenceCommand.SkipOccurrences skip when logged.reply() instanceof Reply.Done -> {
         finished.add(skip.entry().due());
         yield List.of();
       }
-      case Command.RedeliverOccurrence redeliver when logged.reply() instanceof Reply.Placed ->
+      case ManualRunCommand.RedeliverOccurrence redeliver
+          when logged.reply() instanceof Reply.Placed ->
           ask(List.of(redeliver.due()), true);
-      case Command.RedeliverOccurrences redeliver when logged.reply() instanceof Reply.Repaired ->
+      case ManualRunCommand.RedeliverOccurrences redeliver
+          when logged.reply() instanceof Reply.Repaired ->
           ask(
               redeliver.occurrences().stream()
                   .filter(each -> each.job() == job)
-                  .map(Command.Recorded::due)
+                  .map(HistoryCommand.Recorded::due)
                   .toList(),
               false);
-      case Command.BackfillJob backfill when logged.reply() instanceof Reply.Repaired(int count) ->
+      case ManualRunCommand.BackfillJob backfill
+          when logged.reply() instanceof Reply.Repaired(int count) ->
           backfill(backfill, count == backfill.dues().size());
       default -> List.of();
     };
@@ -65,7 +70,7 @@ public final class RedeliveryHistory {
     return dues;
   }
 
-  private List<Instant> backfill(Command.BackfillJob backfill, boolean all) {
+  private List<Instant> backfill(ManualRunCommand.BackfillJob backfill, boolean all) {
     backfilled.addAll(backfill.dues());
     if (all) {
       ask(backfill.dues(), true);

@@ -4,7 +4,10 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,24 +44,26 @@ public final class ScheduleDeviations {
 
   /// Records a command of the job, whose current specification is `spec`.
   void log(LoggedCommand logged, JobSpec spec) {
-    if (logged.command() instanceof Command.TriggerJob trigger
+    if (logged.command() instanceof ManualRunCommand.TriggerJob trigger
         && logged.reply() instanceof Reply.Placed placed) {
       @Nullable Overlap wanted = trigger.overlap();
       triggered.put(placed.due(), wanted == null ? spec.policies().overlap() : wanted);
     }
-    if (logged.command() instanceof Command.RescheduleJob move
+    if (logged.command() instanceof CalendarCommand.RescheduleJob move
         && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
         && moved) {
       move(move.expected(), move.nextDue());
     }
-    if (logged.command() instanceof Command.DeferOccurrence defer) {
+    if (logged.command() instanceof OccurrenceCommand.DeferOccurrence defer) {
       deferred.add(defer.entry().due());
     }
     switch (logged.command()) {
-      case Command.AdvanceJob advance when advance.nextDue() == null -> end(advance.due());
-      case Command.LineUp lineUp when lineUp.nextDue() == null -> end(lineUp.entry());
-      case Command.SkipOccurrences skip when skip.nextDue() == null -> end(skip.entry());
-      case Command.DeferOccurrence defer when defer.nextDue() == null -> end(defer.entry());
+      case OccurrenceCommand.AdvanceJob advance when advance.nextDue() == null ->
+          end(advance.due());
+      case QueueCommand.LineUp lineUp when lineUp.nextDue() == null -> end(lineUp.entry());
+      case OccurrenceCommand.SkipOccurrences skip when skip.nextDue() == null -> end(skip.entry());
+      case OccurrenceCommand.DeferOccurrence defer when defer.nextDue() == null ->
+          end(defer.entry());
       default -> {}
     }
   }

@@ -2,7 +2,9 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -29,8 +31,8 @@ final class AlertsStayInOrder extends Promise {
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
     for (Command command : entry.commands()) {
-      if (command instanceof Command.RedeliverOccurrences redeliver) {
-        for (Command.Recorded occurrence : redeliver.occurrences()) {
+      if (command instanceof ManualRunCommand.RedeliverOccurrences redeliver) {
+        for (HistoryCommand.Recorded occurrence : redeliver.occurrences()) {
           Job job = node.reader().job(occurrence.job());
           if (job != null) {
             redelivered.add(job.id().name());

@@ -1,7 +1,9 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.BulkSelection;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -17,15 +19,15 @@ final class BulkActionsHitTheirJobs extends Promise {
       return;
     }
     switch (logged.command()) {
-      case Command.DeleteJob _ ->
+      case JobCommand.DeleteJob _ ->
           check(
               history.requests().mayDelete(history.created().number()),
               "a job was deleted that no request selected",
               history);
-      case Command.PauseJob pause -> checkSelected(pause.reason(), logged.reply());
-      case Command.EndPause resume -> checkSelected(resume.reason(), logged.reply());
-      case Command.CancelJob cancel -> checkSelected(cancel.reason(), logged.reply());
-      case Command.TriggerJob trigger -> checkSelected(trigger.reason(), logged.reply());
+      case PauseCommand.PauseJob pause -> checkSelected(pause.reason(), logged.reply());
+      case PauseCommand.EndPause resume -> checkSelected(resume.reason(), logged.reply());
+      case JobCommand.CancelJob cancel -> checkSelected(cancel.reason(), logged.reply());
+      case ManualRunCommand.TriggerJob trigger -> checkSelected(trigger.reason(), logged.reply());
       default -> {}
     }
   }

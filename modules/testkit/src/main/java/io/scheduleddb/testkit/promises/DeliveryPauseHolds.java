@@ -3,7 +3,10 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
@@ -49,12 +52,12 @@ final class DeliveryPauseHolds extends Promise {
 
   private void observe(Command command, boolean done, LogEntry entry) {
     switch (command) {
-      case Command.GrantSlot grant when done -> holders.put(grant.slot(), grant.epoch());
-      case Command.CloseSlot close when done -> holders.remove(close.slot());
-      case Command.ReleaseGrants release ->
+      case SlotCommand.GrantSlot grant when done -> holders.put(grant.slot(), grant.epoch());
+      case SlotCommand.CloseSlot close when done -> holders.remove(close.slot());
+      case SlotCommand.ReleaseGrants release ->
           holders.values().removeIf(epoch -> epoch == release.epoch());
-      case Command.PauseDeliveries _ -> pause = pause == null ? entry : pause;
-      case Command.ResumeDeliveries _ -> resume(entry);
+      case PauseCommand.PauseDeliveries _ -> pause = pause == null ? entry : pause;
+      case PauseCommand.ResumeDeliveries _ -> resume(entry);
       default -> {}
     }
   }
@@ -77,7 +80,7 @@ final class DeliveryPauseHolds extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.SkipOccurrences skip
+    if (logged.command() instanceof OccurrenceCommand.SkipOccurrences skip
         && skip.outcome() == Outcome.UNKNOWN
         && !history.calls().hasStarted(skip.entry().due())) {
       Instant at = skip.entry().at();

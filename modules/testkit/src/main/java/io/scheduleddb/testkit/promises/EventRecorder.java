@@ -4,10 +4,18 @@ import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -149,7 +157,7 @@ public final class EventRecorder implements SimulationObserver {
       newest = entry.position().index();
       for (int i = 0; i < replies.size(); i++) {
         Command command = entry.commands().get(i).unwrapped();
-        if (command instanceof Command.GrantSlot grant) {
+        if (command instanceof SlotCommand.GrantSlot grant) {
           leaders.put(grant.epoch(), grant.owners().getFirst());
         }
         trace.note(cluster.now(), node, entry.position(), command, replies.get(i));
@@ -171,11 +179,11 @@ public final class EventRecorder implements SimulationObserver {
 
   /// Records a command and returns the histories of the jobs that it affects.
   private List<JobHistory> log(LoggedCommand logged) {
-    if (logged.command() instanceof Command.PutCalendar put) {
+    if (logged.command() instanceof CalendarCommand.PutCalendar put) {
       calendars.put(put);
     }
     LoggedCommand.stored(logged.reply()).forEach(job -> store(job, logged.position().index()));
-    if (logged.command() instanceof Command.ReplaceJob replace
+    if (logged.command() instanceof JobCommand.ReplaceJob replace
         && logged.reply() instanceof Reply.Stored(Job job, boolean created)
         && !created) {
       history(job.id()).replace(job, replace.from(), horizon);
@@ -219,33 +227,33 @@ public final class EventRecorder implements SimulationObserver {
   /// Every command that affects a job needs a case here.
   private List<JobHistory> subjects(LoggedCommand logged) {
     return switch (logged.command()) {
-      case Command.CreateJob create -> List.of(history(create.spec().id()));
-      case Command.CreateJobs create ->
+      case JobCommand.CreateJob create -> List.of(history(create.spec().id()));
+      case JobCommand.CreateJobs create ->
           create.jobs().stream().map(each -> history(each.spec().id())).toList();
-      case Command.ReplaceJob replace -> List.of(history(replace.id()));
-      case Command.RetryJob retry -> List.of(history(retry.id()));
-      case Command.TriggerJob trigger -> List.of(history(trigger.id()));
-      case Command.RedeliverOccurrence redeliver -> List.of(history(redeliver.id()));
-      case Command.RedeliverOccurrences redeliver ->
+      case JobCommand.ReplaceJob replace -> List.of(history(replace.id()));
+      case ManualRunCommand.RetryJob retry -> List.of(history(retry.id()));
+      case ManualRunCommand.TriggerJob trigger -> List.of(history(trigger.id()));
+      case ManualRunCommand.RedeliverOccurrence redeliver -> List.of(history(redeliver.id()));
+      case ManualRunCommand.RedeliverOccurrences redeliver ->
           redeliver.occurrences().stream()
-              .map(Command.Recorded::job)
+              .map(HistoryCommand.Recorded::job)
               .distinct()
               .flatMap(job -> subject(job).stream())
               .toList();
-      case Command.BackfillJob backfill -> List.of(history(backfill.id()));
-      case Command.CancelJob cancel -> List.of(history(cancel.id()));
-      case Command.DeleteJob delete -> List.of(history(delete.id()));
-      case Command.PauseJob pause -> List.of(history(pause.id()));
-      case Command.ResumeJob resume -> List.of(history(resume.id()));
-      case Command.EndPause end -> List.of(history(end.id()));
-      case Command.PassPause pass -> List.of(history(pass.id()));
-      case Command.ReplaceOccurrences replace -> List.of(history(replace.id()));
-      case Command.RescheduleJob reschedule -> List.of(history(reschedule.id()));
-      case Command.AdvanceJob advance -> subject(advance.job());
-      case Command.RecordAttempt record -> subject(record.entry().job());
-      case Command.SkipOccurrences skip -> subject(skip.entry().job());
-      case Command.LineUp lineUp -> subject(lineUp.entry().job());
-      case Command.DeferOccurrence defer -> subject(defer.entry().job());
+      case ManualRunCommand.BackfillJob backfill -> List.of(history(backfill.id()));
+      case JobCommand.CancelJob cancel -> List.of(history(cancel.id()));
+      case JobCommand.DeleteJob delete -> List.of(history(delete.id()));
+      case PauseCommand.PauseJob pause -> List.of(history(pause.id()));
+      case PauseCommand.ResumeJob resume -> List.of(history(resume.id()));
+      case PauseCommand.EndPause end -> List.of(history(end.id()));
+      case PauseCommand.PassPause pass -> List.of(history(pass.id()));
+      case OccurrenceCommand.ReplaceOccurrences replace -> List.of(history(replace.id()));
+      case CalendarCommand.RescheduleJob reschedule -> List.of(history(reschedule.id()));
+      case OccurrenceCommand.AdvanceJob advance -> subject(advance.job());
+      case OccurrenceCommand.RecordAttempt record -> subject(record.entry().job());
+      case OccurrenceCommand.SkipOccurrences skip -> subject(skip.entry().job());
+      case QueueCommand.LineUp lineUp -> subject(lineUp.entry().job());
+      case OccurrenceCommand.DeferOccurrence defer -> subject(defer.entry().job());
       default -> List.of();
     };
   }

@@ -7,7 +7,7 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -51,7 +51,8 @@ final class EveryoneInTurn extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.LineUp lineUp && logged.reply() instanceof Reply.Done) {
+    if (logged.command() instanceof QueueCommand.LineUp lineUp
+        && logged.reply() instanceof Reply.Done) {
       enqueuedAt.put(new Occurrence(lineUp.entry().job(), lineUp.entry().due()), logged.time());
       firstEnqueuedAt.putIfAbsent(new Turn(lineUp.entry()), logged.time());
       histories.add(history);

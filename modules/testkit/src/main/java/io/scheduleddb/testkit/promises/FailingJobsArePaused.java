@@ -3,7 +3,10 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.testkit.model.FailureStreak;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -22,7 +25,7 @@ final class FailingJobsArePaused extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     switch (logged.command()) {
-      case Command.RecordAttempt record when FailureStreak.isFailedAttempt(logged) -> {
+      case OccurrenceCommand.RecordAttempt record when FailureStreak.isFailedAttempt(logged) -> {
         int limit = history.spec().policies().pauseAfterFailures();
         if (history.mayPause(logged)) {
           mayBePaused.add(history);
@@ -34,7 +37,7 @@ final class FailingJobsArePaused extends Promise {
         }
       }
       // These commands can resume the job or reactivate it before the checker reads its state.
-      case Command.EndPause _, Command.ReplaceJob _, Command.RescheduleJob _ ->
+      case PauseCommand.EndPause _, JobCommand.ReplaceJob _, CalendarCommand.RescheduleJob _ ->
           mustBePaused.remove(history);
       default -> {}
     }

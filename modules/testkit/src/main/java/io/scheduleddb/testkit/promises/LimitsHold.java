@@ -4,8 +4,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
@@ -50,7 +50,7 @@ final class LimitsHold extends Promise {
     for (int i = 0; i < replies.size(); i++) {
       @Nullable Queue queue =
           switch (entry.commands().get(i)) {
-            case Command.DeleteQueue delete -> Queue.unlimited(delete.name());
+            case QueueCommand.DeleteQueue delete -> Queue.unlimited(delete.name());
             default -> replies.get(i) instanceof Reply.QueueSet set ? set.queue() : null;
           };
       if (queue != null) {

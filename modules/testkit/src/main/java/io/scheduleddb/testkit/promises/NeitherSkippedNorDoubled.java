@@ -5,7 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -55,7 +55,7 @@ final class NeitherSkippedNorDoubled extends Promise {
           history.requests().createdBy(),
           job);
     }
-    if (logged.command() instanceof Command.RescheduleJob move
+    if (logged.command() instanceof CalendarCommand.RescheduleJob move
         && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
         && moved
         && move.expected() != null) {

@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
@@ -35,8 +35,8 @@ final class NeverEarly extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.RecordAttempt record
-        && record.verdict() instanceof Command.Verdict.Retry(Instant at)
+    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
+        && record.verdict() instanceof OccurrenceCommand.Verdict.Retry(Instant at)
         && record.attempt().result().errorType() != ErrorType.CANCELLED
         && !history.requests().replaced()) {
       Duration delay = delay(record, history);
@@ -45,7 +45,7 @@ final class NeverEarly extends Promise {
     }
   }
 
-  private static Duration delay(Command.RecordAttempt record, JobHistory history) {
+  private static Duration delay(OccurrenceCommand.RecordAttempt record, JobHistory history) {
     RetryPolicy policy = history.spec().retry();
     Duration delay = policy.initialBackoff();
     for (int i = 1; i < history.attempts().failures(record); i++) {

@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.testkit.model.FailureStreak;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -61,7 +61,7 @@ final class NotificationsArrive extends Promise {
 
   private static boolean reaches(int failures, LoggedCommand logged, JobHistory history) {
     return FailureStreak.isFailedAttempt(logged)
-        && logged.command() instanceof Command.RecordAttempt record
+        && logged.command() instanceof OccurrenceCommand.RecordAttempt record
         && !record.entry().cause().origin().isRepair()
         && history.streak().atLeast() + 1 >= failures;
   }

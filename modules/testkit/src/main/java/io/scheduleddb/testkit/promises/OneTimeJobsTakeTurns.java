@@ -9,6 +9,8 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -31,7 +33,7 @@ final class OneTimeJobsTakeTurns extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.TriggerJob trigger
+    if (logged.command() instanceof ManualRunCommand.TriggerJob trigger
         && trigger.overlap() != null
         && logged.reply() instanceof Reply.Placed placed) {
       requested.add(new Requested(history.id(), placed.due(), trigger.overlap()));
@@ -76,7 +78,7 @@ final class OneTimeJobsTakeTurns extends Promise {
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
     for (Command command : entry.commands()) {
-      if (command instanceof Command.SkipOccurrences skip
+      if (command instanceof OccurrenceCommand.SkipOccurrences skip
           && skip.outcome() == Outcome.MISSED
           && skip.entry().cause().equals(Cause.DEFERRED)) {
         check(

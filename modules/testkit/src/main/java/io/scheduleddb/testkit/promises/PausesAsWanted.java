@@ -7,7 +7,8 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -39,7 +40,8 @@ final class PausesAsWanted extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.RecordAttempt record && history.mayPause(logged)) {
+    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
+        && history.mayPause(logged)) {
       // This attempt may pause the job again while the job is still delivering the occurrences from
       // the previous pause.
       ended.remove(record.entry().job());
@@ -47,17 +49,17 @@ final class PausesAsWanted extends Promise {
     if (!(logged.reply() instanceof Reply.Changed(Job job))) {
       return;
     }
-    if (logged.command() instanceof Command.PauseJob pause) {
+    if (logged.command() instanceof PauseCommand.PauseJob pause) {
       ended.remove(job.number());
       @Nullable Misfire misfire = pause.pause() == null ? null : pause.pause().misfire();
       requestedPolicies.put(job.number(), misfire);
-    } else if (logged.command() instanceof Command.EndPause end
+    } else if (logged.command() instanceof PauseCommand.EndPause end
         && job.status() != JobStatus.PAUSED) {
       end(end, job, logged.time());
     }
   }
 
-  private void end(Command.EndPause end, Job job, Instant time) {
+  private void end(PauseCommand.EndPause end, Job job, Instant time) {
     // A misfire policy that was given with the pause applies only to that pause.
     @Nullable Misfire before = requestedPolicies.remove(job.number());
     if (job.status() == JobStatus.PENDING

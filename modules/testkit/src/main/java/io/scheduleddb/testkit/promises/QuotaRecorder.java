@@ -7,7 +7,10 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
@@ -67,7 +70,7 @@ public final class QuotaRecorder implements SimulationObserver {
       trace.note(cluster.now(), node, entry.position(), command, reply);
       stored.observe(command, reply, entry.time());
       followPurging(node, command, reply);
-      deleted |= command instanceof Command.DeleteNamespace;
+      deleted |= command instanceof NamespaceCommand.DeleteNamespace;
     }
   }
 
@@ -77,13 +80,13 @@ public final class QuotaRecorder implements SimulationObserver {
   private void followPurging(SimulatedNode node, Command command, Reply reply) {
     if (reply instanceof Reply.Stored(Job job, boolean isNew) && isNew) {
       unpurged.put(job.number(), job);
-    } else if (command instanceof Command.SendNotices send && reply instanceof Reply.Done) {
+    } else if (command instanceof NoticeCommand.SendNotices send && reply instanceof Reply.Done) {
       send.jobs().stream()
           .map(create -> node.reader().job(create.spec().id()))
           .filter(Objects::nonNull)
           .forEach(job -> unpurged.put(job.number(), job));
-    } else if (command instanceof Command.PurgeSuccesses purge) {
-      for (Command.Recorded execution : purge.executions()) {
+    } else if (command instanceof HistoryCommand.PurgeSuccesses purge) {
+      for (HistoryCommand.Recorded execution : purge.executions()) {
         Job job = unpurged.remove(execution.job());
         if (job != null) {
           purged.add(job);

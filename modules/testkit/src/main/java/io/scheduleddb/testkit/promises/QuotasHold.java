@@ -5,7 +5,11 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
@@ -40,35 +44,35 @@ final class QuotasHold extends Promise {
 
   void observe(Command command, Reply reply, Instant time) {
     switch (command) {
-      case Command.PutNamespace put when reply instanceof Reply.NamespaceStored -> {
+      case NamespaceCommand.PutNamespace put when reply instanceof Reply.NamespaceStored -> {
         if (!Objects.equals(quota.createRate(), put.quota().createRate())) {
           created.clear();
         }
         quota = put.quota();
         exists = true;
       }
-      case Command.DeleteNamespace _ when reply instanceof Reply.NamespaceDeleted -> {
+      case NamespaceCommand.DeleteNamespace _ when reply instanceof Reply.NamespaceDeleted -> {
         jobs.clear();
         calendars.clear();
         quota = Quota.NONE;
         exists = false;
       }
-      case Command.CreateJob create
+      case JobCommand.CreateJob create
           when reply instanceof Reply.Stored(var _, boolean isNew) && isNew ->
           stored(List.of(create), time);
-      case Command.CreateJob _
+      case JobCommand.CreateJob _
           when reply instanceof Reply.Refused(Problem problem)
               && problem.detail().startsWith("max_jobs") ->
           check(jobs.size() >= quota.maxJobs(), "refused below max_jobs", jobs.size(), quota);
-      case Command.SendNotices send
+      case NoticeCommand.SendNotices send
           when reply instanceof Reply.Done
               && exists
               && !send.overflow()
               && !send.jobs().isEmpty() ->
           stored(send.jobs(), time);
-      case Command.DeleteJob delete when reply instanceof Reply.Deleted ->
+      case JobCommand.DeleteJob delete when reply instanceof Reply.Deleted ->
           jobs.remove(delete.id().value());
-      case Command.PutCalendar put when reply instanceof Reply.CalendarStored stored -> {
+      case CalendarCommand.PutCalendar put when reply instanceof Reply.CalendarStored stored -> {
         long size = StoredSize.of(stored.calendar());
         Long before = calendars.put(put.name(), size);
         if (before == null || before < size) {
@@ -84,7 +88,7 @@ final class QuotasHold extends Promise {
     jobs.remove(id.value());
   }
 
-  private void stored(List<Command.CreateJob> batch, Instant time) {
+  private void stored(List<JobCommand.CreateJob> batch, Instant time) {
     batch.forEach(job -> jobs.put(job.spec().id().value(), StoredSize.of(job.spec())));
     check(
         quota.maxJobs() == 0 || jobs.size() <= quota.maxJobs(),

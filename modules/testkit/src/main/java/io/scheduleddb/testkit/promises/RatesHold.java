@@ -3,8 +3,8 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
@@ -53,7 +53,7 @@ final class RatesHold extends Promise {
     for (int i = 0; first && i < replies.size(); i++) {
       if (replies.get(i) instanceof Reply.QueueSet set) {
         set(set.queue(), entry.time());
-      } else if (entry.commands().get(i) instanceof Command.DeleteQueue delete) {
+      } else if (entry.commands().get(i) instanceof QueueCommand.DeleteQueue delete) {
         queues.remove(delete.name());
       }
     }

@@ -1,7 +1,8 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -27,7 +28,7 @@ final class RetriesStartOnRequest extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.RetryJob retry
+    if (logged.command() instanceof ManualRunCommand.RetryJob retry
         && logged.reply() instanceof Reply.Changed changed) {
       // Ignore attempts that were in flight when the request was made. Their result can appear in
       // the log just before the request.
@@ -37,13 +38,13 @@ final class RetriesStartOnRequest extends Promise {
                   && !retry.inFlight().contains(execution.due)
               ? new Failure(failure.attempt, logged.time())
               : failure);
-    } else if (logged.command() instanceof Command.RecordAttempt record
+    } else if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       recorded(record, history);
     }
   }
 
-  private void recorded(Command.RecordAttempt record, JobHistory history) {
+  private void recorded(OccurrenceCommand.RecordAttempt record, JobHistory history) {
     SlotEntry entry = record.entry();
     Execution execution = new Execution(entry.job(), entry.due());
     Failure before = waiting.remove(execution);
@@ -59,7 +60,7 @@ final class RetriesStartOnRequest extends Promise {
       boolean prompt = !entry.at().isAfter(before.requestedAt.plus(DEPOSED_REACH));
       check(prompt || history.mayWait(), "the retry waited for its backoff", before, record);
     }
-    if (record.verdict() instanceof Command.Verdict.Retry) {
+    if (record.verdict() instanceof OccurrenceCommand.Verdict.Retry) {
       waiting.put(execution, new Failure(entry, null));
     }
   }

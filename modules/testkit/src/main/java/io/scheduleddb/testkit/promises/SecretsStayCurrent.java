@@ -2,8 +2,9 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.OAuthClient;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SecretText;
@@ -58,10 +59,10 @@ final class SecretsStayCurrent extends Promise {
     for (int i = 0; i < replies.size(); i++) {
       Reply reply = replies.get(i);
       switch (entry.commands().get(i)) {
-        case Command.PutSecret put when reply instanceof Reply.SecretStored stored ->
+        case CredentialCommand.PutSecret put when reply instanceof Reply.SecretStored stored ->
             rotate(put, stored.created(), entry.time());
-        case Command.DeleteSecret(String name) -> versions(name).put(newest, List.of());
-        case Command.RecordAttempt record -> {
+        case CredentialCommand.DeleteSecret(String name) -> versions(name).put(newest, List.of());
+        case OccurrenceCommand.RecordAttempt record -> {
           String excerpt = record.attempt().result().excerpt();
           check(excerpt == null || !plaintexts.contains(excerpt), "a secret is logged", record);
         }
@@ -70,7 +71,7 @@ final class SecretsStayCurrent extends Promise {
     }
   }
 
-  private void rotate(Command.PutSecret put, boolean created, Instant now) {
+  private void rotate(CredentialCommand.PutSecret put, boolean created, Instant now) {
     String text = CIPHER.open(put.name(), put.sealed());
     plaintexts.add(text);
     List<Value> values = new ArrayList<>(List.of(new Value(text, Instant.MAX)));

@@ -6,8 +6,8 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -29,7 +29,7 @@ final class TriedForLongEnough extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     // After a replacement, an attempt that is recorded late may still follow the old policy.
-    if (logged.command() instanceof Command.RecordAttempt record
+    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done
         && !history.requests().replaced()) {
       switch (record.verdict()) {
@@ -48,7 +48,7 @@ final class TriedForLongEnough extends Promise {
     }
   }
 
-  private static boolean mayEnd(Command.RecordAttempt record, JobHistory history) {
+  private static boolean mayEnd(OccurrenceCommand.RecordAttempt record, JobHistory history) {
     Result result = record.attempt().result();
     RetryPolicy policy = history.spec().retry();
     boolean renewsToken =
@@ -84,7 +84,7 @@ final class TriedForLongEnough extends Promise {
   /// leader received the result, which can be later than the end of the call if another node made
   /// the call.
   private static boolean delaysNextOccurrence(
-      Instant at, Instant reportedAt, Command.RecordAttempt record, JobHistory history) {
+      Instant at, Instant reportedAt, OccurrenceCommand.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());
     // Jobs are rescheduled some time after their calendar changes. Until then, a job doesn't know
     // about an occurrence that the calendar no longer excludes.

@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.store;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
@@ -129,21 +129,21 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
   }
 
   @Override
-  public Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob) {
+  public HistoryCommand.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob) {
     return outcomes(name).filter(each -> each.job() >= fromJob).findFirst().orElse(null);
   }
 
   @Override
   public long lastJobWithOutcome(NamespaceName name) {
-    return outcomes(name).mapToLong(Command.Recorded::job).max().orElse(0);
+    return outcomes(name).mapToLong(HistoryCommand.Recorded::job).max().orElse(0);
   }
 
-  private Stream<Command.Recorded> outcomes(NamespaceName name) {
+  private Stream<HistoryCommand.Recorded> outcomes(NamespaceName name) {
     long number = name.isDefault() ? 0 : tables.numbers.getOrDefault(name.value(), -1L) >> BITS;
     return tables.ledger.entrySet().stream()
         .filter(each -> each.getKey().job() >> BITS == number)
         .map(each ->
-            new Command.Recorded(
+            new HistoryCommand.Recorded(
                 each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()));
   }
 

@@ -1,0 +1,132 @@
+package io.scheduleddb.api.log;
+
+import static io.scheduleddb.api.log.LogFormat.FIRST;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+
+import io.scheduleddb.api.audit.AuditEntry;
+import io.scheduleddb.api.audit.AuditedRequest;
+import io.scheduleddb.api.codec.ProtoEnums;
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commands that audit, purge and verify stored data.
+public sealed interface HistoryCommand extends Command {
+  /// Purges at most `limit` rows: finished jobs and history older than `before`, and idempotency
+  /// keys older than `keysBefore`.
+  ///
+  /// @param auditBefore the cutoff for the audit log; null to keep all of it
+  record PurgeHistory(Instant before, Instant keysBefore, int limit, @Nullable Instant auditBefore)
+      implements HistoryCommand {}
+
+  /// Purges these executions before their retention ends, if they are still recorded as completed.
+  /// A completed one-time job is purged with its last execution.
+  record PurgeSuccesses(List<Recorded> executions) implements HistoryCommand {
+    public PurgeSuccesses {
+      executions = List.copyOf(executions);
+    }
+  }
+
+  /// An occurrence whose outcome was recorded at `at`.
+  ///
+  /// @param job the job's number
+  record Recorded(long job, Instant due, Instant at) {}
+
+  /// Adds audit records for requests that changed no data.
+  record NoteAudit(List<AuditEntry> entries) implements HistoryCommand, ClientCommand<Reply.Done> {
+    public NoteAudit {
+      entries = List.copyOf(entries);
+    }
+  }
+
+  /// Makes every replica hash its content at this log position for comparison. Changes nothing.
+  record CheckContent() implements HistoryCommand, ClientCommand<Reply.Done> {}
+
+  /// The wire format and the properties of each command.
+  final class Types {
+    static final List<CommandType.Builder<?>> ALL =
+        List.of(
+            CommandType.define(12, PurgeHistory.class)
+                .write((out, it) -> {
+                  out.time(1, it.before());
+                  out.time(2, it.keysBefore());
+                  out.number(3, it.limit());
+                  out.maybeTime(4, it.auditBefore());
+                })
+                .read(in -> new PurgeHistory(in.time(1), in.time(2), in.small(3), in.maybeTime(4)))
+                .since(FIRST)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(110, PurgeSuccesses.class)
+                .write((out, it) ->
+                    out.messages(1, it.executions(), ManualRunCommand.Types::writeRecorded))
+                .read(
+                    in -> new PurgeSuccesses(in.messages(1, ManualRunCommand.Types::readRecorded)))
+                .since(RELEASE_1_1)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(86, NoteAudit.class)
+                .write((out, it) -> out.messages(1, it.entries(), Types::writeEntry))
+                .read(in -> new NoteAudit(in.messages(1, Types::readEntry)))
+                .since(RELEASE_1_0)
+                .auditSubject(_ -> null)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(13, CheckContent.class)
+                .write((_, _) -> {})
+                .read(_ -> new CheckContent())
+                .since(FIRST)
+                .auditSubject(_ -> null)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob());
+
+    private Types() {}
+
+    static void writeRequest(ProtoWriter out, AuditedRequest request) {
+      out.text(1, request.actor());
+      out.maybeText(2, request.key());
+      out.text(3, request.address());
+      out.text(4, request.action());
+    }
+
+    static AuditedRequest readRequest(ProtoReader in) {
+      String actor = "";
+      @Nullable String key = null;
+      String address = "";
+      String action = "";
+      while (in.next()) {
+        switch (in.field()) {
+          case 1 -> actor = in.text();
+          case 2 -> key = in.text();
+          case 3 -> address = in.text();
+          case 4 -> action = in.text();
+          default -> in.skip();
+        }
+      }
+      return new AuditedRequest(actor, key, address, action);
+    }
+
+    private static void writeEntry(ProtoWriter out, AuditEntry entry) {
+      out.message(1, entry.request(), Types::writeRequest);
+      out.maybeText(2, entry.subject());
+      out.number(3, ProtoEnums.AUDIT_RESULT.number(entry.result()));
+      out.number(4, entry.count());
+    }
+
+    private static AuditEntry readEntry(ProtoReader message) {
+      ProtoFields in = message.fields();
+      AuditEntry.Result result =
+          in.has(3) ? in.constant(3, ProtoEnums.AUDIT_RESULT) : AuditEntry.Result.DONE;
+      return new AuditEntry(
+          in.message(1, Types::readRequest), in.maybeText(2), result, in.small(4));
+    }
+  }
+}

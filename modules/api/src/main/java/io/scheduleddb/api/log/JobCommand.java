@@ -1,0 +1,234 @@
+package io.scheduleddb.api.log;
+
+import static io.scheduleddb.api.log.LogFormat.FIRST;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
+
+import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schema.JobSpecCodec;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commands that create, replace and end jobs.
+public sealed interface JobCommand extends Command {
+  /// Stores a job and its first slot entry.
+  ///
+  /// @param firstDue the scheduled time of the first occurrence
+  /// @param fingerprint a digest of the request. Set only if the request has a job ID or an
+  ///   idempotency key, which makes it safe to repeat
+  /// @param idempotencyKey the client's key, or null
+  /// @param trace the span of the client's request, or null; ignored by nodes that predate tracing
+  record CreateJob(
+      JobSpec spec,
+      Instant firstDue,
+      @Nullable String fingerprint,
+      @Nullable String idempotencyKey,
+      @Nullable TraceContext trace)
+      implements JobCommand, ClientCommand<Reply.Stored>, StoringCommand {
+
+    /// Creates the command for an untraced request.
+    public CreateJob(
+        JobSpec spec,
+        Instant firstDue,
+        @Nullable String fingerprint,
+        @Nullable String idempotencyKey) {
+      this(spec, firstDue, fingerprint, idempotencyKey, null);
+    }
+  }
+
+  /// Stores all of the jobs or none, in one log entry and one transaction.
+  ///
+  /// @param jobs if `key` is set, each has its own idempotency key
+  /// @param key the client's key for the whole batch, or null
+  record CreateJobs(List<CreateJob> jobs, @Nullable IdempotencyKey key)
+      implements JobCommand, ClientCommand<Reply.StoredAll>, StoringCommand {
+    public CreateJobs {
+      jobs = List.copyOf(jobs);
+    }
+  }
+
+  /// Reserves an idempotency key for a request that needs several commands. Rejected if the key
+  /// belongs to a different request.
+  record UseKey(IdempotencyKey key) implements JobCommand, ClientCommand<Reply.Done> {}
+
+  /// Replaces the job with the same ID, keeping its number and history, or creates it like
+  /// [CreateJob]. Attempts in flight finish under the old spec; all later ones use the new spec.
+  ///
+  /// If the scheduled times are unchanged, the job continues as before. Otherwise the old schedule
+  /// applies up to `from`, and the new schedule applies afterward. Occurrences that are due by
+  /// `from` keep their slot entries, and the pending occurrence is replaced by one at
+  /// `job.firstDue()`.
+  ///
+  /// @param from the time up to which the proposer evaluated the old schedule; a recurring job's
+  ///   `firstDue` is later
+  /// @param inFlight as in [CancelJob]
+  /// @param due times of the old schedule up to `from` that must be delivered, but were never
+  ///   scheduled because no node was delivering
+  /// @param missed times of the old schedule that were never scheduled either, but that the misfire
+  ///   policy drops
+  record ReplaceJob(
+      CreateJob job, Instant from, List<Instant> inFlight, List<Instant> due, List<Instant> missed)
+      implements JobCommand, ClientCommand<Reply>, StoringCommand {
+    public ReplaceJob {
+      inFlight = List.copyOf(inFlight);
+      due = List.copyOf(due);
+      missed = List.copyOf(missed);
+    }
+
+    public JobId id() {
+      return job.spec().id();
+    }
+  }
+
+  /// Cancels a job and keeps its history.
+  ///
+  /// @param inFlight the scheduled times of occurrences with an attempt in flight, whose outcomes
+  ///   will still be recorded. The leader fills this in before it logs the command.
+  /// @param passed past scheduled times that got no entry because no node was delivering; they are
+  ///   also recorded as cancelled
+  record CancelJob(JobId id, @Nullable String reason, List<Instant> inFlight, List<Instant> passed)
+      implements JobCommand, ClientCommand<Reply.Cancelled> {
+    public CancelJob {
+      inFlight = List.copyOf(inFlight);
+      passed = List.copyOf(passed);
+    }
+
+    /// Creates the command for a job that is not behind its schedule.
+    public CancelJob(JobId id, @Nullable String reason, List<Instant> inFlight) {
+      this(id, reason, inFlight, List.of());
+    }
+  }
+
+  /// Deletes a job and its history.
+  record DeleteJob(JobId id) implements JobCommand, ClientCommand<Reply.Deleted> {}
+
+  /// The wire format and the properties of each command.
+  final class Types {
+    static final List<CommandType.Builder<?>> ALL =
+        List.of(
+            CommandType.define(1, CreateJob.class)
+                .write(Types::writeCreate)
+                .readInOrder(Types::readCreate)
+                .since(it -> LogFormat.of(it.spec()))
+                .auditSubject(it -> it.spec().id().value())
+                .takesNoLock()
+                .stores(it -> CommandWeight.of(it.spec()))
+                .advancesNoJob(),
+            CommandType.define(25, CreateJobs.class)
+                .write((out, it) -> {
+                  out.messages(1, it.jobs(), Types::writeCreate);
+                  out.maybeMessage(2, it.key(), Types::writeKey);
+                })
+                .read(in ->
+                    new CreateJobs(
+                        in.messages(1, Types::readCreate), in.maybeMessage(2, Types::readKey)))
+                .since(
+                    it -> it.jobs().stream().mapToInt(LogFormat::of).reduce(RELEASE_0_1, Math::max))
+                .auditSubject(_ -> null)
+                .takesNoLock()
+                .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())
+                .advancesNoJob(),
+            CommandType.define(26, UseKey.class)
+                .write((out, it) -> writeKey(out, it.key()))
+                .readInOrder(in -> new UseKey(readKey(in)))
+                .since(RELEASE_0_1)
+                .notAudited()
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(14, ReplaceJob.class)
+                .write((out, it) -> {
+                  out.message(1, it.job(), Types::writeCreate);
+                  out.time(2, it.from());
+                  out.times(3, it.inFlight());
+                  out.times(4, it.due());
+                  out.times(5, it.missed());
+                })
+                .read(in ->
+                    new ReplaceJob(
+                        in.message(1, Types::readCreate),
+                        in.time(2),
+                        in.times(3),
+                        in.times(4),
+                        in.times(5)))
+                .since(it -> Math.max(RELEASE_0_1, LogFormat.of(it.job())))
+                .auditSubject(it -> it.id().value())
+                .locks(
+                    it -> new CommandLock.OfJob(it.id()),
+                    (it, calls) ->
+                        new ReplaceJob(
+                            it.job(), it.from(), calls.of(it.id()), it.due(), it.missed()))
+                .stores(it -> it.job().weight())
+                .advancesNoJob(),
+            CommandType.define(2, CancelJob.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.maybeText(2, it.reason());
+                  out.times(3, it.inFlight());
+                  out.times(4, it.passed());
+                })
+                .read(in ->
+                    new CancelJob(new JobId(in.text(1)), in.maybeText(2), in.times(3), in.times(4)))
+                .since(FIRST)
+                .auditSubject(it -> it.id().value())
+                .locks(
+                    it -> new CommandLock.OfJob(it.id()),
+                    (it, calls) ->
+                        new CancelJob(it.id(), it.reason(), calls.of(it.id()), it.passed()))
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(3, DeleteJob.class)
+                .write((out, it) -> out.text(1, it.id().value()))
+                .read(in -> new DeleteJob(new JobId(in.text(1))))
+                .since(FIRST)
+                .auditSubject(it -> it.id().value())
+                .locks(it -> new CommandLock.OfJob(it.id()))
+                .exemptFromStorageLimits()
+                .advancesNoJob());
+
+    private Types() {}
+
+    static void writeCreate(ProtoWriter out, CreateJob create) {
+      out.message(1, create.spec(), JobSpecCodec::write);
+      out.time(2, create.firstDue());
+      out.maybeText(3, create.fingerprint());
+      out.maybeText(4, create.idempotencyKey());
+      TraceContext trace = create.trace();
+      out.maybeText(5, trace == null ? null : trace.traceparent());
+    }
+
+    static CreateJob readCreate(ProtoReader in) {
+      @Nullable JobSpec spec = null;
+      Instant firstDue = Instant.EPOCH;
+      @Nullable String fingerprint = null;
+      @Nullable String key = null;
+      @Nullable TraceContext trace = null;
+      while (in.next()) {
+        switch (in.field()) {
+          case 1 -> spec = in.message(JobSpecCodec::read);
+          case 2 -> firstDue = in.time();
+          case 3 -> fingerprint = in.text();
+          case 4 -> key = in.text();
+          case 5 -> trace = TraceContext.parse(in.text());
+          default -> in.skip();
+        }
+      }
+      return new CreateJob(ProtoFields.required(spec, "spec"), firstDue, fingerprint, key, trace);
+    }
+
+    static void writeKey(ProtoWriter out, IdempotencyKey key) {
+      out.text(1, key.value());
+      out.text(2, key.fingerprint());
+    }
+
+    static IdempotencyKey readKey(ProtoReader message) {
+      ProtoFields in = message.fields();
+      return new IdempotencyKey(in.text(1), in.text(2));
+    }
+  }
+}

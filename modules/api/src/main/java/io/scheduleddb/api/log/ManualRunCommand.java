@@ -1,0 +1,196 @@
+package io.scheduleddb.api.log;
+
+import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+
+import io.scheduleddb.api.codec.ProtoEnums;
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Policies.Overlap;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commands that start executions on request.
+public sealed interface ManualRunCommand extends Command {
+  /// Runs a job now, regardless of its schedule. For a one-time job that is still pending, this
+  /// replaces its scheduled occurrence.
+  ///
+  /// @param at the scheduled time for the occurrence. If the job already has an occurrence at that
+  ///   time, the next free millisecond is used
+  /// @param overlap overrides the job's overlap policy; null to use the job's
+  /// @param inFlight as in [JobCommand.CancelJob]
+  record TriggerJob(
+      JobId id,
+      Instant at,
+      @Nullable Overlap overlap,
+      @Nullable String reason,
+      @Nullable IdempotencyKey key,
+      List<Instant> inFlight)
+      implements ManualRunCommand, ClientCommand<Reply.Placed> {
+    public TriggerJob {
+      inFlight = List.copyOf(inFlight);
+    }
+  }
+
+  /// Starts the job's pending retries now, under their existing webhook-id.
+  ///
+  /// @param inFlight as in [JobCommand.CancelJob]
+  record RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight)
+      implements ManualRunCommand, ClientCommand<Reply.Changed> {
+    public RetryJob {
+      inFlight = List.copyOf(inFlight);
+    }
+  }
+
+  /// Redelivers a finished occurrence.
+  record RedeliverOccurrence(
+      JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)
+      implements ManualRunCommand, ClientCommand<Reply.Placed> {}
+
+  /// Redelivers the given occurrences. An occurrence is left out if it or its job has changed since
+  /// the list was read.
+  record RedeliverOccurrences(List<HistoryCommand.Recorded> occurrences, @Nullable String reason)
+      implements ManualRunCommand, ClientCommand<Reply.Repaired> {
+    public RedeliverOccurrences {
+      occurrences = List.copyOf(occurrences);
+    }
+  }
+
+  /// Delivers past scheduled times of a job, oldest first, except those that the regular schedule
+  /// will still reach.
+  ///
+  /// @param overlap overrides the job's overlap policy; null to use the job's
+  /// @param again whether to include times that were already delivered
+  record BackfillJob(
+      JobId id,
+      List<Instant> dues,
+      @Nullable Overlap overlap,
+      boolean again,
+      @Nullable String reason)
+      implements ManualRunCommand, ClientCommand<Reply.Repaired>, StoringCommand {
+    public BackfillJob {
+      dues = List.copyOf(dues);
+    }
+  }
+
+  /// The wire format and the properties of each command.
+  final class Types {
+    static final List<CommandType.Builder<?>> ALL =
+        List.of(
+            CommandType.define(16, TriggerJob.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.time(2, it.at());
+                  out.maybeConstant(3, it.overlap(), ProtoEnums.OVERLAP);
+                  out.maybeText(4, it.reason());
+                  out.maybeMessage(5, it.key(), JobCommand.Types::writeKey);
+                  out.times(6, it.inFlight());
+                })
+                .read(in ->
+                    new TriggerJob(
+                        new JobId(in.text(1)),
+                        in.time(2),
+                        in.maybeConstant(3, ProtoEnums.OVERLAP),
+                        in.maybeText(4),
+                        in.maybeMessage(5, JobCommand.Types::readKey),
+                        in.times(6)))
+                .since(RELEASE_0_1)
+                .auditSubject(it -> it.id().value())
+                .locks(
+                    it -> new CommandLock.OfJob(it.id()),
+                    (it, calls) ->
+                        new TriggerJob(
+                            it.id(),
+                            it.at(),
+                            it.overlap(),
+                            it.reason(),
+                            it.key(),
+                            calls.of(it.id())))
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(65, RetryJob.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.maybeMessage(2, it.key(), JobCommand.Types::writeKey);
+                  out.times(3, it.inFlight());
+                })
+                .read(in ->
+                    new RetryJob(
+                        new JobId(in.text(1)),
+                        in.maybeMessage(2, JobCommand.Types::readKey),
+                        in.times(3)))
+                .since(RELEASE_1_1)
+                .auditSubject(it -> it.id().value())
+                .locks(
+                    it -> new CommandLock.OfJob(it.id()),
+                    (it, calls) -> new RetryJob(it.id(), it.key(), calls.of(it.id())))
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(60, RedeliverOccurrence.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.time(2, it.due());
+                  out.maybeText(3, it.reason());
+                  out.maybeMessage(4, it.key(), JobCommand.Types::writeKey);
+                })
+                .read(in ->
+                    new RedeliverOccurrence(
+                        new JobId(in.text(1)),
+                        in.time(2),
+                        in.maybeText(3),
+                        in.maybeMessage(4, JobCommand.Types::readKey)))
+                .since(RELEASE_0_1)
+                .auditSubject(it -> it.id().value())
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(61, RedeliverOccurrences.class)
+                .write((out, it) -> {
+                  out.messages(1, it.occurrences(), Types::writeRecorded);
+                  out.maybeText(2, it.reason());
+                })
+                .read(in ->
+                    new RedeliverOccurrences(in.messages(1, Types::readRecorded), in.maybeText(2)))
+                .since(RELEASE_0_1)
+                .auditSubject(_ -> null)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(62, BackfillJob.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.times(2, it.dues());
+                  out.maybeConstant(3, it.overlap(), ProtoEnums.OVERLAP);
+                  out.flag(4, it.again());
+                  out.maybeText(5, it.reason());
+                })
+                .read(in ->
+                    new BackfillJob(
+                        new JobId(in.text(1)),
+                        in.times(2),
+                        in.maybeConstant(3, ProtoEnums.OVERLAP),
+                        in.flag(4),
+                        in.maybeText(5)))
+                .since(RELEASE_0_1)
+                .auditSubject(it -> it.id().value())
+                .takesNoLock()
+                .stores(_ -> 0)
+                .advancesNoJob());
+
+    private Types() {}
+
+    static void writeRecorded(ProtoWriter out, HistoryCommand.Recorded recorded) {
+      out.number(1, recorded.job());
+      out.time(2, recorded.due());
+      out.time(3, recorded.at());
+    }
+
+    static HistoryCommand.Recorded readRecorded(ProtoReader message) {
+      ProtoFields in = message.fields();
+      return new HistoryCommand.Recorded(in.number(1), in.time(2), in.time(3));
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.scheduleddb.api.log;
+
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.Queue.Rate;
+import io.scheduleddb.api.namespace.Quota;
+import java.util.List;
+
+/// The commands for namespaces.
+public sealed interface NamespaceCommand extends Command {
+  /// Creates a namespace or changes its quota.
+  record PutNamespace(NamespaceName name, Quota quota, JobNotices notices)
+      implements NamespaceCommand, ClientCommand<Reply.NamespaceStored> {
+    public PutNamespace(NamespaceName name, Quota quota) {
+      this(name, quota, JobNotices.NONE);
+    }
+  }
+
+  /// Deletes a namespace: immediately if it is empty, otherwise incrementally.
+  ///
+  /// @param whole whether to delete the namespace and all of its content even if it still has jobs
+  record DeleteNamespace(NamespaceName name, boolean whole)
+      implements NamespaceCommand, ClientCommand<Reply.NamespaceDeleted> {}
+
+  /// The wire format and the properties of each command.
+  final class Types {
+    static final List<CommandType.Builder<?>> ALL =
+        List.of(
+            CommandType.define(89, PutNamespace.class)
+                .write(Types::writePut)
+                .read(Types::readPut)
+                .since(it ->
+                    it.quota().maxBytes() == 0 && it.notices().equals(JobNotices.NONE)
+                        ? RELEASE_1_0
+                        : RELEASE_1_1)
+                .auditSubject(it -> it.name().value())
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(91, DeleteNamespace.class)
+                .write((out, it) -> {
+                  out.text(1, it.name().value());
+                  out.flag(2, it.whole());
+                })
+                .read(in -> new DeleteNamespace(new NamespaceName(in.text(1)), in.flag(2)))
+                .since(RELEASE_1_0)
+                .auditSubject(it -> it.name().value())
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob());
+
+    private Types() {}
+
+    static void writePut(ProtoWriter out, PutNamespace put) {
+      Quota quota = put.quota();
+      out.text(1, put.name().value());
+      out.number(2, quota.maxJobs());
+      out.maybeMessage(3, quota.createRate(), Types::writeRate);
+      out.maybeMessage(4, quota.callRate(), Types::writeRate);
+      out.number(5, quota.concurrency());
+      out.number(6, quota.maxBytes());
+      NoticeCommand.Types.writeRules(out, 7, put.notices());
+    }
+
+    private static void writeRate(ProtoWriter out, Rate rate) {
+      out.number(1, rate.starts());
+      out.number(2, rate.period().toMillis());
+    }
+
+    private static PutNamespace readPut(ProtoFields in) {
+      Quota quota =
+          new Quota(
+              in.number(2),
+              in.maybeMessage(3, Types::readRate),
+              in.maybeMessage(4, Types::readRate),
+              in.small(5),
+              in.number(6));
+      return new PutNamespace(
+          new NamespaceName(in.text(1)), quota, NoticeCommand.Types.readRules(in, 7));
+    }
+
+    private static Rate readRate(ProtoReader message) {
+      ProtoFields in = message.fields();
+      return new Rate(in.small(1), in.span(2));
+    }
+  }
+}

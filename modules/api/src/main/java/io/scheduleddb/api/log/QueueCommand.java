@@ -1,0 +1,153 @@
+package io.scheduleddb.api.log;
+
+import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Queue;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commands for queues.
+public sealed interface QueueCommand extends Command {
+  /// Sets the limits of a queue.
+  ///
+  /// @param keepsPause whether to keep the current pause state instead of the one in `queue`
+  record PutQueue(Queue queue, boolean keepsPause)
+      implements QueueCommand, ClientCommand<Reply.QueueSet>, StoringCommand {}
+
+  /// Removes the settings of a queue.
+  record DeleteQueue(String name) implements QueueCommand, ClientCommand<Reply.Deleted> {}
+
+  /// Pauses or resumes a queue.
+  record PauseQueue(String name, boolean paused, @Nullable String reason)
+      implements QueueCommand, ClientCommand<Reply.QueueSet>, StoringCommand {}
+
+  /// Enqueues a due attempt that must wait for its queue or concurrency key. It starts as soon as
+  /// it is admitted.
+  ///
+  /// @param fence the fence of the grant under which this was decided
+  /// @param nextDue the job's next scheduled time, used if the attempt has to wait
+  record LineUp(SlotEntry entry, long fence, @Nullable Instant nextDue) implements QueueCommand {}
+
+  /// Admits the waiting occurrences that a queue now has room for, because its limits have changed
+  /// or its rate limit permits another start.
+  record Proceed(String queue) implements QueueCommand {}
+
+  /// Blocks a queue's calls until `until`, because a receiver asked to back off.
+  record HoldQueue(String queue, Instant until) implements QueueCommand {}
+
+  /// The wire format and the properties of each command.
+  final class Types {
+    static final List<CommandType.Builder<?>> ALL =
+        List.of(
+            CommandType.define(50, PutQueue.class)
+                .write(Types::writePut)
+                .read(Types::readPut)
+                .since(it -> format(it.queue()))
+                .auditSubject(it -> it.queue().name())
+                .locks(
+                    it -> it.queue().paused() ? new CommandLock.OfQueue(it.queue().name()) : null)
+                .stores(_ -> 0)
+                .advancesNoJob(),
+            CommandType.define(51, DeleteQueue.class)
+                .write((out, it) -> out.text(1, it.name()))
+                .read(in -> new DeleteQueue(in.text(1)))
+                .since(RELEASE_0_1)
+                .auditSubject(DeleteQueue::name)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(52, PauseQueue.class)
+                .write((out, it) -> {
+                  out.text(1, it.name());
+                  out.flag(2, it.paused());
+                  out.maybeText(3, it.reason());
+                })
+                .read(in -> new PauseQueue(in.text(1), in.flag(2), in.maybeText(3)))
+                .since(RELEASE_0_1)
+                .auditSubject(PauseQueue::name)
+                .locks(it -> it.paused() ? new CommandLock.OfQueue(it.name()) : null)
+                .stores(_ -> 0)
+                .advancesNoJob(),
+            CommandType.define(53, LineUp.class)
+                .write((out, it) -> {
+                  out.message(1, it.entry(), AttemptCodec::writeEntry);
+                  out.number(2, it.fence());
+                  out.maybeTime(3, it.nextDue());
+                })
+                .read(in ->
+                    new LineUp(
+                        in.message(1, AttemptCodec::readEntry), in.number(2), in.maybeTime(3)))
+                .since(RELEASE_0_1)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(54, Proceed.class)
+                .write((out, it) -> out.text(1, it.queue()))
+                .read(in -> new Proceed(in.text(1)))
+                .since(RELEASE_0_1)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(55, HoldQueue.class)
+                .write((out, it) -> {
+                  out.text(1, it.queue());
+                  out.time(2, it.until());
+                })
+                .read(in -> new HoldQueue(in.text(1), in.time(2)))
+                .since(RELEASE_1_0)
+                .locks(it -> new CommandLock.OfQueue(it.queue()))
+                .exemptFromStorageLimits()
+                .advancesNoJob());
+
+    private Types() {}
+
+    static void writePut(ProtoWriter out, PutQueue put) {
+      Queue queue = put.queue();
+      out.text(1, queue.name());
+      if (queue.rate() != null) {
+        out.number(2, queue.rate().starts());
+        out.number(3, queue.rate().period().toMillis());
+      }
+      out.number(4, queue.concurrency());
+      out.number(5, queue.keyConcurrency());
+      out.flag(6, queue.paused());
+      out.maybeText(7, queue.reason());
+      out.flag(8, put.keepsPause());
+      out.maybeText(9, queue.signingSecret());
+      NoticeCommand.Types.writeRules(out, 10, queue.notices());
+      out.maybeText(12, OAuthClient.textOrNull(queue.oauth()));
+    }
+
+    private static PutQueue readPut(ProtoFields in) {
+      int starts = in.small(2);
+      Queue queue =
+          new Queue(
+              in.text(1),
+              starts == 0 ? null : new Queue.Rate(starts, in.span(3)),
+              in.small(4),
+              in.has(5) ? in.small(5) : 1,
+              in.flag(6),
+              in.maybeText(7),
+              in.maybeText(9),
+              NoticeCommand.Types.readRules(in, 10),
+              OAuthClient.parseOrNull(in.maybeText(12)));
+      return new PutQueue(queue, in.flag(8));
+    }
+
+    private static int format(Queue queue) {
+      if (queue.oauth() != null) {
+        return RELEASE_1_1;
+      }
+      int secret = queue.signingSecret() == null ? RELEASE_0_1 : RELEASE_1_0;
+      return queue.notices().equals(JobNotices.NONE) ? secret : LogFormat.of(queue.notices());
+    }
+  }
+}
