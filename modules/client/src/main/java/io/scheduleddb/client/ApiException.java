@@ -85,6 +85,12 @@ public final class ApiException extends RuntimeException {
         mayHaveSucceeded);
   }
 
+  /** Creates the exception for a rejected element of a batch. */
+  static ApiException ofElement(int status, JsonObject problem) {
+    return new ApiException(
+        status, status + ": " + problem.string("detail").orElse(""), problem, status >= 500);
+  }
+
   /** Creates the exception for a response that did not come from Scheduled-DB. */
   static ApiException unexpected(HttpResult.Response response) {
     URI node = response.node();

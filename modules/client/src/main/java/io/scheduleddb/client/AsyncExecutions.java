@@ -1,5 +1,7 @@
 package io.scheduleddb.client;
 
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -7,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The asynchronous form of {@link Executions}. {@link AsyncJobs} describes how its futures behave.
  */
 public final class AsyncExecutions {
+  private static final Duration LONGEST_POLL = Duration.ofSeconds(20);
+
   private final Requests requests;
 
   AsyncExecutions(Requests requests) {
@@ -23,6 +27,51 @@ public final class AsyncExecutions {
     ApiRequest request = ApiRequest.get("/executions");
     filter.apply(request);
     return requests.page(request.with(options), cursor, "executions", Execution::new);
+  }
+
+  /** Runs {@link Executions#get} asynchronously. */
+  public CompletableFuture<Execution> get(String jobId, String webhookId, RequestOption... options) {
+    return requests.send(
+        ApiRequest.get("/jobs", jobId, "executions", webhookId).with(options),
+        response -> new Execution(response.json()));
+  }
+
+  /** Runs {@link Executions#await} asynchronously. */
+  public CompletableFuture<Execution> await(String jobId, String webhookId, Duration timeout) {
+    CompletableFuture<Execution> result = new CompletableFuture<>();
+    long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
+    poll(requests.independent(), jobId, webhookId, deadline, result);
+    return result;
+  }
+
+  // The callback completes `result`, so the future that it returns can be ignored.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private static void poll(
+      Requests requests, String jobId, String webhookId, long deadline, CompletableFuture<Execution> result) {
+    long leftMs = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+    Duration wait = Duration.ofMillis(Math.min(leftMs, LONGEST_POLL.toMillis()));
+    requests
+        .send(
+            ApiRequest.get("/jobs", jobId, "executions", webhookId)
+                .parameter("wait", wait)
+                .timeLimit(requests.timeLimitForWaiting(wait)),
+            response -> new Execution(response.json()))
+        .whenComplete((execution, thrown) -> {
+          if (thrown != null) {
+            result.completeExceptionally(thrown);
+          } else if (execution.outcome().isPresent() || deadline - System.nanoTime() <= 0) {
+            result.complete(execution);
+          } else if (!result.isCancelled()) {
+            poll(requests, jobId, webhookId, deadline, result);
+          }
+        });
+  }
+
+  /** Runs {@link Executions#cancel} asynchronously. */
+  public CompletableFuture<Execution> cancel(String jobId, String webhookId, RequestOption... options) {
+    return requests.send(
+        ApiRequest.post("/jobs", jobId, "executions", webhookId, "cancel").with(options).repeatable(),
+        response -> new Execution(response.json()));
   }
 
   /** Runs {@link Executions#redeliver} asynchronously. */

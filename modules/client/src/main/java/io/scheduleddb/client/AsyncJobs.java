@@ -151,6 +151,30 @@ public final class AsyncJobs {
         response -> new Occurrence(response.json()));
   }
 
+  /** Runs {@link Jobs#triggerWith} asynchronously. */
+  public CompletableFuture<Occurrence> triggerWith(
+      String id, Object payload, RequestOption... options) {
+    return requests.send(
+        ApiRequest.post(JOBS, id, "trigger")
+            .field("payload", Payloads.encode(payload, requests.codec()))
+            .with(options)
+            .once(),
+        response -> new Occurrence(response.json()));
+  }
+
+  /** Runs {@link Jobs#graph(String, RequestOption...)} asynchronously. */
+  public CompletableFuture<JobGraph> graph(String id, RequestOption... options) {
+    return requests.send(
+        ApiRequest.get(JOBS, id, "graph").with(options), response -> new JobGraph(response.json()));
+  }
+
+  /** Runs {@link Jobs#graph(String, Instant, RequestOption...)} asynchronously. */
+  public CompletableFuture<JobGraph> graph(String id, Instant scheduledAt, RequestOption... options) {
+    return requests.send(
+        ApiRequest.get(JOBS, id, "graph").parameter("scheduled_at", scheduledAt).with(options),
+        response -> new JobGraph(response.json()));
+  }
+
   /** Runs {@link Jobs#retry} asynchronously. */
   public CompletableFuture<Job> retry(String id, RequestOption... options) {
     return requests.send(ApiRequest.post(JOBS, id, "retry").with(options).once(), AsyncJobs::job);

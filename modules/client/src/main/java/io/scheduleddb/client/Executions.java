@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,33 @@ public final class Executions {
   /** Lists finished executions, newest first. The stream fetches pages lazily. */
   public Stream<Execution> list(ExecutionFilter filter, RequestOption... options) {
     return Page.stream(cursor -> Requests.await(async.page(filter, cursor, options)));
+  }
+
+  /**
+   * Returns an execution.
+   *
+   * @throws ApiException with status 404 if the execution does not exist
+   */
+  public Execution get(String jobId, String webhookId, RequestOption... options) {
+    return Requests.await(async.get(jobId, webhookId, options));
+  }
+
+  /**
+   * Waits until an execution has finished, or until the timeout has passed.
+   *
+   * @return the execution, which has no {@link Execution#outcome()} if it is still open
+   */
+  public Execution await(String jobId, String webhookId, Duration timeout) {
+    return Requests.await(async.await(jobId, webhookId, timeout));
+  }
+
+  /**
+   * Cancels one open execution. The job keeps its schedule.
+   *
+   * @throws ApiException with status 409 if the execution has finished or has not started
+   */
+  public Execution cancel(String jobId, String webhookId, RequestOption... options) {
+    return Requests.await(async.cancel(jobId, webhookId, options));
   }
 
   /**

@@ -162,4 +162,39 @@ public final class Job extends ApiObject {
   public Optional<String> reason() {
     return json().string("reason");
   }
+
+  /** Returns the name of the handler with which a worker runs the job, if any. */
+  public Optional<String> handler() {
+    return json().string("handler");
+  }
+
+  /** Returns whether a 202 response opens a lease, which the receiver ends with a report. */
+  public boolean completesByCallback() {
+    return json().string("completion").orElse("").equals("callback");
+  }
+
+  /** Returns the longest time that one lease lasts, or empty if the job uses no leases. */
+  public Optional<Duration> workTimeout() {
+    return json().duration("work_timeout");
+  }
+
+  /** Returns the time without a heartbeat after which a lease expires, if there is one. */
+  public Optional<Duration> heartbeatTimeout() {
+    return json().duration("heartbeat_timeout");
+  }
+
+  /** Returns the IDs of the jobs that this job depends on. */
+  public List<String> after() {
+    return json().strings("after");
+  }
+
+  /** Returns whether the job runs only when it is triggered. */
+  public boolean isManual() {
+    return json().bool("manual").orElse(false);
+  }
+
+  /** Returns the time between the end of one execution and the start of the next, if it is fixed. */
+  public Optional<Duration> fixedDelay() {
+    return json().duration("fixed_delay");
+  }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
@@ -50,6 +51,21 @@ public final class JobChange extends JobSettings<JobChange> {
   /** Sets a recurrence rule; see {@link NewJob#rrule}. */
   public JobChange rrule(String rule, ZoneId zone) {
     return schedule(Schedules.rrule(rule, zone));
+  }
+
+  /** Sets a fixed delay; see {@link NewJob#fixedDelay}. */
+  public JobChange fixedDelay(Duration delay) {
+    return set("fixed_delay", delay.toString());
+  }
+
+  /** Replaces the schedule with predecessors; see {@link NewJob#after(String...)}. */
+  public JobChange after(String... jobIds) {
+    return set("after", List.of(jobIds));
+  }
+
+  /** Removes the schedule; see {@link NewJob#manual}. */
+  public JobChange manual() {
+    return set("manual", true);
   }
 
   /**

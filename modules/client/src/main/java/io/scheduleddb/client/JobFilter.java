@@ -49,6 +49,11 @@ public final class JobFilter {
     return parameter("queue", name);
   }
 
+  /** Matches jobs that depend directly on this job. */
+  public JobFilter after(String jobId) {
+    return parameter("after", jobId);
+  }
+
   /** Matches jobs whose ID, name or URL contains this text, ignoring case. */
   public JobFilter text(String text) {
     return parameter("q", text);

@@ -90,6 +90,26 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("webhook_url", url);
   }
 
+  /** Has a {@link Worker} of the job's {@link #queue} run the job, instead of calling a URL. */
+  public T handler(String name) {
+    return set("handler", name);
+  }
+
+  /** Makes a 202 response open a lease, which the receiver ends with a report. */
+  public T completeByCallback() {
+    return set("completion", "callback");
+  }
+
+  /** Sets the longest time that one lease lasts, up to 30 days. The default is one hour. */
+  public T workTimeout(Duration timeout) {
+    return set("work_timeout", timeout.toString());
+  }
+
+  /** Sets the time without a heartbeat after which a lease expires. */
+  public T heartbeatTimeout(Duration timeout) {
+    return set("heartbeat_timeout", timeout.toString());
+  }
+
   /** Sets the HTTP method of the calls. The default is {@code POST}. */
   public T webhookMethod(String method) {
     return set("webhook_method", method);

@@ -148,6 +148,25 @@ public final class Jobs {
   }
 
   /**
+   * Starts an extra execution now, with its own payload instead of the job's.
+   *
+   * @return the new execution, which {@link Executions#await} can wait for
+   */
+  public Occurrence triggerWith(String id, Object payload, RequestOption... options) {
+    return Requests.await(async.triggerWith(id, payload, options));
+  }
+
+  /** Returns the newest run of all jobs that are connected to this job by dependencies. */
+  public JobGraph graph(String id, RequestOption... options) {
+    return Requests.await(async.graph(id, options));
+  }
+
+  /** Returns one run of all jobs that are connected to this job by dependencies. */
+  public JobGraph graph(String id, Instant scheduledAt, RequestOption... options) {
+    return Requests.await(async.graph(id, scheduledAt, options));
+  }
+
+  /**
    * Starts the job's pending retries now. Unlike {@link #trigger}, this creates no execution: the
    * call keeps its {@code webhook-id} and counts as one of the job's attempts. Requires a server of
    * release 1.1 or later.

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.util.List;
 import io.scheduleddb.client.json.JsonWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,6 +74,34 @@ public final class NewJob extends JobSettings<NewJob> {
    */
   public static NewJob rrule(String rule, ZoneId zone) {
     return new NewJob().schedule(Schedules.rrule(rule, zone));
+  }
+
+  /** Defines a recurring job that is due this long after its previous execution has ended. */
+  public static NewJob fixedDelay(Duration delay) {
+    return new NewJob().set("fixed_delay", delay.toString());
+  }
+
+  /** Defines a job that runs when the given jobs have ended, instead of on a schedule. */
+  public static NewJob after(String... jobIds) {
+    return new NewJob().set("after", List.of(jobIds));
+  }
+
+  /** Defines a job that runs this long after the last of the given jobs has ended. */
+  public static NewJob after(Duration delay, String... jobIds) {
+    return after(jobIds).schedule(Schedules.in(delay));
+  }
+
+  /** Defines a job without a schedule, which runs only when it is triggered. */
+  public static NewJob manual() {
+    return new NewJob().set("manual", true);
+  }
+
+  /**
+   * Defines a debounced job, for {@link Jobs#replace}. Each replacement postpones the job by {@code
+   * delay}, but not beyond {@code maxDelay} after the first one.
+   */
+  public static NewJob debounced(Duration delay, Duration maxDelay) {
+    return in(delay).set("max_delay", maxDelay.toString());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.util.List;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -42,5 +43,15 @@ public final class Queue extends ApiObject {
    */
   public Optional<Instant> heldUntil() {
     return json().instant("held_until");
+  }
+
+  /** Returns the number of jobs that workers or callback receivers are working on. */
+  public long leased() {
+    return json().integer("leased").orElse(0L);
+  }
+
+  /** Returns the names of the workers that poll the queue or hold one of its leases. */
+  public List<String> workers() {
+    return json().objects("workers").stream().map(each -> each.string("worker").orElse("")).toList();
   }
 }

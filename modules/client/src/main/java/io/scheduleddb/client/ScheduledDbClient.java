@@ -39,12 +39,17 @@ public final class ScheduledDbClient {
   static final String DEFAULT = "default";
 
   private final Requests requests;
+
+  /** Sends the requests that belong to no namespace. */
+  private final Requests clusterWide;
+
   private final Jobs jobs;
   private final Executions executions;
   private final Queues queues;
   private final Notifications notifications;
 
-  private ScheduledDbClient(Requests requests, boolean combinesCreates) {
+  private ScheduledDbClient(Requests requests, Requests clusterWide, boolean combinesCreates) {
+    this.clusterWide = clusterWide;
     this.requests = requests;
     jobs = new Jobs(new AsyncJobs(requests, combinesCreates));
     executions = new Executions(new AsyncExecutions(requests));
@@ -90,6 +95,25 @@ public final class ScheduledDbClient {
   /** Returns the operations that send test notifications. */
   public Notifications notifications() {
     return notifications;
+  }
+
+  /** Returns the operations on the leases of workers and callback receivers. */
+  public Leases leases() {
+    return new Leases(requests, clusterWide);
+  }
+
+  /**
+   * Returns a builder for a worker that runs the jobs of a queue in this process.
+   *
+   * @throws IllegalArgumentException if the name is not a valid queue name
+   */
+  public Worker.Builder worker(String queue) {
+    return new Worker.Builder(requests, clusterWide, queue);
+  }
+
+  /** Returns a builder for a runner of {@code completion: callback} jobs. */
+  public CallbackRunner.Builder callbackRunner() {
+    return new CallbackRunner.Builder(clusterWide);
   }
 
   /** Returns the codec that converts payloads, results and checkpoints. */
@@ -239,9 +263,11 @@ public final class ScheduledDbClient {
       HttpClient http = NodeClient.newHttpClient(nodes, tls, CONNECT_TIMEOUT);
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
       List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
-      return new ScheduledDbClient(
-          new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit, codec),
-          combinesCreates);
+      return new ScheduledDbClient(requests(http, urls), requests(http, nodes), combinesCreates);
+    }
+
+    private Requests requests(HttpClient http, List<URI> urls) {
+      return new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit, codec);
     }
   }
 }

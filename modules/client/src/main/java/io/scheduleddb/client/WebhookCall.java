@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.util.List;
 import io.scheduleddb.client.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -79,9 +80,7 @@ public record WebhookCall(
     }
     try {
       Object value = JsonReader.read(text);
-      if (value instanceof Map<?, ?> fields
-          && fields.keySet().containsAll(ENVELOPE)
-          && jobId.equals(fields.get("job_id"))) {
+      if (value instanceof Map<?, ?> fields && isEnvelope(fields, jobId)) {
         return fields.get("data");
       }
       return value;
@@ -91,6 +90,33 @@ public record WebhookCall(
       }
       return text;
     }
+  }
+
+  /** Returns the fields of a body's envelope, or none if the body has no envelope. */
+  static Map<?, ?> envelope(byte[] body, String jobId) {
+    try {
+      return JsonReader.read(new String(body, StandardCharsets.UTF_8)) instanceof Map<?, ?> fields
+              && isEnvelope(fields, jobId)
+          ? fields
+          : Map.of();
+    } catch (IllegalArgumentException notJson) {
+      return Map.of();
+    }
+  }
+
+  private static boolean isEnvelope(Map<?, ?> fields, String jobId) {
+    return fields.keySet().containsAll(ENVELOPE) && jobId.equals(fields.get("job_id"));
+  }
+
+  /**
+   * Returns the outcomes and results of the jobs that this job depends on.
+   *
+   * @param body the raw request body from which this call was read
+   */
+  public List<Predecessor> predecessors(byte[] body) {
+    return JsonObject.of(envelope(body, jobId)).objects("after").stream()
+        .map(Predecessor::new)
+        .toList();
   }
 
   /** Returns the job's namespace. */

@@ -36,6 +36,7 @@ class ClientContractTest {
           Map.entry(Duration.class, Duration.ofSeconds(1)),
           Map.entry(Instant.class, Instant.EPOCH),
           Map.entry(RetryPolicy.class, new RetryPolicy()),
+          Map.entry(AfterOutcome.class, AfterOutcome.ANY),
           Map.entry(MisfirePolicy.class, MisfirePolicy.SKIP),
           Map.entry(OverlapPolicy.class, OverlapPolicy.SKIP),
           Map.entry(OAuth2Credentials.class, OAuth2Credentials.of("http://id.test/", "a", "a")));

@@ -129,7 +129,7 @@ final class Exchange {
             sent.cancel(true);
             // Continue on another thread, to avoid blocking the timer thread that all timeouts
             // share.
-            result.defaultExecutor().execute(() -> ended(asked, received, thrown, before));
+            client.executor().execute(() -> ended(asked, received, thrown, before));
           }
         });
   }
@@ -239,7 +239,7 @@ final class Exchange {
     } else if (backoffMs == 0) {
       ask();
     } else {
-      CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS).execute(this::ask);
+      CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, client.executor()).execute(this::ask);
     }
   }
 

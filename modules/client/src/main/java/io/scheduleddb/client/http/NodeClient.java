@@ -1,5 +1,6 @@
 package io.scheduleddb.client.http;
 
+import java.util.concurrent.Executor;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +25,7 @@ public final class NodeClient {
   private final List<URI> nodes;
   private final Map<String, String> headers;
   private final RetryLimits retryLimits;
+  private final boolean hasDedicatedThreads;
   private final LogIndex index = new LogIndex();
   private final PermitQueue turns = new PermitQueue(MAX_IN_FLIGHT);
 
@@ -38,6 +40,12 @@ public final class NodeClient {
    */
   public NodeClient(
       HttpClient http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits) {
+    this(http, nodes, headers, retryLimits, /* hasDedicatedThreads= */ false);
+  }
+
+  private NodeClient(
+      HttpClient http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits, boolean hasDedicatedThreads) {
+    this.hasDedicatedThreads = hasDedicatedThreads;
     this.http = http;
     this.nodes = List.copyOf(nodes);
     this.headers = Map.copyOf(headers);
@@ -76,14 +84,21 @@ public final class NodeClient {
     return exchange.result();
   }
 
-  /** Returns a client for the same nodes that has its own limit on requests in flight. */
+  /** Returns a client for the same nodes that has its own limit on requests in flight, and does not use the common pool. */
   public NodeClient independent() {
-    return new NodeClient(http, nodes, headers, retryLimits);
+    return new NodeClient(http, nodes, headers, retryLimits, /* hasDedicatedThreads= */ true);
   }
 
   /** Returns the time limit with which each attempt of a repeatable request may take this long. */
   public Duration timeLimitForAttempts(Duration attempt) {
     return nodes.size() > 1 ? attempt.multipliedBy(Exchange.ATTEMPTS_PER_TIME_LIMIT) : attempt;
+  }
+
+  /** Returns the executor on which an exchange continues after a timeout or a backoff. */
+  Executor executor() {
+    return hasDedicatedThreads
+        ? DedicatedThreads.executor()
+        : new CompletableFuture<>().defaultExecutor();
   }
 
   List<URI> nodes() {
@@ -122,6 +137,9 @@ public final class NodeClient {
     headers.forEach(request::setHeader);
     call.headers().forEach(request::setHeader);
     index.send(call, request);
-    return http.sendAsync(request.build(), ResponseBody.handler(call.isStreamed()));
+    HttpRequest built = request.build();
+    return hasDedicatedThreads
+        ? DedicatedThreads.run(() -> http.send(built, ResponseBody.handler(call.isStreamed())))
+        : http.sendAsync(built, ResponseBody.handler(call.isStreamed()));
   }
 }

@@ -1,0 +1,13 @@
+package io.scheduleddb.client;
+
+/** The outcomes of its predecessors with which a dependent job runs. Otherwise it is skipped. */
+public enum AfterOutcome {
+  /** All predecessors completed. This is the default. */
+  COMPLETED,
+
+  /** At least one predecessor failed. */
+  FAILED,
+
+  /** All predecessors ended, with any outcome. */
+  ANY
+}

@@ -1,0 +1,69 @@
+package io.scheduleddb.client;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Counts the handlers that a worker can still start, so that it leases only that many jobs. */
+final class HandlerSlots {
+  /**
+   * How long a poll waits for a full set of slots. Without this wait, a worker with short handlers
+   * would ask for the first slot that becomes free, and lease only a few jobs per request.
+   */
+  private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+  private final int perPoll;
+  private int free;
+  private boolean isClosed;
+
+  HandlerSlots(int total, int perPoll) {
+    this.free = total;
+    this.perPoll = perPoll;
+  }
+
+  /** Waits for at least one slot and takes as many as one poll can use. Returns 0 once closed. */
+  int take() throws InterruptedException {
+    lock.lock();
+    try {
+      do {
+        while (free == 0 && !isClosed) {
+          changed.await();
+        }
+        long left = LINGER_NANOS;
+        while (free < perPoll && left > 0) {
+          left = changed.awaitNanos(left);
+        }
+      } while (free == 0 && !isClosed);
+      int taken = isClosed ? 0 : Math.min(free, perPoll);
+      free -= taken;
+      return taken;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void give(int count) {
+    lock.lock();
+    try {
+      boolean wasEmpty = free == 0;
+      free += count;
+      if (wasEmpty || free >= perPoll) {
+        changed.signalAll();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void close() {
+    lock.lock();
+    try {
+      isClosed = true;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.scheduleddb.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the heartbeats of all running handlers from its own thread, so that neither a busy handler
+ * nor a backlog of reports lets a lease expire.
+ */
+final class HeartbeatLoop {
+  private static final long TICK_MS = 100;
+
+  /** This is short, so that a hung node is abandoned well within the shortest heartbeat timeout. */
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
+
+  private final Collection<LeaseState> leases;
+  private final ReportSender sender;
+  private final Duration timeLimit;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** Creates the loop. {@code leases} is a concurrent view of the running handlers. */
+  HeartbeatLoop(Requests requests, Collection<LeaseState> leases) {
+    this.leases = leases;
+    this.sender = new ReportSender(requests, new ConnectionStatus("Sending heartbeats"));
+    this.timeLimit = ATTEMPT_TIMEOUT.multipliedBy(3);
+  }
+
+  void start() {
+    Thread thread = new Thread(this::run, "scheduled-db-heartbeats");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  void close() {
+    closed.countDown();
+  }
+
+  private void run() {
+    try {
+      while (!closed.await(TICK_MS, TimeUnit.MILLISECONDS)) {
+        sendDueHeartbeats();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void sendDueHeartbeats() {
+    List<LeaseState> due = new ArrayList<>();
+    List<LeaseReport> heartbeats = new ArrayList<>();
+    long now = System.nanoTime();
+    for (LeaseState lease : leases) {
+      LeaseReport heartbeat = lease.takeHeartbeat(now);
+      if (heartbeat != null) {
+        due.add(lease);
+        heartbeats.add(heartbeat);
+      }
+    }
+    List<JsonObject> results = due.isEmpty() ? List.of() : sender.send(heartbeats, timeLimit);
+    for (int i = 0; i < results.size(); i++) {
+      JsonObject result = results.get(i);
+      if (ReportSender.isRetryable(result)) {
+        due.get(i).heartbeatFailed();
+      } else if (ReportSender.isLeaseLost(result)) {
+        due.get(i).lose(heartbeats.get(i).token());
+      } else if (result.value("stop") != null) {
+        boolean isReplaced = "replaced".equals(result.value("stop"));
+        due.get(i).stop(isReplaced ? StopReason.REPLACED : StopReason.CANCELLED);
+      }
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.scheduleddb.client;
+
+import java.lang.reflect.Type;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempt that a {@link WorkHandler} is running. All methods are thread-safe, and none waits
+ * for the network.
+ */
+public interface JobContext {
+  /** Returns the job's ID. */
+  String jobId();
+
+  /** Returns the name of the job's handler, or an empty string for a callback. */
+  String handler();
+
+  /** Returns the execution's ID, which is the same for every attempt; use it to deduplicate. */
+  String webhookId();
+
+  /** Returns the scheduled time. */
+  Instant scheduledAt();
+
+  /** Returns the attempt number, starting at 1. */
+  int attempt();
+
+  /**
+   * Returns the fencing token, which is higher for every later attempt. Store it with your writes
+   * and reject lower ones, so that a worker that has lost its lease cannot overwrite newer data.
+   */
+  long fence();
+
+  /** Returns the W3C trace context, if the cluster has tracing enabled. */
+  Optional<String> traceparent();
+
+  /** Returns the outcomes and results of the jobs that this job depends on. */
+  List<Predecessor> predecessors();
+
+  /** Returns the payload: a map, a list, a string, a number, a boolean, or null. */
+  @Nullable Object payload();
+
+  /**
+   * Returns the payload as an instance of {@code type}, or null if there is none.
+   *
+   * @throws IllegalArgumentException if the client's {@link PayloadCodec} cannot convert it
+   */
+  default <T> @Nullable T payload(Class<T> type) {
+    @SuppressWarnings("unchecked") // A cast with the class would fail for a primitive type.
+    T value = (T) payload((Type) type);
+    return value;
+  }
+
+  /** Converts the payload to a generic type, such as {@code List<Order>}. */
+  @Nullable Object payload(Type type);
+
+  /** Returns the payload as JSON text. */
+  String payloadJson();
+
+  /**
+   * Returns the latest checkpoint, which may have been saved by an earlier attempt.
+   *
+   * @throws IllegalArgumentException if the client's {@link PayloadCodec} cannot convert it
+   */
+  <T> Optional<T> checkpoint(Class<T> type);
+
+  /** Returns the latest checkpoint as JSON text. */
+  Optional<String> checkpointJson();
+
+  /**
+   * Saves the position from which a later attempt can resume. It is sent in the background, so
+   * after a crash the next attempt may get an earlier checkpoint.
+   *
+   * @throws IllegalArgumentException if the value is larger than 4,096 bytes as JSON
+   */
+  void saveCheckpoint(Object value);
+
+  /** Saves a checkpoint that is given as JSON text; see {@link #saveCheckpoint}. */
+  void saveCheckpointJson(String json);
+
+  /**
+   * Reports progress. Call it as often as you like; the latest value is sent once a second.
+   *
+   * @throws IllegalArgumentException if {@code fraction} is not between 0 and 1
+   */
+  void progress(double fraction);
+
+  /** Reports a status message, of which the first 1,024 characters are kept. */
+  void progress(String message);
+
+  /** Reports progress together with a status message. */
+  default void progress(double fraction, String message) {
+    progress(fraction);
+    progress(message);
+  }
+
+  /**
+   * Sets the result, which is reported when the handler ends. The history keeps up to 1 KB of it,
+   * and dependent jobs receive that.
+   */
+  void result(Object value);
+
+  /** Sets a result that is given as JSON text; see {@link #result}. */
+  void resultJson(String json);
+
+  /** Returns why the handler should stop. Its thread is interrupted when the reason is set. */
+  Optional<StopReason> stopReason();
+
+  /**
+   * Throws if the handler should stop. Call it regularly in code that never blocks.
+   *
+   * @throws InterruptedException if there is a {@link #stopReason()}
+   */
+  default void throwIfStopped() throws InterruptedException {
+    Optional<StopReason> reason = stopReason();
+    if (reason.isPresent()) {
+      throw new InterruptedException("the handler was stopped: " + EnumNames.of(reason.get()));
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package io.scheduleddb.client;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thread of a worker that long-polls a queue and starts the handlers of the leased jobs.
+ *
+ * <p>A poll keeps its {@code request_id} until it has been answered, so the leases of a lost
+ * response are returned by the repeat. For the same reason, a poll that may have reached a node is
+ * not abandoned when the worker closes: the node might lease a job that nobody would run.
+ */
+final class LeasePoller {
+  /** This is short, because closing a worker may have to wait for the open poll. */
+  private static final Duration WAIT = Duration.ofSeconds(5);
+
+  private static final long RETRY_PAUSE_MS = 1000;
+  private static final long BACKLOG_PAUSE_MS = 10;
+  private static final long END_TIMEOUT_MS = 2000;
+
+  private final Requests requests;
+  private final WorkerSettings settings;
+  private final HandlerSlots slots;
+  private final HandlerPool pool;
+  private final ConnectionStatus status;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread;
+  private volatile @Nullable Poll open;
+  private boolean isAnswered;
+  private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
+
+  private record Poll(String requestId, int max) {}
+
+  LeasePoller(
+      Requests requests,
+      WorkerSettings settings,
+      HandlerSlots slots,
+      HandlerPool pool,
+      ConnectionStatus status) {
+    this.requests = requests;
+    this.settings = settings;
+    this.slots = slots;
+    this.pool = pool;
+    this.status = status;
+    thread = new Thread(this::run, "scheduled-db-poll-" + settings.queue());
+  }
+
+  void start() {
+    // This thread keeps the JVM alive while the worker runs.
+    thread.setDaemon(false);
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      for (int max = slots.take(); max > 0; max = slots.take()) {
+        List<JsonObject> leases = poll(new Poll(UUID.randomUUID().toString(), max));
+        slots.give(max - leases.size());
+        leases.forEach(this::startHandler);
+      }
+    } catch (InterruptedException abandoned) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Repeats a poll until it has been answered or the worker closes. */
+  private List<JsonObject> poll(Poll poll) throws InterruptedException {
+    open = poll;
+    try {
+      for (long pause = 0; !closed.await(pause, TimeUnit.MILLISECONDS); pause = RETRY_PAUSE_MS) {
+        while (pool.isBackedUp()) {
+          if (closed.await(BACKLOG_PAUSE_MS, TimeUnit.MILLISECONDS)) {
+            return List.of();
+          }
+        }
+        try {
+          // A poll that doesn't wait finds out sooner whether the connection works.
+          Duration wait = isAnswered ? WAIT : Duration.ZERO;
+          isAnswered = false;
+          List<JsonObject> leases = Requests.await(send(poll, wait));
+          isAnswered = true;
+          status.succeeded();
+          return leases;
+        } catch (RuntimeException e) {
+          failed(e);
+        }
+      }
+      return List.of();
+    } finally {
+      open = null;
+    }
+  }
+
+  private CompletableFuture<List<JsonObject>> send(Poll poll, Duration wait) {
+    return requests.send(
+        ApiRequest.post("/queues", settings.queue(), "leases")
+            .field("worker", settings.name())
+            .field("handlers", settings.handlers().keySet())
+            .field("max", poll.max)
+            .field("wait", wait.toString())
+            .field("request_id", poll.requestId)
+            .timeLimit(wait.isZero() ? requests.timeLimit() : requests.timeLimitForWaiting(wait))
+            .repeatable(),
+        response -> response.json().objects("leases"));
+  }
+
+  private void failed(RuntimeException e) {
+    if (closed.getCount() > 0) {
+      status.failed(e);
+      try {
+        settings.onPollFailure().accept(e);
+      } catch (RuntimeException thrown) {
+        ConnectionStatus.LOG.log(Level.WARNING, "onPollFailure failed", thrown);
+      }
+    }
+  }
+
+  private void startHandler(JsonObject lease) {
+    WorkHandler handler = settings.handlers().get(lease.string("handler").orElse(""));
+    LeaseState state =
+        new LeaseState(lease.string("token").orElseThrow(), settings.heartbeatInterval(lease));
+    if (closed.getCount() == 0
+        || handler == null
+        || !pool.start(lease, state, handler, () -> slots.give(1))) {
+      pool.release(lease);
+      slots.give(1);
+    }
+  }
+
+  /**
+   * Stops polling. Repeating the open poll without a wait tells its node to answer it now.
+   *
+   * <p>From here on, the leases of both responses are released. None of them can be running: {@code
+   * open} is cleared before the thread checks {@code closed} and starts a handler.
+   */
+  void close() {
+    closed.countDown();
+    Poll poll = open;
+    if (poll != null) {
+      repeat = send(poll, Duration.ZERO).thenAccept(leases -> leases.forEach(pool::release));
+    }
+  }
+
+  /** Waits until the open poll has ended, unless the cluster is unreachable. */
+  void awaitEnd() throws InterruptedException {
+    try {
+      repeat.get(END_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+      thread.join(WAIT.toMillis() + END_TIMEOUT_MS);
+    } catch (ExecutionException | TimeoutException e) {
+      ConnectionStatus.LOG.log(Level.DEBUG, "The last poll was not answered", e);
+    } finally {
+      abandon();
+    }
+  }
+
+  void abandon() {
+    repeat.cancel(true);
+    thread.interrupt();
+  }
+}

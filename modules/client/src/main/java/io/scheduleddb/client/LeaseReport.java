@@ -1,0 +1,112 @@
+package io.scheduleddb.client;
+
+import io.scheduleddb.client.json.JsonWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One element of {@code POST /leases/batch}. All reports use that route, because it has the token
+ * in the body. A token in a path would appear in error messages and in the logs of proxies.
+ */
+final class LeaseReport {
+  private static final int MAX_CHECKPOINT_BYTES = 4096;
+  private static final int MAX_MESSAGE_LENGTH = 1024;
+
+  /** The server keeps less than this of a result or an error, and records that it was cut. */
+  private static final int MAX_TEXT_LENGTH = 8192;
+
+  private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+
+  private LeaseReport(String token, String action) {
+    fields.put("token", token);
+    fields.put("action", action);
+  }
+
+  static LeaseReport heartbeat(String token) {
+    return new LeaseReport(token, "heartbeat");
+  }
+
+  static LeaseReport complete(String token) {
+    return new LeaseReport(token, "complete");
+  }
+
+  static LeaseReport release(String token) {
+    return new LeaseReport(token, "release");
+  }
+
+  static LeaseReport fail(String token, Throwable error) {
+    LeaseReport report = new LeaseReport(token, "fail");
+    if (error instanceof JobFailedException failure) {
+      return report
+          .with("error", cut(String.valueOf(failure.getMessage()), MAX_TEXT_LENGTH))
+          .with("final", failure.isPermanent() ? true : null)
+          .with("retry_after", failure.retryDelay().map(Object::toString).orElse(null));
+    }
+    String cause = error.getCause() == null ? "" : "; caused by " + error.getCause();
+    return report.with("error", cut(error + cause, MAX_TEXT_LENGTH));
+  }
+
+  static ApiRequest request(List<LeaseReport> reports) {
+    return ApiRequest.post("/leases/batch")
+        .field("reports", reports.stream().map(each -> each.fields).toList())
+        .repeatable();
+  }
+
+  /** Adds a field, unless the value is null. */
+  LeaseReport with(String name, @Nullable Object value) {
+    if (value != null) {
+      fields.put(name, value);
+    }
+    return this;
+  }
+
+  /** Removes the fields that the application supplied, and returns whether there were any. */
+  boolean dropOptionalFields() {
+    return fields.keySet().retainAll(List.of("token", "action", "final"));
+  }
+
+  String token() {
+    return String.valueOf(fields.get("token"));
+  }
+
+  /** Returns the approximate size of the report in characters. */
+  int size() {
+    return fields.size() == 2 ? token().length() : JsonWriter.write(fields).length();
+  }
+
+  static double checkedProgress(double fraction) {
+    if (!(fraction >= 0 && fraction <= 1)) {
+      throw new IllegalArgumentException("progress must be between 0 and 1, but is " + fraction);
+    }
+    return fraction;
+  }
+
+  static @Nullable Object checkedCheckpoint(@Nullable Object json) {
+    int bytes = JsonWriter.write(json).getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > MAX_CHECKPOINT_BYTES) {
+      throw new IllegalArgumentException(
+          "the checkpoint has " + bytes + " bytes as JSON; the limit is " + MAX_CHECKPOINT_BYTES);
+    }
+    return json;
+  }
+
+  static String shortenedMessage(String message) {
+    return cut(message, MAX_MESSAGE_LENGTH);
+  }
+
+  /** Replaces a result that is far too large with the start of its text. */
+  static @Nullable Object shortenedResult(@Nullable Object json) {
+    String text = json instanceof String string ? string : JsonWriter.write(json);
+    return text.length() > MAX_TEXT_LENGTH ? cut(text, MAX_TEXT_LENGTH) : json;
+  }
+
+  private static String cut(String text, int length) {
+    if (text.length() <= length) {
+      return text;
+    }
+    return text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length);
+  }
+}

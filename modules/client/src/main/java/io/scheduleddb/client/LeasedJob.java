@@ -1,0 +1,133 @@
+package io.scheduleddb.client;
+
+import io.scheduleddb.client.json.JsonReader;
+import io.scheduleddb.client.json.JsonWriter;
+import java.lang.reflect.Type;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The context of a handler: the fields of its lease, and the lease's changing state. */
+final class LeasedJob implements JobContext {
+  private final JsonObject lease;
+  private final PayloadCodec codec;
+  private final LeaseState state;
+
+  LeasedJob(JsonObject lease, PayloadCodec codec, LeaseState state) {
+    this.lease = lease;
+    this.codec = codec;
+    this.state = state;
+  }
+
+  @Override
+  public String jobId() {
+    return lease.string("job_id").orElseThrow();
+  }
+
+  @Override
+  public String handler() {
+    return lease.string("handler").orElse("");
+  }
+
+  @Override
+  public String webhookId() {
+    return lease.string("webhook_id").orElseThrow();
+  }
+
+  @Override
+  public Instant scheduledAt() {
+    return lease.instant("scheduled_at").orElseThrow();
+  }
+
+  @Override
+  public int attempt() {
+    return Math.toIntExact(lease.integer("attempt").orElseThrow());
+  }
+
+  @Override
+  public long fence() {
+    return lease.integer("fence").orElseThrow();
+  }
+
+  @Override
+  public Optional<String> traceparent() {
+    return lease.string("traceparent");
+  }
+
+  @Override
+  public List<Predecessor> predecessors() {
+    return lease.objects("after").stream().map(Predecessor::new).toList();
+  }
+
+  @Override
+  public @Nullable Object payload() {
+    return lease.value("data");
+  }
+
+  @Override
+  public @Nullable Object payload(Type type) {
+    return Payloads.decode(payload(), type, codec);
+  }
+
+  @Override
+  public String payloadJson() {
+    return JsonWriter.write(payload());
+  }
+
+  @Override
+  public <T> Optional<T> checkpoint(Class<T> type) {
+    return Optional.ofNullable(Payloads.<T>decode(latestCheckpoint(), type, codec));
+  }
+
+  @Override
+  public Optional<String> checkpointJson() {
+    return Optional.ofNullable(latestCheckpoint()).map(JsonWriter::write);
+  }
+
+  private @Nullable Object latestCheckpoint() {
+    Object saved = state.checkpoint();
+    return saved == null ? lease.value("checkpoint") : saved;
+  }
+
+  @Override
+  public void saveCheckpoint(Object value) {
+    state.saveCheckpoint(LeaseReport.checkedCheckpoint(Payloads.encode(value, codec)));
+  }
+
+  @Override
+  public void saveCheckpointJson(String json) {
+    state.saveCheckpoint(LeaseReport.checkedCheckpoint(JsonReader.read(json)));
+  }
+
+  @Override
+  public void progress(double fraction) {
+    state.progress(LeaseReport.checkedProgress(fraction));
+  }
+
+  @Override
+  public void progress(String message) {
+    state.message(LeaseReport.shortenedMessage(message));
+  }
+
+  @Override
+  public void result(Object value) {
+    state.result(LeaseReport.shortenedResult(Payloads.encode(value, codec)));
+  }
+
+  @Override
+  public void resultJson(String json) {
+    state.result(LeaseReport.shortenedResult(JsonReader.read(json)));
+  }
+
+  @Override
+  public Optional<StopReason> stopReason() {
+    return Optional.ofNullable(state.stopReason());
+  }
+
+  /** Describes the attempt without its token. */
+  @Override
+  public String toString() {
+    return "attempt " + attempt() + " of " + webhookId();
+  }
+}

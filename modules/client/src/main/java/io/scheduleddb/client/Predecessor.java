@@ -1,0 +1,43 @@
+package io.scheduleddb.client;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The outcome of a job that the running job depends on. */
+public final class Predecessor extends ApiObject {
+  /** Creates a predecessor from an element of {@code after} in a call or a lease. */
+  public Predecessor(JsonObject json) {
+    super(json);
+  }
+
+  /** Returns the predecessor's ID. */
+  public String jobId() {
+    return requiredString("job_id");
+  }
+
+  /** Returns the outcome, or empty if the predecessor has not finished. */
+  public Optional<Outcome> outcome() {
+    return json()
+        .string("outcome")
+        .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
+  }
+
+  /** Returns the result: a map, a list, a string, a number, a boolean, or null if there is none. */
+  public @Nullable Object result() {
+    return json().value("result");
+  }
+
+  /**
+   * Returns the result as an instance of {@code type}, or null if there is none.
+   *
+   * @throws IllegalArgumentException if the codec cannot convert the result
+   */
+  public <T> @Nullable T result(Class<T> type, PayloadCodec codec) {
+    return Payloads.decode(result(), type, codec);
+  }
+
+  /** Returns whether the result was left out, because all results together were too large. */
+  public boolean isResultOmitted() {
+    return json().bool("result_omitted").orElse(false);
+  }
+}

@@ -1,0 +1,120 @@
+package io.scheduleddb.client;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the final reports of handlers from its own thread. Reports that arrive during one request
+ * form the next batch, and each is resent until a node has answered it.
+ */
+final class ReportQueue {
+  /** No new work starts while this many reports are unanswered, which bounds the queue. */
+  private static final int MAX_BACKLOG = 2 * ReportSender.MAX_REPORTS;
+
+  private static final long RETRY_PAUSE_MS = 250;
+
+  private final ReportSender sender;
+  private final Duration timeLimit;
+  private final Thread thread = new Thread(this::run, "scheduled-db-reports");
+  private final Deque<Entry> waiting = new ArrayDeque<>();
+  private int unanswered;
+
+  /**
+   * A report that waits to be sent.
+   *
+   * @param execution names the execution in log messages
+   */
+  private record Entry(LeaseReport report, String execution) {}
+
+  ReportQueue(Requests requests) {
+    sender = new ReportSender(requests, new ConnectionStatus("Reporting outcomes"));
+    timeLimit = requests.timeLimit();
+  }
+
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  synchronized void add(LeaseReport report, String execution) {
+    waiting.add(new Entry(report, execution));
+    unanswered++;
+    notifyAll();
+  }
+
+  synchronized boolean isFull() {
+    return unanswered >= MAX_BACKLOG;
+  }
+
+  /** Waits up to the client's time limit for the remaining reports, and stops the thread. */
+  synchronized void close() throws InterruptedException {
+    try {
+      long deadline = System.nanoTime() + timeLimit.toNanos();
+      while (unanswered > 0 && deadline - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+      }
+    } finally {
+      thread.interrupt();
+      if (unanswered > 0) {
+        ConnectionStatus.LOG.log(
+            Level.WARNING, unanswered + " outcomes were not reported; their leases will expire");
+      }
+    }
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        if (!send(take())) {
+          Thread.sleep(RETRY_PAUSE_MS);
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized List<Entry> take() throws InterruptedException {
+    while (waiting.isEmpty()) {
+      wait();
+    }
+    List<Entry> entries = new ArrayList<>(waiting);
+    waiting.clear();
+    return entries;
+  }
+
+  /** Sends reports and returns whether all were answered. */
+  private boolean send(List<Entry> entries) {
+    List<JsonObject> results = sender.send(entries.stream().map(Entry::report).toList(), timeLimit);
+    List<Entry> again = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      if (ReportSender.isRetryable(results.get(i))) {
+        again.add(entries.get(i));
+      } else {
+        warnIfNotKept(entries.get(i).execution, results.get(i));
+      }
+    }
+    synchronized (this) {
+      waiting.addAll(again);
+      unanswered -= entries.size() - again.size();
+      notifyAll();
+    }
+    return again.isEmpty();
+  }
+
+  private static void warnIfNotKept(String execution, JsonObject result) {
+    if (ReportSender.status(result) != 200) {
+      ConnectionStatus.LOG.log(
+          Level.WARNING,
+          "The outcome of " + execution + " was not recorded: " + result.value("problem"));
+    } else if (Boolean.TRUE.equals(result.value("result_truncated"))) {
+      ConnectionStatus.LOG.log(
+          Level.WARNING, "The result of " + execution + " was too large and has been truncated");
+    }
+  }
+}

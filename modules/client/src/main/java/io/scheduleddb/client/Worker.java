@@ -1,0 +1,215 @@
+package io.scheduleddb.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Fetches the jobs of a queue and runs them in this process. A worker only connects outward.
+ *
+ * <pre>{@code
+ * Worker worker =
+ *     client.worker("mail")
+ *         .handle("welcome", job -> System.out.println("Welcome, " + job.payload()))
+ *         .start();
+ * client.jobs().create(NewJob.in(Duration.ZERO).queue("mail").handler("welcome").payload("Ada"));
+ * Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
+ * }</pre>
+ *
+ * <p>The worker sends heartbeats while a handler runs, and interrupts the handler if its job is
+ * cancelled. It keeps trying all of the client's nodes while none is reachable, and keeps the JVM
+ * alive until it is closed.
+ */
+public final class Worker implements AutoCloseable {
+  private static final int MAX_LEASES_PER_POLL = 100;
+  private static final int MAX_POLLERS = 8;
+
+  private final HandlerSlots slots;
+  private final HandlerPool pool;
+  private final ConnectionStatus status;
+  private final List<LeasePoller> pollers = new ArrayList<>();
+  private final Duration shutdownTimeout;
+  private boolean isClosed;
+
+  private Worker(Builder builder, WorkerSettings settings) {
+    int concurrency = builder.concurrency;
+    int count = Math.min(MAX_POLLERS, (concurrency - 1) / MAX_LEASES_PER_POLL + 1);
+    slots = new HandlerSlots(concurrency, Math.min(MAX_LEASES_PER_POLL, concurrency / count));
+    pool = new HandlerPool(builder.clusterWide.independent(), concurrency, builder.threads);
+    status = new ConnectionStatus("Polling the queue \"" + settings.queue() + "\"");
+    shutdownTimeout = builder.shutdownTimeout;
+    Requests requests = builder.requests.independent();
+    for (int i = 0; i < count; i++) {
+      pollers.add(new LeasePoller(requests, settings, slots, pool, status));
+    }
+  }
+
+  /** Returns the number of handlers that are running. */
+  public int running() {
+    return pool.running();
+  }
+
+  /** Returns why the latest poll failed, or empty if it succeeded. */
+  public Optional<RuntimeException> pollFailure() {
+    return status.failure();
+  }
+
+  /**
+   * Stops fetching jobs and waits until the running handlers have ended and their outcomes are
+   * reported. Handlers that still run after the shutdown timeout are interrupted. Their attempts
+   * fail, and are retried with their last checkpoints if their jobs allow another attempt.
+   */
+  @Override
+  public synchronized void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    slots.close();
+    pollers.forEach(LeasePoller::close);
+    try {
+      pool.drain(shutdownTimeout);
+      for (LeasePoller poller : pollers) {
+        poller.awaitEnd();
+      }
+    } catch (InterruptedException e) {
+      pollers.forEach(LeasePoller::abandon);
+      Thread.currentThread().interrupt();
+    }
+    pool.close();
+  }
+
+  /** Configures a worker. Each setter returns the same instance. */
+  public static final class Builder {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]{1,128}");
+    private static final int MAX_HANDLERS = 100;
+    private static final int MAX_NAME_LENGTH = 128;
+
+    private final Requests requests;
+    private final Requests clusterWide;
+    private final String queue;
+    private final Map<String, WorkHandler> handlers = new LinkedHashMap<>();
+    private String name = defaultName();
+    private int concurrency = 10;
+    private Duration heartbeatInterval = Duration.ofSeconds(5);
+    private Duration shutdownTimeout = Duration.ofSeconds(20);
+    private ThreadFactory threads = HandlerPool.platformThreads();
+    private Consumer<RuntimeException> onPollFailure = failure -> {};
+
+    Builder(Requests requests, Requests clusterWide, String queue) {
+      this.requests = requests;
+      this.clusterWide = clusterWide;
+      this.queue = checkedName("queue", queue);
+    }
+
+    private static String defaultName() {
+      String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), "java");
+      return host.substring(0, Math.min(host.length(), 100)) + "-" + ProcessHandle.current().pid();
+    }
+
+    private static String checkedName(String kind, String name) {
+      if (!NAME.matcher(name).matches()) {
+        throw new IllegalArgumentException(
+            "invalid %s name \"%s\": expected 1 to 128 characters from A-Z a-z 0-9 . _ ~ -"
+                .formatted(kind, name));
+      }
+      return name;
+    }
+
+    static int checkedConcurrency(int handlers) {
+      if (handlers < 1) {
+        throw new IllegalArgumentException("concurrency must be at least 1, but is " + handlers);
+      }
+      return handlers;
+    }
+
+    /**
+     * Adds a handler. The worker receives only the jobs whose {@code handler} it has.
+     *
+     * @throws IllegalArgumentException if the name is invalid or already has a handler
+     */
+    public Builder handle(String name, WorkHandler handler) {
+      if (handlers.putIfAbsent(checkedName("handler", name), handler) != null) {
+        throw new IllegalArgumentException("the worker already has a handler \"" + name + "\"");
+      }
+      return this;
+    }
+
+    /** Adds a handler that receives the payload as an object; see {@link WorkHandler#of}. */
+    public <T> Builder handle(String name, Class<T> payloadType, WorkHandler.Typed<T> handler) {
+      return handle(name, WorkHandler.of(payloadType, handler));
+    }
+
+    /** Sets the maximum number of handlers that run at once. The default is 10. */
+    public Builder concurrency(int handlers) {
+      concurrency = checkedConcurrency(handlers);
+      return this;
+    }
+
+    /** Sets the name that lists show. The default is the host's name and the process ID. */
+    public Builder name(String name) {
+      if (name.isBlank() || name.length() > MAX_NAME_LENGTH) {
+        throw new IllegalArgumentException(
+            "invalid worker name \"" + name + "\": expected 1 to 128 characters");
+      }
+      this.name = name;
+      return this;
+    }
+
+    /**
+     * Sets the longest time between heartbeats, and thus how soon a handler learns of a
+     * cancellation. The default is 5 seconds. A job's {@code heartbeat_timeout} can shorten it.
+     */
+    public Builder heartbeatInterval(Duration interval) {
+      heartbeatInterval = ScheduledDbClient.Builder.positive(interval);
+      return this;
+    }
+
+    /** Sets how long {@link Worker#close} lets handlers run. The default is 20 seconds. */
+    public Builder shutdownTimeout(Duration timeout) {
+      shutdownTimeout = timeout;
+      return this;
+    }
+
+    /** Sets the factory for the threads of handlers, such as one for virtual threads. */
+    public Builder threadFactory(ThreadFactory factory) {
+      threads = factory;
+      return this;
+    }
+
+    /**
+     * Sets a listener for failed polls, which are retried in any case. It runs on a polling thread,
+     * so it must not block or close the worker.
+     */
+    public Builder onPollFailure(Consumer<RuntimeException> listener) {
+      onPollFailure = listener;
+      return this;
+    }
+
+    /**
+     * Starts the worker. This does not wait for the cluster.
+     *
+     * @throws IllegalStateException if there is no handler, or more than 100
+     */
+    public Worker start() {
+      if (handlers.isEmpty() || handlers.size() > MAX_HANDLERS) {
+        throw new IllegalStateException(
+            "a worker needs 1 to " + MAX_HANDLERS + " handlers, but has " + handlers.size());
+      }
+      Worker worker =
+          new Worker(
+              this,
+              new WorkerSettings(
+                  queue, name, Map.copyOf(handlers), heartbeatInterval, onPollFailure));
+      worker.pollers.forEach(LeasePoller::start);
+      return worker;
+    }
+  }
+}

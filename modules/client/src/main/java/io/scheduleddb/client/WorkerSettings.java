@@ -1,0 +1,23 @@
+package io.scheduleddb.client;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The settings that a worker's polling threads share. {@link Worker.Builder} describes them. */
+record WorkerSettings(
+    String queue,
+    String name,
+    Map<String, WorkHandler> handlers,
+    Duration longestHeartbeatInterval,
+    Consumer<RuntimeException> onPollFailure) {
+
+  /** Returns an interval with which the lease survives one lost heartbeat. */
+  Duration heartbeatInterval(JsonObject lease) {
+    return lease
+        .duration("heartbeat_timeout")
+        .map(timeout -> timeout.dividedBy(3))
+        .filter(third -> third.compareTo(longestHeartbeatInterval) < 0)
+        .orElse(longestHeartbeatInterval);
+  }
+}

@@ -1,0 +1,218 @@
+package io.scheduleddb.client;
+
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.TimeUnit;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.ScriptedNode.Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests how a worker handles the faults that a real node can't be made to show on demand. */
+@Timeout(30)
+class JavaWorkerFaultsTest {
+  private static final String OK = "{\"status\":200}";
+
+  private final BlockingQueue<String> pollResponses = new LinkedBlockingQueue<>();
+  private final BlockingQueue<JsonObject> polls = new LinkedBlockingQueue<>();
+  private final BlockingQueue<JsonObject> reports = new LinkedBlockingQueue<>();
+  private final AtomicBoolean losesNextReport = new AtomicBoolean();
+  private volatile Function<JsonObject, String> result = _ -> OK;
+  private volatile boolean isClosing;
+  private ScriptedNode node;
+  private Worker worker;
+
+  @AfterEach
+  void stop() throws Exception {
+    close();
+    node.close();
+  }
+
+  private void close() {
+    isClosing = true;
+    pollResponses.addAll(List.of(leases(), leases()));
+    worker.close();
+  }
+
+  private Worker.Builder builder() throws Exception {
+    node = new ScriptedNode(this::respond);
+    return ScheduledDbClient.builder(node.url()).namespace("team").build().worker("q").heartbeatInterval(Duration.ofMillis(1));
+  }
+
+  private String respond(Request request) {
+    JsonObject body = JsonObject.parse(request.body());
+    if (request.line().startsWith("POST /namespaces/team/queues/q/leases ")) {
+      polls.add(body);
+      try {
+        return isClosing && pollResponses.isEmpty() ? leases() : pollResponses.take();
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
+    assertTrue(request.line().startsWith("POST /leases/batch "), request.line());
+    reports.addAll(body.objects("reports"));
+    if (!request.body().contains("heartbeat") && losesNextReport.getAndSet(false)) {
+      return ScriptedNode.DISCONNECTS;
+    }
+    return ScriptedNode.response(
+        200,
+        body.objects("reports").stream()
+            .map(result)
+            .collect(Collectors.joining(",", "{\"results\":[", "]}")));
+  }
+
+  private static String leases(String... ids) {
+    return ScriptedNode.response(
+        200,
+        Stream.of(ids)
+            .map(id ->
+                """
+                {"token":"sdbl_%s","job_id":"%1$s","handler":"h","webhook_id":"%1$s@0","attempt":1}\
+                """
+                    .formatted(id))
+            .collect(Collectors.joining(",", "{\"leases\":[", "]}")));
+  }
+
+  private JsonObject next(String action) throws InterruptedException {
+    JsonObject report = reports.take();
+    return action.equals(report.value("action")) ? report : next(action);
+  }
+
+  @Test
+  void repeatsALostPollWithItsRequestIdAndALostReport() throws Exception {
+    pollResponses.addAll(List.of(ScriptedNode.DISCONNECTS, leases("a")));
+    losesNextReport.set(true);
+    worker = builder().handle("h", job -> job.result(7)).start();
+    JsonObject lost = polls.take();
+    assertEquals(lost, polls.take());
+    assertFalse(lost.value("request_id").equals(polls.take().value("request_id")));
+    assertEquals(next("complete"), next("complete"));
+  }
+
+  @Test
+  void leasesOnlyAsManyJobsAsItCanStart() throws Exception {
+    CountDownLatch finish = new CountDownLatch(1);
+    pollResponses.add(leases("a", "b"));
+    worker = builder().concurrency(3).handle("h", _ -> finish.await()).start();
+    assertEquals(3L, polls.take().value("max"));
+    assertEquals(1L, polls.take().value("max"));
+    finish.countDown();
+  }
+
+  @Test
+  void interruptsAHandlerWhoseLeaseIsLost() throws Exception {
+    CompletableFuture<StopReason> reason = new CompletableFuture<>();
+    result = _ -> "{\"status\":409}";
+    pollResponses.add(leases("a"));
+    worker =
+        builder()
+            .handle(
+                "h",
+                job -> {
+                  assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                  reason.complete(job.stopReason().orElseThrow());
+                })
+            .start();
+    assertEquals(StopReason.LEASE_LOST, reason.get());
+  }
+
+  @Test
+  void resendsACheckpointThatANodeCouldNotStore() throws Exception {
+    result = report -> report.value("checkpoint") == null ? OK : "{\"status\":503}";
+    CountDownLatch finish = new CountDownLatch(1);
+    pollResponses.add(leases("a"));
+    worker =
+        builder()
+            .handle(
+                "h",
+                job -> {
+                  job.saveCheckpoint(5);
+                  finish.await();
+                })
+            .start();
+    for (int seen = 0; seen < 2; ) {
+      seen += Long.valueOf(5).equals(next("heartbeat").value("checkpoint")) ? 1 : 0;
+    }
+    finish.countDown();
+  }
+
+  @Test
+  void sendsHeartbeatsWhileTheCommonPoolIsFull() throws Exception {
+    CountDownLatch finish = new CountDownLatch(1);
+    for (int i = 0; i <= ForkJoinPool.getCommonPoolParallelism(); i++) {
+      ForkJoinPool.commonPool().execute(ForkJoinTask.adapt(() -> finish.await(1, TimeUnit.MINUTES)));
+    }
+    try {
+      pollResponses.add(leases("a"));
+      worker = builder().handle("h", _ -> finish.await()).start();
+      next("heartbeat");
+      next("heartbeat");
+    } finally {
+      finish.countDown();
+    }
+  }
+
+  @Test
+  void aRejectedResultDoesNotPreventTheCompletion() throws Exception {
+    result = report -> report.value("result") == null ? OK : "{\"status\":400}";
+    pollResponses.add(leases("a"));
+    worker = builder().handle("h", job -> job.result("x")).start();
+    assertEquals("x", next("complete").value("result"));
+    assertEquals(Set.of("token", "action"), next("complete").asMap().keySet());
+  }
+
+  @Test
+  void reportsAnErrorAsAFailure() throws Exception {
+    pollResponses.add(leases("a"));
+    worker =
+        builder()
+            .handle(
+                "h",
+                _ -> {
+                  throw new StackOverflowError();
+                })
+            .start();
+    assertEquals("java.lang.StackOverflowError", next("fail").value("error"));
+  }
+
+  @Test
+  void releasesALeaseThatArrivesWhileItCloses() throws Exception {
+    AtomicBoolean ran = new AtomicBoolean();
+    worker = builder().handle("h", _ -> ran.set(true)).start();
+    JsonObject open = polls.take();
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(worker::close);
+    assertEquals(open.value("request_id"), polls.take().value("request_id"));
+    pollResponses.addAll(List.of(leases("late"), leases()));
+    closed.get();
+    assertEquals("sdbl_late", next("release").value("token"));
+    assertFalse(ran.get());
+  }
+
+  @Test
+  void keepsPollingAfterARejectionAndExposesIt() throws Exception {
+    CompletableFuture<RuntimeException> failure = new CompletableFuture<>();
+    pollResponses.add(ScriptedNode.response(403, "{\"detail\":\"the key lacks the scope\"}"));
+    worker = builder().handle("h", _ -> {}).onPollFailure(failure::complete).start();
+    assertEquals("403: the key lacks the scope", failure.get().getMessage());
+    assertTrue(worker.pollFailure().isPresent());
+    pollResponses.add(leases("a"));
+    next("complete");
+    assertTrue(worker.pollFailure().isEmpty());
+  }
+}
