@@ -1,8 +1,8 @@
 package io.scheduleddb.client;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,8 @@ public final class AsyncExecutions {
   }
 
   /** Runs {@link Executions#get} asynchronously. */
-  public CompletableFuture<Execution> get(String jobId, String webhookId, RequestOption... options) {
+  public CompletableFuture<Execution> get(
+      String jobId, String webhookId, RequestOption... options) {
     return requests.send(
         ApiRequest.get("/jobs", jobId, "executions", webhookId).with(options),
         response -> new Execution(response.json()));
@@ -47,7 +48,11 @@ public final class AsyncExecutions {
   // The callback completes `result`, so the future that it returns can be ignored.
   @SuppressWarnings("FutureReturnValueIgnored")
   private static void poll(
-      Requests requests, String jobId, String webhookId, long deadline, CompletableFuture<Execution> result) {
+      Requests requests,
+      String jobId,
+      String webhookId,
+      long deadline,
+      CompletableFuture<Execution> result) {
     long leftMs = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
     Duration wait = Duration.ofMillis(Math.min(leftMs, LONGEST_POLL.toMillis()));
     requests
@@ -68,9 +73,12 @@ public final class AsyncExecutions {
   }
 
   /** Runs {@link Executions#cancel} asynchronously. */
-  public CompletableFuture<Execution> cancel(String jobId, String webhookId, RequestOption... options) {
+  public CompletableFuture<Execution> cancel(
+      String jobId, String webhookId, RequestOption... options) {
     return requests.send(
-        ApiRequest.post("/jobs", jobId, "executions", webhookId, "cancel").with(options).repeatable(),
+        ApiRequest.post("/jobs", jobId, "executions", webhookId, "cancel")
+            .with(options)
+            .repeatable(),
         response -> new Execution(response.json()));
   }
 

@@ -169,7 +169,8 @@ public final class AsyncJobs {
   }
 
   /** Runs {@link Jobs#graph(String, Instant, RequestOption...)} asynchronously. */
-  public CompletableFuture<JobGraph> graph(String id, Instant scheduledAt, RequestOption... options) {
+  public CompletableFuture<JobGraph> graph(
+      String id, Instant scheduledAt, RequestOption... options) {
     return requests.send(
         ApiRequest.get(JOBS, id, "graph").parameter("scheduled_at", scheduledAt).with(options),
         response -> new JobGraph(response.json()));

@@ -193,7 +193,9 @@ public final class Job extends ApiObject {
     return json().bool("manual").orElse(false);
   }
 
-  /** Returns the time between the end of one execution and the start of the next, if it is fixed. */
+  /**
+   * Returns the time between the end of one execution and the start of the next, if it is fixed.
+   */
   public Optional<Duration> fixedDelay() {
     return json().duration("fixed_delay");
   }

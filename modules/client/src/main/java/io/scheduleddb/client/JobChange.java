@@ -1,10 +1,10 @@
 package io.scheduleddb.client;
 
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneId;
+import java.util.List;
 
 /**
  * A partial update of a job. Fields that are not set keep their values, and a new schedule replaces

@@ -41,7 +41,9 @@ public final class JobGraph extends ApiObject {
       return json().strings("after");
     }
 
-    /** Returns {@code waiting}, {@code scheduled}, {@code running}, {@code retrying} or an outcome. */
+    /**
+     * Returns {@code waiting}, {@code scheduled}, {@code running}, {@code retrying} or an outcome.
+     */
     public String state() {
       return requiredString("state");
     }

@@ -41,7 +41,10 @@ public final class Leases {
     return Page.stream(cursor ->
         Requests.await(
             requests.page(
-                ApiRequest.get("/leases").with(filter).with(options), cursor, "leases", Lease::new)));
+                ApiRequest.get("/leases").with(filter).with(options),
+                cursor,
+                "leases",
+                Lease::new)));
   }
 
   /**
@@ -52,7 +55,10 @@ public final class Leases {
    * @return the reason to stop the work, or empty to continue
    */
   public Optional<StopReason> heartbeat(
-      String lease, @Nullable Double progress, @Nullable String message, @Nullable Object checkpoint) {
+      String lease,
+      @Nullable Double progress,
+      @Nullable String message,
+      @Nullable Object checkpoint) {
     return send(LeaseReport.heartbeat(CallbackCall.token(lease))
             .with("progress", progress)
             .with("message", message)
@@ -69,7 +75,8 @@ public final class Leases {
   public void complete(String lease, @Nullable Object result) {
     send(
         LeaseReport.complete(CallbackCall.token(lease))
-            .with("result", LeaseReport.shortenedResult(Payloads.encode(result, requests.codec()))));
+            .with(
+                "result", LeaseReport.shortenedResult(Payloads.encode(result, requests.codec()))));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.scheduleddb.client;
 
-import java.util.List;
 import io.scheduleddb.client.json.JsonWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneId;
+import java.util.List;
 
 /**
  * The definition of a job to create. Start with the factory method for its schedule:

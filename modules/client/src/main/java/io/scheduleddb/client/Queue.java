@@ -1,7 +1,7 @@
 package io.scheduleddb.client;
 
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A queue's settings and backlog. */
@@ -52,6 +52,8 @@ public final class Queue extends ApiObject {
 
   /** Returns the names of the workers that poll the queue or hold one of its leases. */
   public List<String> workers() {
-    return json().objects("workers").stream().map(each -> each.string("worker").orElse("")).toList();
+    return json().objects("workers").stream()
+        .map(each -> each.string("worker").orElse(""))
+        .toList();
   }
 }

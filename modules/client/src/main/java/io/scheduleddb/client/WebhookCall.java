@@ -1,9 +1,9 @@
 package io.scheduleddb.client;
 
-import java.util.List;
 import io.scheduleddb.client.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;

@@ -1,8 +1,5 @@
 package io.scheduleddb.client;
 
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinTask;
-import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -52,7 +52,11 @@ class JavaWorkerFaultsTest {
 
   private Worker.Builder builder() throws Exception {
     node = new ScriptedNode(this::respond);
-    return ScheduledDbClient.builder(node.url()).namespace("team").build().worker("q").heartbeatInterval(Duration.ofMillis(1));
+    return ScheduledDbClient.builder(node.url())
+        .namespace("team")
+        .build()
+        .worker("q")
+        .heartbeatInterval(Duration.ofMillis(1));
   }
 
   private String respond(Request request) {
@@ -156,7 +160,8 @@ class JavaWorkerFaultsTest {
   void sendsHeartbeatsWhileTheCommonPoolIsFull() throws Exception {
     CountDownLatch finish = new CountDownLatch(1);
     for (int i = 0; i <= ForkJoinPool.getCommonPoolParallelism(); i++) {
-      ForkJoinPool.commonPool().execute(ForkJoinTask.adapt(() -> finish.await(1, TimeUnit.MINUTES)));
+      ForkJoinPool.commonPool()
+          .execute(ForkJoinTask.adapt(() -> finish.await(1, TimeUnit.MINUTES)));
     }
     try {
       pollResponses.add(leases("a"));

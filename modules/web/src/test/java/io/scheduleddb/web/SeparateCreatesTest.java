@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class SeparateCreatesTest {
   private static final String PATH = "/jobs/batch?separate=true";
   private static final String JOB =
-      "{\"id\":\"a\", \"timestamp\":\"2030-01-01T00:00:00Z\",\"payload\":[19.90,null]}";
+      "{\"id\":\"a\", \"timestamp\":\"2030-01-01T00:00:00Z\",\"webhook_url\":\"http://h\",\"payload\":[19.90,null]}";
   private static final String ELEMENT = "{\"idempotency_key\":\"k\",\"job\":" + JOB + "}";
 
   private final RunningServer server = RunningServer.serving();

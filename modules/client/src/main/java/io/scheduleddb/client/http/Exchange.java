@@ -239,7 +239,8 @@ final class Exchange {
     } else if (backoffMs == 0) {
       ask();
     } else {
-      CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, client.executor()).execute(this::ask);
+      CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, client.executor())
+          .execute(this::ask);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.scheduleddb.client.http;
 
-import java.util.concurrent.Executor;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,11 @@ public final class NodeClient {
   }
 
   private NodeClient(
-      HttpClient http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits, boolean hasDedicatedThreads) {
+      HttpClient http,
+      List<URI> nodes,
+      Map<String, String> headers,
+      RetryLimits retryLimits,
+      boolean hasDedicatedThreads) {
     this.hasDedicatedThreads = hasDedicatedThreads;
     this.http = http;
     this.nodes = List.copyOf(nodes);
@@ -84,7 +88,10 @@ public final class NodeClient {
     return exchange.result();
   }
 
-  /** Returns a client for the same nodes that has its own limit on requests in flight, and does not use the common pool. */
+  /**
+   * Returns a client for the same nodes that has its own limit on requests in flight, and does not
+   * use the common pool.
+   */
   public NodeClient independent() {
     return new NodeClient(http, nodes, headers, retryLimits, /* hasDedicatedThreads= */ true);
   }
