@@ -20,14 +20,21 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
-import io.scheduleddb.scheduler.dispatch.AttemptRecorder;
-import io.scheduleddb.scheduler.dispatch.CallTracker;
+import io.scheduleddb.scheduler.dispatch.CallStarter;
 import io.scheduleddb.scheduler.dispatch.Dispatcher;
 import io.scheduleddb.scheduler.dispatch.DueEntryProcessor;
+import io.scheduleddb.scheduler.dispatch.FailureReporter;
 import io.scheduleddb.scheduler.dispatch.SecretCourier;
+import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
+import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
 import io.scheduleddb.scheduler.leader.EarlyPurger;
-import io.scheduleddb.scheduler.leader.LeaderTasks;
+import io.scheduleddb.scheduler.leader.Housekeeper;
+import io.scheduleddb.scheduler.leader.LeaderContext;
+import io.scheduleddb.scheduler.leader.LeaderTask;
+import io.scheduleddb.scheduler.leader.NoticeSender;
+import io.scheduleddb.scheduler.leader.PauseTimer;
+import io.scheduleddb.scheduler.leader.QueueReleaser;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.SlotReader;
 import io.scheduleddb.scheduler.notice.NoticeOrigin;
@@ -62,6 +69,7 @@ import io.scheduleddb.scheduler.sharing.CallSharing;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +165,7 @@ public final class Scheduler {
             commandClient,
             capacity,
             dueTimes,
-            jobLocks,
+            jobLocks.calls(),
             clock,
             admission,
             dispatcher::vitals);
@@ -211,38 +219,40 @@ public final class Scheduler {
       CallSharing sharing) {
     JobStore.Reader reader = store.reader();
     DueTimes dueTimes = new DueTimes(calendars, searches);
+    LeaderContext context =
+        new LeaderContext(
+            options, reader, inbox, commandSender, jobLocks, fence, dueTimes, searches);
     SlotReader slotReader = new SlotReader(reader);
-    CallTracker calls =
-        new CallTracker(
-            jobLocks,
-            new AttemptRecorder(commandSender, jobLocks, dueTimes),
-            courier,
-            tracing,
-            fence,
-            inbox,
-            clock);
+    DeliveryPauseWatch deliveryPause = new DeliveryPauseWatch(reader);
+    FailureReporter failures = new FailureReporter();
     RetryRules retries =
         new RetryRules(
             new Backoff(random),
             new FollowingOccurrences(reader, dueTimes),
             new ThrottledReceivers(reader),
             reader);
-    return new Dispatcher(
-        options,
-        inbox,
-        commandSender,
-        LeaderTasks.of(options, reader, dueTimes, searches, commandSender, capacity),
-        new SlotGranter(options, reader, slotReader, commandSender, tracing, sharing::owners),
+    DueEntryProcessor processor =
         new DueEntryProcessor(
-            options, slotReader, dueTimes, searches, jobLocks, fence, commandSender, calls),
-        new AttemptEvaluator(options.node(), retries, telemetry),
-        sharing);
+            context,
+            slotReader,
+            new CallStarter(context, courier, tracing, clock),
+            new AttemptEvaluator(context, retries, telemetry, deliveryPause, failures));
+    List<LeaderTask> tasks =
+        List.of(
+            new QueueReleaser(context, processor::isCrowded, processor::inFlight),
+            new PauseTimer(context),
+            new NoticeSender(context, capacity),
+            processor,
+            new CalendarRescheduler(context),
+            new Housekeeper(context));
+    SlotGranter granter = new SlotGranter(context, slotReader, tracing, sharing::owners);
+    return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, sharing);
   }
 
   private InsightService insight(
       CommandClient commandClient, Capacity capacity, DueTimes dueTimes) {
     OccurrenceExplainer occurrences =
-        new OccurrenceExplainer(options, store.reader(), dueTimes, jobLocks);
+        new OccurrenceExplainer(options, store.reader(), dueTimes, jobLocks.calls());
     return new ReplicatedInsightService(
         commandClient,
         new Explainer(store.reader(), dueTimes, occurrences),

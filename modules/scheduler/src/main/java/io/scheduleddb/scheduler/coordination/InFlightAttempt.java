@@ -2,7 +2,9 @@ package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Queue;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// An attempt in flight.
 ///
@@ -13,8 +15,8 @@ import java.time.Duration;
 ///   log format 18
 /// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
 /// @param waited how long it waited in its queue
-/// @param paced whether its queue has a rate limit. If so, the rate limiter needs to know the exact
-///   time at which the request is sent
+/// @param rate the rate limit of its queue, or null. With a rate limit, the exact time at which the
+///   request is sent matters
 public record InFlightAttempt(
     SlotEntry entry,
     Job job,
@@ -24,11 +26,4 @@ public record InFlightAttempt(
     long recordedFence,
     long epoch,
     Duration waited,
-    boolean paced) {
-
-  /// Returns a copy without the payload, for use after the call has ended.
-  public InFlightAttempt over() {
-    return new InFlightAttempt(
-        entry, job.bare(), host, bytes, fence, recordedFence, epoch, waited, paced);
-  }
-}
+    Queue.@Nullable Rate rate) {}

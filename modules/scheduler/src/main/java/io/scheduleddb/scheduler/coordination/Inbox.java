@@ -21,6 +21,12 @@ public final class Inbox {
 
   /// An event for the dispatcher.
   public sealed interface Message {
+    /// A message for the leader's background tasks.
+    sealed interface ForTasks extends Message {}
+
+    /// A message about the entries in the dispatcher's memory, or about their calls.
+    sealed interface ForEntries extends Message {}
+
     /// This node is the leader and has applied all entries of earlier terms. `since` is the time of
     /// the last such entry; anything that is logged after that time is unknown to all earlier
     /// leaders.
@@ -46,19 +52,19 @@ public final class Inbox {
 
     /// A slot entry was removed, because its result was recorded or its attempt is no longer
     /// needed.
-    record Removed(SlotEntry entry) implements Message {}
+    record Removed(SlotEntry entry) implements ForEntries {}
 
     /// The state or spec of an entry's job has changed, and the entry remains.
-    record Changed(SlotEntry entry) implements Message {}
+    record Changed(SlotEntry entry) implements ForEntries {}
 
     /// A command that locked a job has been applied, or is known never to be applied, so the lock
     /// can be released. This message follows the messages for the command's effects. If it came
     /// first, the dispatcher could start an entry that the command had removed.
-    record Settled(Command command) implements Message {}
+    record Settled(Command command) implements ForEntries {}
 
     /// The log has applied a command that skips, defers or queues an entry. This message follows
     /// the messages for the command's effects.
-    record Decided(SlotEntry entry) implements Message {}
+    record Decided(SlotEntry entry) implements ForEntries {}
 
     /// A dispatcher command that was sent in `term` could not be logged.
     record Unsent(Command command, long term) implements Message {}
@@ -67,56 +73,56 @@ public final class Inbox {
     record Broken(Command command, Throwable failure) implements Message {}
 
     /// Rows were purged. `all` is true if the purge reached its limit, so more rows may remain.
-    record Purged(int rows, boolean all) implements Message {}
+    record Purged(int rows, boolean all) implements ForTasks {}
 
     /// The settings of a namespace have changed.
-    record NamespacesChanged() implements Message {}
+    record NamespacesChanged() implements ForEntries {}
 
     /// Deliveries were paused or resumed.
     record DeliveryStateChanged() implements Message {}
 
     /// A calendar was stored or deleted.
-    record CalendarsChanged(String name) implements Message {}
+    record CalendarsChanged(String name) implements ForTasks {}
 
     /// Individual jobs were marked for rescheduling because of a calendar change.
-    record JobsBehind() implements Message {}
+    record JobsBehind() implements ForTasks {}
 
     /// The log has settled a command of the `CalendarRescheduler`.
-    record Rescheduled(Command command, Reply reply) implements Message {}
+    record Rescheduled(Command command, Reply reply) implements ForTasks {}
 
     /// A queue has waiting occurrences, and can start them at `at` or later.
-    record Waiting(String queue, Instant at) implements Message {}
+    record Waiting(String queue, Instant at) implements ForTasks {}
 
     /// A job was paused and resumes automatically at `until`.
-    record Paused(Instant until) implements Message {}
+    record Paused(Instant until) implements ForTasks {}
 
     /// The dispatcher has paused a job for `reason`.
     record PausedFor(JobId job, @Nullable String reason) implements Message {}
 
     /// Notifications are waiting to be sent.
-    record NoticesWait() implements Message {}
+    record NoticesWait() implements ForTasks {}
 
     /// The call for the occurrence at `due` has started, and the job has since advanced to its next
     /// due time, or has no further occurrence.
-    record Advanced(long job, Instant due) implements Message {}
+    record Advanced(long job, Instant due) implements ForEntries {}
 
     /// A call ended.
     ///
     /// @param sent whether a byte of the request may have been sent
     /// @param node the delegate that made the call, or null if this node did
     record Ended(InFlightAttempt flight, Attempt.Result result, boolean sent, @Nullable String node)
-        implements Message {}
+        implements ForEntries {}
 
     /// The leader lost contact with the delegate of a call. The delegate may have made the call,
     /// but can no longer start it.
-    record Lost(InFlightAttempt flight) implements Message {}
+    record Lost(InFlightAttempt flight) implements ForEntries {}
 
     /// The request of a call was written at `at`. Only calls of rate-limited queues report this.
-    record Sent(InFlightAttempt flight, Instant at) implements Message {}
+    record Sent(InFlightAttempt flight, Instant at) implements ForEntries {}
 
     /// A call was not made, for example because the fence had closed by the time that the
     /// connection was established.
-    record Withheld(InFlightAttempt flight) implements Message {}
+    record Withheld(InFlightAttempt flight) implements ForEntries {}
 
     /// The grants were released.
     record GrantsReleased() implements Message {}

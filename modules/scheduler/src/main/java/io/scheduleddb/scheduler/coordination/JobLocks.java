@@ -1,11 +1,11 @@
 package io.scheduleddb.scheduler.coordination;
 
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandLock;
 import io.scheduleddb.api.log.InFlightView;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks which occurrences have an attempt in flight, and which jobs must not start another.
+/// Tracks which jobs must not start a call.
 ///
 /// After the API responds with `cancelled`, no call of the job may start. After a replacement, no
 /// call may start with the old spec. But the dispatcher could start a call after the command is
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// it has seen the command's effects.
 ///
 /// One monitor guards all state, and is held only for a few map operations. The proposer's thread
-/// locks jobs, the dispatcher's thread starts and ends attempts, and any thread may query.
+/// locks jobs, the dispatcher's thread starts calls, and any thread may query.
 public final class JobLocks {
   /// The key under which a lock on all jobs is stored.
   private static final Object ALL_JOBS = new Object();
@@ -35,22 +35,23 @@ public final class JobLocks {
   /// command.
   private final Map<Object, Set<Object>> held = new HashMap<>();
 
-  private final Map<JobId, List<Instant>> inFlight = new HashMap<>();
+  private final InFlightCalls calls = new InFlightCalls();
 
-  /// The latest planned start time of any attempt that was started.
-  private Instant startedUntil = Instant.EPOCH;
+  public InFlightCalls calls() {
+    return calls;
+  }
 
   /// Used only while the monitor is held.
   private final InFlightView view =
       new InFlightView() {
         @Override
         public List<Instant> of(JobId id) {
-          return inFlight.getOrDefault(id, List.of());
+          return calls.dues(id);
         }
 
         @Override
         public @Nullable Instant startedUntil() {
-          return inFlight.isEmpty() ? null : startedUntil;
+          return calls.startedUntil();
         }
       };
 
@@ -108,50 +109,22 @@ public final class JobLocks {
     return held.containsKey(id);
   }
 
-  /// Notes the planned start time of an attempt. Must be called before [#start].
-  public synchronized void aboutToStart(Instant at) {
-    startedUntil = at.isAfter(startedUntil) ? at : startedUntil;
-  }
-
   /// Marks an attempt as in flight. Returns false, and does nothing, if the job or its queue is
   /// locked.
-  public synchronized boolean start(JobId id, @Nullable String queue, Instant due) {
+  public synchronized boolean start(JobId id, @Nullable String queue, SlotEntry entry) {
     if (held.containsKey(id) || (queue != null && held.containsKey(queue))) {
       return false;
     }
     if (held.containsKey(ALL_JOBS)) {
       return false;
     }
-    inFlight.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(due);
+    calls.start(entry, id);
     return true;
-  }
-
-  /// Notes that the attempt of an occurrence is settled.
-  public synchronized void end(JobId id, Instant due) {
-    inFlight.computeIfPresent(
-        id,
-        (_, dues) -> {
-          dues.remove(due);
-          return dues.isEmpty() ? null : dues;
-        });
-  }
-
-  public synchronized boolean isInFlight(JobId id) {
-    return inFlight.containsKey(id);
-  }
-
-  public synchronized boolean isInFlight(JobId id, Instant due) {
-    return inFlight.getOrDefault(id, List.of()).contains(due);
-  }
-
-  /// Returns whether an attempt of another occurrence of the job is in flight.
-  public synchronized boolean hasOtherInFlight(JobId id, Instant due) {
-    return inFlight.getOrDefault(id, List.of()).stream().anyMatch(other -> !other.equals(due));
   }
 
   /// Forgets all locks and attempts when the leadership changes.
   public synchronized void clear() {
     held.clear();
-    inFlight.clear();
+    calls.clear();
   }
 }

@@ -1,32 +1,48 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
+import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import java.time.Duration;
+import java.time.Instant;
 
 /// Turns a finished call into an attempt and decides whether it is retried.
-///
-/// @param node the name of this node
-public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Deliveries telemetry) {
+public record AttemptEvaluator(
+    LeaderContext context,
+    RetryRules retries,
+    Telemetry.Deliveries telemetry,
+    DeliveryPauseWatch deliveryPause,
+    FailureReporter failures) {
+  /// The longest time for which a receiver can throttle a queue with `Retry-After`.
+  private static final Duration LONGEST_HOLD = Duration.ofHours(1);
+
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int UNAVAILABLE = 503;
+
   /// Returns the attempt for a finished call and updates the metrics, even if the call belongs to
   /// an earlier epoch.
-  Attempt attempt(Inbox.Message.Ended call, DeliveryState state) {
+  Attempt attempt(Inbox.Message.Ended call) {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
     Attempt attempt =
         new Attempt(
             flight.entry().attempt(),
-            call.node() == null ? node : call.node(),
+            call.node() == null ? context.options().node() : call.node(),
             flight.recordedFence(),
             Duration.between(flight.entry().at(), result.startedAt()),
             result,
             flight.waited());
-    if (state.heldBack(flight.entry().at())) {
+    if (deliveryPause.state().heldBack(flight.entry().at())) {
       telemetry.attemptedAfterPause(attempt);
     } else {
       telemetry.attempted(attempt);
@@ -34,10 +50,37 @@ public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Delive
     return attempt;
   }
 
-  /// Returns whether the attempt is retried or final. [CallTracker#verdict] overrides the result if
-  /// a newer occurrence has aborted the call.
-  Verdict verdict(Inbox.Message.Ended call) {
+  /// Returns the command that records an attempt of the current epoch. A call that a newer
+  /// occurrence has aborted ends as cancelled, unless it had reached a final result of its own.
+  OccurrenceCommand.RecordAttempt evaluate(Inbox.Message.Ended call, Attempt attempt, Instant now) {
     InFlightAttempt flight = call.flight();
-    return retries.verdict(flight.job().spec(), flight.entry(), call.result(), call.sent());
+    Attempt.Result result = call.result();
+    Verdict verdict = retries.verdict(flight.job().spec(), flight.entry(), result, call.sent());
+    String replaced = context.jobLocks().calls().replaced(flight.entry());
+    if (replaced != null
+        && (verdict instanceof Verdict.Retry || result.errorType() == ErrorType.CANCELLED)) {
+      verdict = new Verdict.Final(Outcome.CANCELLED, replaced);
+    }
+    failures.ended(flight, attempt, verdict, now);
+    throttleQueue(flight.job().spec(), result);
+    return new OccurrenceCommand.RecordAttempt(
+        flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict));
+  }
+
+  /// Throttles the job's whole queue if the receiver responded with `Retry-After`, because the
+  /// receiver would reject the queue's other calls, too.
+  private void throttleQueue(JobSpec spec, Attempt.Result result) {
+    String queue = spec.placement().isNamed() ? spec.placement().queue() : null;
+    Duration requestedDelay = result.retryAfter();
+    boolean isThrottled =
+        result.httpStatus() == TOO_MANY_REQUESTS || result.httpStatus() == UNAVAILABLE;
+    if (queue != null && requestedDelay != null && requestedDelay.isPositive() && isThrottled) {
+      Duration hold = requestedDelay.compareTo(LONGEST_HOLD) < 0 ? requestedDelay : LONGEST_HOLD;
+      // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
+      // only this attempt's retry.
+      context
+          .commandSender()
+          .sendOnce(new QueueCommand.HoldQueue(queue, result.endedAt().plus(hold)));
+    }
   }
 }

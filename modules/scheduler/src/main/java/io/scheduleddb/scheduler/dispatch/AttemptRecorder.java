@@ -2,40 +2,43 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.leader.CommandSender;
+import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Sends the log commands for a call: `AdvanceJob` when an occurrence of a recurring job starts,
 /// and `RecordAttempt` when an attempt ends.
 ///
 /// `RecordAttempt` is sent only after the log has applied `AdvanceJob`. Otherwise, if `AdvanceJob`
 /// failed and the leader then crashed, the job would be left without a next occurrence.
-public final class AttemptRecorder {
+final class AttemptRecorder {
   private final CommandSender commandSender;
   private final JobLocks jobLocks;
   private final DueTimes dueTimes;
   private final Map<Occurrence, List<Command>> advancing = new HashMap<>();
-  private final Set<SlotEntry> lockedForPause = new HashSet<>();
+  private final Map<SlotEntry, PauseLock> lockedForPause = new HashMap<>();
 
   private record Occurrence(long job, Instant due) {}
 
-  public AttemptRecorder(CommandSender commandSender, JobLocks jobLocks, DueTimes dueTimes) {
-    this.commandSender = commandSender;
-    this.jobLocks = jobLocks;
-    this.dueTimes = dueTimes;
+  /// The holder of a lock on a job.
+  private record PauseLock(JobId job) {}
+
+  AttemptRecorder(LeaderContext context) {
+    this.commandSender = context.commandSender();
+    this.jobLocks = context.jobLocks();
+    this.dueTimes = context.dueTimes();
   }
 
   void clear() {
@@ -87,8 +90,10 @@ public final class AttemptRecorder {
   /// applied. The lock is needed because a pause removes the job's next entry, and assumes that the
   /// call for that entry hasn't started.
   void ended(InFlightAttempt flight, OccurrenceCommand.RecordAttempt attempt) {
-    if (mayPause(flight.job(), attempt) && lockedForPause.add(flight.entry())) {
-      jobLocks.hold(flight.job().id(), flight);
+    if (mayPause(flight.job(), attempt) && !lockedForPause.containsKey(flight.entry())) {
+      PauseLock lock = new PauseLock(flight.job().id());
+      lockedForPause.put(flight.entry(), lock);
+      jobLocks.hold(lock.job(), lock);
     }
     var waiting = advancing.get(new Occurrence(flight.entry().job(), flight.entry().due()));
     if (waiting == null) {
@@ -106,11 +111,11 @@ public final class AttemptRecorder {
   }
 
   /// Notes that the log has settled the entry of a call. Returns true if that unlocked its job.
-  boolean settled(InFlightAttempt flight) {
-    boolean held = lockedForPause.remove(flight.entry());
-    if (held) {
-      jobLocks.release(flight.job().id(), flight);
+  boolean settled(SlotEntry entry) {
+    PauseLock lock = lockedForPause.remove(entry);
+    if (lock != null) {
+      jobLocks.release(lock.job(), lock);
     }
-    return held;
+    return lock != null;
   }
 }

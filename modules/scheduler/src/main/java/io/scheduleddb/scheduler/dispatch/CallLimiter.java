@@ -4,14 +4,17 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
+import io.scheduleddb.scheduler.dispatch.CallLimit.Admission;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Issues permits for calls. It limits the number of calls in flight, their total payload size, and
-/// the number of calls per host and per namespace. Entries that get no permit wait here.
+/// Admits calls by applying each [CallLimit]. It also limits the total number of calls in flight
+/// and their payload size. Entries that get no permit wait here.
 ///
 /// A *scope* is the host or namespace that a permit belongs to.
 final class CallLimiter {
@@ -20,14 +23,37 @@ final class CallLimiter {
   private final HostLimiter hosts;
   private final NamespaceLimiter namespaces;
   private final Map<SlotEntry, String> admitted = new HashMap<>();
+  private final List<CallLimit> limits;
   private int inFlight;
   private long bytesInFlight;
 
-  CallLimiter(SchedulerOptions options, NamespaceLimiter namespaces) {
+  CallLimiter(SchedulerOptions options, QueueGate queues, NamespaceLimiter namespaces) {
     this.maxInFlight = options.maxInFlight();
     this.maxInFlightBytes = options.maxInFlightBytes();
     this.hosts = new HostLimiter(_ -> options.maxInFlightPerHost());
     this.namespaces = namespaces;
+    this.limits = List.of(queues, namespaces, new HostLimit());
+  }
+
+  /// The limit per host, whose permits also count against the global limits.
+  private final class HostLimit implements CallLimit {
+    @Override
+    public Admission admit(InFlightAttempt flight, Instant now) {
+      if (!hosts.enter(flight.host(), free())) {
+        return new Admission.NoPermit(flight.host());
+      }
+      inFlight++;
+      bytesInFlight += flight.bytes();
+      return Admission.ADMITTED;
+    }
+
+    @Override
+    public String release(InFlightAttempt flight) {
+      inFlight--;
+      bytesInFlight -= flight.bytes();
+      hosts.leave(flight.host());
+      return flight.host();
+    }
   }
 
   /// Returns whether the global limits allow another call.
@@ -59,20 +85,25 @@ final class CallLimiter {
     return namespaces.permits().next(Integer.MAX_VALUE);
   }
 
-  /// Acquires the permits for a call. Returns null on success, or the scope that has no free
-  /// permit.
-  @Nullable String enter(InFlightAttempt flight) {
-    String namespace = namespaces.scopeOf(flight.job());
-    if (namespace != null && !namespaces.enter(namespace, flight)) {
-      return namespace;
+  /// Asks each limit in turn. Unless the call is admitted, it holds no permit afterward.
+  Admission admit(InFlightAttempt flight, Instant now) {
+    for (int i = 0; i < limits.size(); i++) {
+      Admission admission = limits.get(i).admit(flight, now);
+      if (!(admission instanceof Admission.Admitted)) {
+        limits.subList(0, i).forEach(earlier -> earlier.release(flight));
+        return admission;
+      }
     }
-    if (!hosts.enter(flight.host(), free())) {
-      var _ = namespaces.leave(flight);
-      return flight.host();
-    }
-    inFlight++;
-    bytesInFlight += flight.bytes();
-    return null;
+    return Admission.ADMITTED;
+  }
+
+  void started(InFlightAttempt flight, Instant now) {
+    limits.forEach(limit -> limit.started(flight, now));
+  }
+
+  /// Releases the permits of an admitted call, and passes their scopes to `freed`.
+  void release(InFlightAttempt flight, Consumer<@Nullable String> freed) {
+    limits.forEach(limit -> freed.accept(limit.release(flight)));
   }
 
   /// Returns the scope in which a job waits: its namespace if that is in `scopes`, and otherwise
@@ -85,15 +116,6 @@ final class CallLimiter {
   /// Queues an entry for a permit.
   void park(SlotEntry entry, String scope) {
     limiterFor(scope).park(scope, entry);
-  }
-
-  /// Releases the permits of a call. If the call held a namespace permit, returns the scope of that
-  /// namespace. Otherwise returns null.
-  @Nullable String leave(InFlightAttempt flight) {
-    inFlight--;
-    bytesInFlight -= flight.bytes();
-    hosts.leave(flight.host());
-    return namespaces.leave(flight);
   }
 
   /// Offers a free permit to the longest-waiting entry that is still `wanted`. Returns that entry,

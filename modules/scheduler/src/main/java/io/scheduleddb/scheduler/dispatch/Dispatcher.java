@@ -1,35 +1,23 @@
 package io.scheduleddb.scheduler.dispatch;
 
-import io.scheduleddb.api.Event;
-import io.scheduleddb.api.ZoneData;
-import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.HistoryCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.scheduler.config.SchedulerOptions;
-import io.scheduleddb.scheduler.coordination.InFlightAttempt;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
-import io.scheduleddb.scheduler.leader.LeaderTasks;
-import io.scheduleddb.scheduler.leader.NoticeSender;
-import io.scheduleddb.scheduler.leader.PauseTimer;
-import io.scheduleddb.scheduler.leader.QueueReleaser;
+import io.scheduleddb.scheduler.leader.LeaderContext;
+import io.scheduleddb.scheduler.leader.LeaderTask;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.TakeoverDelay;
-import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.sharing.CallSharing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -38,69 +26,67 @@ import org.jspecify.annotations.Nullable;
 /// One thread calls [#step] whenever the inbox has a message, and no later than the time that the
 /// previous step returned. A step handles messages, requests grants and starts due calls. It never
 /// waits for the log or for a receiver.
+
 public final class Dispatcher {
-  private static final Duration PURGE_EVERY = Duration.ofMinutes(1);
-  private static final int PURGE_LIMIT = 1_000;
-
-  /// Records the version of this node's time zone data. The log rejects this command until all
-  /// members support it, so the leader sends it periodically.
-  private static final Command ZONE_DATA = new CalendarCommand.NoteZoneData(ZoneData.VERSION);
-
-  /// How long an idempotency key is honored.
-  private static final Duration KEY_RETENTION = Duration.ofHours(24);
-
   /// The longest time between two steps, in case the system clock is changed.
   public static final Duration IDLE = Duration.ofSeconds(1);
 
-  private final SchedulerOptions options;
-  private final Inbox inbox;
+  /// What this node does in the current epoch.
+  private enum Role {
+    FOLLOWER,
+    /// It waits until earlier leaders can't start calls anymore.
+    TAKING_OVER,
+    DELIVERING,
+    /// It is shutting down, and has asked the log to release its grants.
+    RELEASING
+  }
+
+  /// How far this node's shutdown has progressed. It outlasts a change of the role.
+  private enum Shutdown {
+    NONE,
+    /// No call starts, and the grants are kept until all calls are settled.
+    DRAINING,
+    /// No call starts, and the grants are released even if calls are in flight.
+    HANDING_OVER
+  }
+
+  private final LeaderContext context;
   private final CommandSender commandSender;
-  private final AttemptEvaluator evaluator;
+  private final InFlightCalls calls;
   private final TakeoverDelay takeover;
   private final SlotGranter granter;
   private final DueEntryProcessor processor;
-  private final CalendarRescheduler rescheduler;
-  private final QueueReleaser queues;
-  private final PauseTimer pauseEnds;
-  private final NoticeSender notices;
+  private final List<LeaderTask> tasks;
   private final DeliveryPauseWatch deliveryPause;
+  private final FailureReporter failures;
   private final CallSharing sharing;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-  private boolean leading;
-  private boolean granting;
-  private boolean stopping;
-  private boolean releasingGrants;
-  private boolean releasing;
-  private final FailureReporter failures = new FailureReporter();
-  private Instant purgeAt = Instant.MIN;
-  private long purgedRows;
+  private Role role = Role.FOLLOWER;
+  private Shutdown shutdown = Shutdown.NONE;
   private Instant next = Instant.MAX;
   private volatile boolean settled = true;
   private volatile Telemetry.Vitals vitals;
   private volatile @Nullable Instant stepStartedAt;
 
+  /// @param tasks the tasks in the order in which they run, including `processor`
   public Dispatcher(
-      SchedulerOptions options,
-      Inbox inbox,
-      CommandSender commandSender,
-      LeaderTasks tasks,
+      LeaderContext context,
       SlotGranter granter,
       DueEntryProcessor processor,
-      AttemptEvaluator evaluator,
+      List<LeaderTask> tasks,
+      DeliveryPauseWatch deliveryPause,
+      FailureReporter failures,
       CallSharing sharing) {
-    this.options = options;
-    this.sharing = sharing;
-    this.inbox = inbox;
-    this.commandSender = commandSender;
+    this.context = context;
+    this.commandSender = context.commandSender();
+    this.calls = context.jobLocks().calls();
+    this.takeover = new TakeoverDelay(context.options());
     this.granter = granter;
     this.processor = processor;
-    this.evaluator = evaluator;
-    this.takeover = new TakeoverDelay(options);
-    this.rescheduler = tasks.rescheduler();
-    this.queues = tasks.queues();
-    this.pauseEnds = tasks.pauseEnds();
-    this.notices = tasks.notices();
-    this.deliveryPause = tasks.deliveryPause();
+    this.tasks = tasks;
+    this.deliveryPause = deliveryPause;
+    this.failures = failures;
+    this.sharing = sharing;
     this.vitals = currentVitals();
   }
 
@@ -109,21 +95,22 @@ public final class Dispatcher {
     stepStartedAt = clock;
     // Stored times are whole milliseconds, so truncating doesn't change which entries are due.
     Instant now = clock.truncatedTo(ChronoUnit.MILLIS);
+    Inbox inbox = context.inbox();
     for (Inbox.Message message = inbox.poll(); message != null; message = inbox.poll()) {
       receive(message, now);
     }
     Instant wake = now.plus(IDLE);
     next = Instant.MAX;
-    if (leading) {
+    if (isLeading()) {
       wake = earlier(wake, commandSender.sendAgain(now));
     }
-    if (leading && !stopping) {
+    if (isLeading() && shutdown == Shutdown.NONE) {
       wake = earlier(wake, deliver(now));
     }
     wake = earlier(wake, sharing.step(now));
     failures.step(now);
     finishStop();
-    settled = processor.calls().allSettled();
+    settled = calls.isEmpty();
     vitals = currentVitals();
     stepStartedAt = null;
     return wake;
@@ -132,12 +119,12 @@ public final class Dispatcher {
   private Telemetry.Vitals currentVitals() {
     return new Telemetry.Vitals(
         processor.inFlight(),
-        options.maxInFlight(),
+        context.options().maxInFlight(),
         processor.buffered(),
         granter.slots(),
         oldestDue(),
         sharing.forLeader(),
-        processor.searches(),
+        context.searches().size(),
         null);
   }
 
@@ -156,111 +143,83 @@ public final class Dispatcher {
   }
 
   private @Nullable Instant deliver(Instant now) {
-    if (!granting) {
+    boolean paused = deliveryPause.isPaused();
+    if (role == Role.TAKING_OVER) {
       if (!takeover.isOver(now)) {
         return takeover.next(now);
       }
-      granting = true;
+      role = Role.DELIVERING;
       begin(now);
-      if (deliveryPause.isPaused()) {
+      if (paused) {
         granter.takeOver();
       }
-      commandSender.sendOnce(ZONE_DATA);
-      notices.replicateDefaults();
     }
-    if (deliveryPause.isPaused()) {
-      return whilePaused(now);
+    Instant wake = Instant.MAX;
+    // No slot is granted during a pause, so a failover can't make the due entries uncertain.
+    if (!paused) {
+      takeover.calling(now);
+      wake = granter.step(now);
     }
-    takeover.calling(now);
-    Instant slots = granter.step(now);
-    next =
-        earlier(
-            next,
-            queues.step(
-                now, () -> processor.hasDue(QueueReleaser.MAX_WAITING, now), processor.inFlight()));
-    next = earlier(next, pauseEnds.step(now));
-    next = earlier(next, notices.step(now));
-    next = earlier(next, processor.start(now, granter.epoch()));
-    next = earlier(next, rescheduler.step(now));
-    return earlier(earlier(slots, next), purge(now));
+    for (LeaderTask task : tasks) {
+      Instant again = !paused || task.runsWhilePaused() ? task.step(now) : null;
+      wake = earlier(wake, again);
+      next = task.isPeriodic() ? next : earlier(next, again);
+    }
+    return wake;
   }
 
   /// Starts working through the entries in the store, after a failover or a delivery pause.
   private void begin(Instant now) {
     granter.begin(now);
-    queues.begin(now);
-    processor.begin(now);
+    tasks.forEach(task -> task.begin(now));
   }
 
-  /// Does the work that continues during a delivery pause. No new slot is granted, so a failover
-  /// can't make the entries that become due uncertain.
-  private Instant whilePaused(Instant now) {
-    next = earlier(next, pauseEnds.step(now));
-    next = earlier(next, notices.step(now));
-    return earlier(next, purge(now));
-  }
-
-  private void deliveryStateChanged(Instant now) {
-    if (leading && deliveryPause.refresh(now) && granting) {
-      begin(now);
-    }
+  private boolean isLeading() {
+    return role != Role.FOLLOWER;
   }
 
   private void receive(Inbox.Message message, Instant now) {
     switch (message) {
+      case Inbox.Message.ForEntries event -> processor.handle(event, now);
+      case Inbox.Message.Added added -> added(added, now);
+      case Inbox.Message.ForTasks event -> tasks.forEach(task -> task.receive(event, now));
       case Inbox.Message.Leading leads -> lead(leads, now);
       case Inbox.Message.Following _ -> becomeFollower();
       case Inbox.Message.Granted(Grant grant) -> granter.granted(grant);
-      case Inbox.Message.Added added -> added(added, now);
-      case Inbox.Message.Removed(SlotEntry entry) -> processor.settled(entry);
-      case Inbox.Message.Changed(SlotEntry entry) -> processor.changed(entry);
-      case Inbox.Message.Settled(Command command) -> processor.released(command);
-      case Inbox.Message.Decided(SlotEntry entry) -> processor.decided(entry);
-      case Inbox.Message.Paused(Instant until) -> pauseEnds.paused(until);
       case Inbox.Message.PausedFor(JobId job, String reason) -> paused(job, reason, now);
       case Inbox.Message.DeliveryStateChanged _ -> deliveryStateChanged(now);
-      case Inbox.Message.NoticesWait _ -> notices.requestScan();
-      case Inbox.Message.Unsent(Command command, long sentIn) -> unsent(command, sentIn, now);
-      case Inbox.Message.Broken(Command command, Throwable failure) ->
+      case Inbox.Message.Unsent(var command, long sentIn) -> unsent(command, sentIn, now);
+      case Inbox.Message.Broken(var command, Throwable failure) ->
           throw new IllegalStateException(
               "cannot append the command to the log: " + command, failure);
-      case Inbox.Message.Purged(int rows, boolean all) -> purged(rows, all, now);
-      case Inbox.Message.NamespacesChanged _ -> processor.namespacesChanged();
-      case Inbox.Message.CalendarsChanged _, Inbox.Message.JobsBehind _ ->
-          rescheduler.requestScan();
-      case Inbox.Message.Rescheduled(Command command, Reply reply) ->
-          rescheduler.replied(command, reply);
-      case Inbox.Message.Advanced(long job, Instant due) -> processor.calls().advanced(job, due);
-      case Inbox.Message.Waiting(String queue, Instant at) -> queues.waiting(queue, at);
-      case Inbox.Message.Ended call -> ended(call, now);
-      case Inbox.Message.Sent(InFlightAttempt flight, Instant at) -> processor.sent(flight, at);
-      case Inbox.Message.Withheld(InFlightAttempt flight) -> withheld(flight);
-      case Inbox.Message.Lost(InFlightAttempt flight) -> lost(flight, now);
       case Inbox.Message.GrantsReleased _ -> stopped.complete(null);
       case Inbox.Message.Stop _ -> stop();
-      case Inbox.Message.GiveBack _ -> releasingGrants = true;
+      case Inbox.Message.GiveBack _ -> {
+        stop();
+        shutdown = Shutdown.HANDING_OVER;
+      }
     }
   }
 
   private void lead(Inbox.Message.Leading leads, Instant now) {
     becomeFollower();
-    leading = true;
+    role = Role.TAKING_OVER;
     commandSender.begin(leads.term());
     sharing.lead(leads.term());
-    purgeAt = now.plus(PURGE_EVERY);
     granter.lead(leads.term());
-    processor.lead(leads.since());
-    rescheduler.begin();
-    pauseEnds.lead();
-    notices.lead();
+    tasks.forEach(task -> task.lead(leads, now));
     deliveryPause.lead(now);
     takeover.begin(leads.term(), granter.grants(), sharing.stillStarting(), now);
   }
 
+  private void deliveryStateChanged(Instant now) {
+    if (isLeading() && deliveryPause.refresh(now) && role == Role.DELIVERING) {
+      begin(now);
+    }
+  }
+
   private void becomeFollower() {
-    leading = false;
-    granting = false;
-    releasing = false;
+    role = Role.FOLLOWER;
     sharing.becomeFollower();
     commandSender.forget();
     granter.becomeFollower();
@@ -269,7 +228,7 @@ public final class Dispatcher {
 
   private void added(Inbox.Message.Added added, Instant now) {
     // Entries that are added before granting begins are read from the store once granting begins.
-    if (!granting || stopping) {
+    if (role != Role.DELIVERING || shutdown != Shutdown.NONE) {
       return;
     }
     if (!deliveryPause.isPaused()) {
@@ -289,95 +248,39 @@ public final class Dispatcher {
   /// Writes a log message for a paused job. Every node applies the pause, but only the leader
   /// reports it.
   private void paused(JobId job, @Nullable String reason, Instant now) {
-    if (leading) {
+    if (isLeading()) {
       failures.paused(job, reason, now);
     }
   }
 
   private void unsent(Command command, long sentIn, Instant now) {
-    if (leading) {
+    if (isLeading()) {
       commandSender.unsent(command, sentIn, now);
     }
   }
 
-  private void ended(Inbox.Message.Ended call, Instant now) {
-    InFlightAttempt flight = call.flight();
-    Attempt.Result result = call.result();
-    processor.ended(flight);
-    Attempt attempt = evaluator.attempt(call, deliveryPause.state());
-    if (leading && flight.epoch() == granter.epoch()) {
-      OccurrenceCommand.Verdict verdict =
-          processor.calls().verdict(flight, result, evaluator.verdict(call));
-      failures.ended(flight, attempt, verdict, now);
-      queues.ended(flight.job().spec(), result);
-      processor.record(
-          flight,
-          new OccurrenceCommand.RecordAttempt(
-              flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict)));
-    }
-  }
-
-  private void withheld(InFlightAttempt flight) {
-    processor.ended(flight);
-    if (leading && flight.epoch() == granter.epoch()) {
-      processor.withheld(flight);
-    }
-  }
-
-  private void lost(InFlightAttempt flight, Instant now) {
-    processor.ended(flight);
-    if (leading && flight.epoch() == granter.epoch()) {
-      processor.lost(flight, now);
-    }
-  }
-
-  private @Nullable Instant purge(Instant now) {
-    if (!now.isBefore(purgeAt)) {
-      purgeAt = now.plus(PURGE_EVERY);
-      commandSender.sendOnce(ZONE_DATA);
-      notices.replicateDefaults();
-      commandSender.send(
-          new HistoryCommand.PurgeHistory(
-              now.minus(options.retention()),
-              now.minus(KEY_RETENTION),
-              PURGE_LIMIT,
-              now.minus(options.auditRetention())));
-    }
-    return purgeAt;
-  }
-
-  /// Handles the result of a purge command. A purge can take several commands, and writes one log
-  /// message when it is complete.
-  private void purged(int rows, boolean all, Instant now) {
-    purgeAt = all ? now : now.plus(PURGE_EVERY);
-    purgedRows += rows;
-    if (!all && purgedRows > 0) {
-      Event.of("purged").with("rows", purgedRows).info("purged expired data");
-      purgedRows = 0;
-    }
-  }
-
   private void stop() {
-    stopping = true;
-    sharing.stop();
-    commandSender.stopGranting();
+    if (shutdown == Shutdown.NONE) {
+      shutdown = Shutdown.DRAINING;
+      sharing.stop();
+      commandSender.stopGranting();
+    }
   }
 
   /// Releases the grants once the last call is settled or the grace period has ended, so that the
   /// next leader has to treat as few entries as possible as uncertain. A follower has no grants,
   /// but waits until it has reported its delegated calls to the leader.
   private void finishStop() {
-    if (!stopping || releasing) {
+    if (shutdown == Shutdown.NONE || role == Role.RELEASING) {
       return;
     }
-    if (!leading) {
+    if (!isLeading()) {
       if (sharing.isDone()) {
         stopped.complete(null);
       }
-    } else if ((releasingGrants && !sharing.isStarting()) || processor.calls().allSettled()) {
-      releasing = true;
-      commandSender.send(
-          new SlotCommand.ReleaseGrants(granter.epoch(), processor.calls().inFlight()));
+    } else if ((shutdown == Shutdown.HANDING_OVER && !sharing.isStarting()) || calls.isEmpty()) {
+      role = Role.RELEASING;
+      commandSender.send(new SlotCommand.ReleaseGrants(granter.epoch(), calls.bySlot()));
     }
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// A receiver that is down causes thousands of these events. For each kind, the first few in a time
 /// window are logged individually, and the rest as a count. The jobs' histories still record every
 /// event.
-final class FailureReporter {
+public final class FailureReporter {
   private final Window failures =
       new Window("deliveries-failed", "further failed executions were not logged individually");
   private final Window delays =

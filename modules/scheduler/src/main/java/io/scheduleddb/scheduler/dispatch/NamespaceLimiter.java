@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Under a rate limit, only the entries that will start next are given a start time. The others
 /// wait for a permit, like the entries that exceed the concurrency limit.
-final class NamespaceLimiter {
+final class NamespaceLimiter implements CallLimit {
   /// The maximum number of entries per namespace that are given a start time.
   private static final int MAX_TIMED_ENTRIES = 256;
 
@@ -104,11 +104,10 @@ final class NamespaceLimiter {
   /// Returns the time at which the rate limit of the job's namespace allows the call to start. If
   /// too many entries already have a start time, returns `now`, and the entry then waits for a
   /// permit.
-  Instant start(Job job, SlotEntry entry, Instant now) {
-    String scope = scopeOf(job);
-    Quota quota = scope == null ? null : quotas.get(scope);
+  private Instant start(String scope, SlotEntry entry, Instant now) {
+    Quota quota = quotas.get(scope);
     Queue.Rate rate = quota == null ? null : quota.callRate();
-    if (scope == null || rate == null) {
+    if (rate == null) {
       return now;
     }
     if (isTimedLimitReached(scope) && !timed.containsKey(entry)) {
@@ -132,22 +131,33 @@ final class NamespaceLimiter {
     return scope;
   }
 
-  /// Acquires a permit for a call. Returns false if none is free.
-  boolean enter(String scope, InFlightAttempt flight) {
-    boolean entered = permits.enter(scope, Integer.MAX_VALUE);
-    if (entered) {
-      inFlight.put(new Call(flight), scope);
+  @Override
+  public Admission admit(InFlightAttempt flight, Instant now) {
+    String scope = scopeOf(flight.job());
+    if (scope == null) {
+      return Admission.ADMITTED;
     }
-    return entered;
+    Instant start = start(scope, flight.entry(), now);
+    if (start.isAfter(now)) {
+      return new Admission.NotBefore(start);
+    }
+    if (!permits.enter(scope, Integer.MAX_VALUE)) {
+      return new Admission.NoPermit(scope);
+    }
+    inFlight.put(new Call(flight), scope);
+    return Admission.ADMITTED;
   }
 
-  /// Counts the start of a call against the rate limit.
-  void started(String scope, SlotEntry entry, Instant now) {
-    rates.started(scope, entry, now);
+  @Override
+  public void started(InFlightAttempt flight, Instant now) {
+    String scope = scopeOf(flight.job());
+    if (scope != null) {
+      rates.started(scope, flight.entry(), now);
+    }
   }
 
-  /// Releases the permit of a call. Returns its scope, or null if it held none.
-  @Nullable String leave(InFlightAttempt flight) {
+  @Override
+  public @Nullable String release(InFlightAttempt flight) {
     rates.ended(flight.entry());
     String scope = inFlight.remove(new Call(flight));
     if (scope != null) {

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.CalendarStore.Change;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.search.DeferredSearches;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each namespace has its own page, so slow searches in one don't delay another. Deliveries come
 /// first: only a few jobs are checked per step.
-public final class CalendarRescheduler {
+public final class CalendarRescheduler implements LeaderTask {
   private static final int PAGE_JOBS = 256;
   private static final int JOBS_PER_STEP = 16;
   private static final int MAX_PAGES = 8;
@@ -85,19 +86,16 @@ public final class CalendarRescheduler {
   ///   individually. Such a mark remains until a command confirms the job's due time
   private record Check(long job, @Nullable Page page) {}
 
-  public CalendarRescheduler(
-      JobStore.Reader reader,
-      DueTimes dueTimes,
-      DeferredSearches searches,
-      CommandSender commandSender) {
-    this.reader = reader;
-    this.dueTimes = dueTimes;
-    this.searches = searches;
-    this.commandSender = commandSender;
+  public CalendarRescheduler(LeaderContext context) {
+    this.reader = context.reader();
+    this.dueTimes = context.dueTimes();
+    this.searches = context.searches();
+    this.commandSender = context.commandSender();
   }
 
   /// Forgets all work in progress. A new epoch starts from the progress recorded in the store.
-  public void begin() {
+  @Override
+  public void lead(Inbox.Message.Leading epoch, Instant now) {
     ready.clear();
     pages.clear();
     singles.clear();
@@ -106,15 +104,25 @@ public final class CalendarRescheduler {
     requestScan();
   }
 
+  @Override
+  public void receive(Inbox.Message.ForTasks message, Instant now) {
+    if (message instanceof Inbox.Message.Rescheduled(var command, var reply)) {
+      replied(command, reply);
+    } else if (message instanceof Inbox.Message.CalendarsChanged
+        || message instanceof Inbox.Message.JobsBehind) {
+      requestScan();
+    }
+  }
+
   /// Notes that the store may have new work.
-  public void requestScan() {
+  private void requestScan() {
     scanAgain = true;
     singlesAt = Instant.MIN;
   }
 
   /// Handles the log's reply to a command. The log refuses to move a job that changed after it was
   /// checked, and such a job is checked again.
-  public void replied(Command command, Reply reply) {
+  private void replied(Command command, Reply reply) {
     if (command instanceof CalendarCommand.FollowCalendar) {
       scanAgain |= pages.values().removeIf(page -> page.open == 0 && page.progress.equals(command));
       return;
@@ -130,6 +138,7 @@ public final class CalendarRescheduler {
 
   /// Does a bounded amount of work. Returns when to call again, or null if there is no work until
   /// the next [#requestScan] or reply.
+  @Override
   public @Nullable Instant step(Instant now) {
     searches.poll(now);
     for (int i = 0; i < JOBS_PER_STEP && !ready.isEmpty(); i++) {

@@ -11,7 +11,7 @@ public final class DeliveryPauseWatch {
   private final JobStore.Reader reader;
   private DeliveryState state = DeliveryState.initial();
 
-  DeliveryPauseWatch(JobStore.Reader reader) {
+  public DeliveryPauseWatch(JobStore.Reader reader) {
     this.reader = reader;
   }
 

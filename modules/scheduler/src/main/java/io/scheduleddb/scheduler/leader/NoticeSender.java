@@ -11,6 +11,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
 import io.scheduleddb.api.store.NoticeStore.Waiting;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.notice.NoticeJobFactory;
 import io.scheduleddb.scheduler.notice.NoticeOrigin;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// the end of that minute. Completion notifications, and the alerts of recurring jobs, are always
 /// sent individually. However, if a namespace has reached a quota or a storage limit, all of its
 /// notifications go through one overflow job, as a digest per recipient ([NoticeLimits]).
-public final class NoticeSender {
+public final class NoticeSender implements LeaderTask {
   static final int MAX_INDIVIDUAL = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
 
@@ -74,21 +75,18 @@ public final class NoticeSender {
     }
   }
 
-  public NoticeSender(
-      JobStore.Reader reader,
-      CommandSender commandSender,
-      SchedulerOptions options,
-      Capacity capacity) {
-    this.reader = reader;
-    this.commandSender = commandSender;
+  public NoticeSender(LeaderContext context, Capacity capacity) {
+    SchedulerOptions options = context.options();
+    this.reader = context.reader();
+    this.commandSender = context.commandSender();
     this.options = options.defaults().notices();
     this.jobs = new NoticeJobFactory(reader, NoticeOrigin.of(this.options), false);
     this.overflowJobs = new NoticeJobFactory(reader, NoticeOrigin.of(this.options), true);
     this.limits = new NoticeLimits(reader, capacity, options.jobLimit());
   }
 
-  /// Starts a new epoch. Commands that were sent earlier may have been lost.
-  public void lead() {
+  @Override
+  public void lead(Inbox.Message.Leading epoch, Instant now) {
     windows.clear();
     sent.clear();
     oldestHeld.clear();
@@ -96,17 +94,16 @@ public final class NoticeSender {
     next = Instant.MIN;
   }
 
-  /// Notes that the store may have new notifications.
-  public void requestScan() {
-    next = Instant.MIN;
+  @Override
+  public void receive(Inbox.Message.ForTasks message, Instant now) {
+    if (message instanceof Inbox.Message.NoticesWait) {
+      next = Instant.MIN;
+    }
   }
 
-  /// Replicates this node's default notification settings. The log refuses the command until all
-  /// nodes support notifications, so this must be called periodically.
-  public void replicateDefaults() {
-    if (!reader.notices().defaults().equals(options.defaults())) {
-      commandSender.sendOnce(new NoticeCommand.SetDefaultNotices(options.defaults()));
-    }
+  @Override
+  public boolean runsWhilePaused() {
+    return true;
   }
 
   /// Handles the commands that were refused because of a quota. Their notifications are still
@@ -117,13 +114,14 @@ public final class NoticeSender {
         send = commandSender.pollRefusedNotices()) {
       if (sent.remove(Recipient.of(send.last()), send.last())) {
         limits.refused(send.jobs().getFirst().spec().id().namespace(), now);
-        requestScan();
+        next = Instant.MIN;
       }
     }
   }
 
   /// Sends the notifications that are ready at `now`, for one page of recipients. Returns when to
   /// call again, or null if none are pending.
+  @Override
   public @Nullable Instant step(Instant now) {
     takeRefusals(now);
     if (cursor.equals(Recipient.BEFORE_ALL)) {

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.PauseEnd;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// store again at that time. Until a pause's `EndPause` command is applied, each read finds the
 /// pause again, but the command is sent only once. The command includes the pause's end time, so
 /// neither a late command nor a second leader can end a different pause of the same job.
-public final class PauseTimer {
+public final class PauseTimer implements LeaderTask {
   private static final int BATCH_SIZE = 1_000;
 
   /// How soon to check again while the log hasn't applied the last commands.
@@ -27,24 +28,27 @@ public final class PauseTimer {
   private final Set<PauseEnd> sent = new HashSet<>();
   private Instant next = Instant.MIN;
 
-  public PauseTimer(JobStore.Reader reader, CommandSender commandSender) {
-    this.reader = reader;
-    this.commandSender = commandSender;
+  public PauseTimer(LeaderContext context) {
+    this.reader = context.reader();
+    this.commandSender = context.commandSender();
   }
 
-  /// Starts a new epoch. Commands that were sent earlier may have been lost.
-  public void lead() {
+  @Override
+  public void lead(Inbox.Message.Leading epoch, Instant now) {
     sent.clear();
     next = Instant.MIN;
   }
 
-  /// Notes that a job was paused until `until`.
-  public void paused(Instant until) {
-    next = until.isBefore(next) ? until : next;
+  @Override
+  public void receive(Inbox.Message.ForTasks message, Instant now) {
+    if (message instanceof Inbox.Message.Paused(Instant until) && until.isBefore(next)) {
+      next = until;
+    }
   }
 
   /// Ends the pauses that have expired at `now`. Returns when to call again, or null if no timed
   /// pause remains.
+  @Override
   public @Nullable Instant step(Instant now) {
     if (now.isBefore(next)) {
       return next;
@@ -62,5 +66,10 @@ public final class PauseTimer {
             ? first.isEmpty() ? Instant.MAX : first.getFirst().until()
             : now.plus(APPLY_POLL);
     return next.equals(Instant.MAX) ? null : next;
+  }
+
+  @Override
+  public boolean runsWhilePaused() {
+    return true;
   }
 }

@@ -5,7 +5,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
-import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,17 +42,15 @@ public final class SlotGranter {
 
   /// @param owners the names of the nodes that may make calls, starting with this node
   public SlotGranter(
-      SchedulerOptions options,
-      JobStore.Reader reader,
+      LeaderContext context,
       SlotReader slotReader,
-      CommandSender commandSender,
       Tracing tracing,
       Supplier<List<String>> owners) {
     this.owners = owners;
-    this.slots = options.slots();
-    this.reader = reader;
+    this.slots = context.options().slots();
+    this.reader = context.reader();
     this.slotReader = slotReader;
-    this.commandSender = commandSender;
+    this.commandSender = context.commandSender();
     this.tracing = tracing;
   }
 

@@ -14,38 +14,34 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
-import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a due entry is delivered, waits, or ends without a call.
 ///
-/// It reads the store, and remembers the lost and withheld calls of the current epoch. Dispatcher
-/// thread only.
+/// It reads the store and [InFlightCalls]. Dispatcher thread only.
 public final class DispatchRules {
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
   private final MisfireRules misfires;
   private final OverlapRules overlaps;
   private final OneTimeOverlapRules oneTimeOverlaps;
-  private final Map<SlotEntry, Instant> lost = new HashMap<>();
-  private final Set<SlotEntry> withheld = new HashSet<>();
+  private final InFlightCalls calls;
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
 
   public DispatchRules(
-      JobStore.Reader reader, DueTimes dueTimes, JobLocks jobLocks, AppliedLog log) {
+      JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls, AppliedLog log) {
     this.reader = reader;
+    this.calls = calls;
     this.dueTimes = dueTimes;
     this.misfires = new MisfireRules(dueTimes);
-    this.overlaps = new OverlapRules(reader, dueTimes, jobLocks);
-    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, jobLocks, log);
+    this.overlaps = new OverlapRules(reader, dueTimes, calls);
+    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, calls, log);
   }
 
   /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so they
@@ -53,25 +49,6 @@ public final class DispatchRules {
   /// if they were due before this leader got the grant for their slot.
   public void lead(Instant since) {
     this.since = since;
-    lost.clear();
-    withheld.clear();
-  }
-
-  /// Marks an entry as uncertain because its delegate was lost at `now`.
-  public void lost(SlotEntry entry, Instant now) {
-    lost.put(entry, now);
-  }
-
-  /// Notes that a call was started but not made. The job has already advanced to its next due time,
-  /// so the misfire policy no longer applies to this occurrence.
-  public void withheld(SlotEntry entry) {
-    withheld.add(entry);
-  }
-
-  /// Forgets an entry that the log has settled.
-  public void settled(SlotEntry entry) {
-    lost.remove(entry);
-    withheld.remove(entry);
   }
 
   /// Notes that this epoch makes calls from `now` on. All calls of earlier leaders started before
@@ -81,7 +58,7 @@ public final class DispatchRules {
   }
 
   private boolean isUncertain(SlotEntry entry, Job job, Grant grant) {
-    return lost.containsKey(entry)
+    return calls.lostAt(entry) != null
         || (grant.leavesUncertain(entry) && !job.createdAt().isAfter(since));
   }
 
@@ -93,6 +70,14 @@ public final class DispatchRules {
     DispatchDecision decision = decide(entry, job, grant, ticket, now);
     if (oneTimeOverlaps.applyTo(job)) {
       decision = oneTimeOverlaps.withoutOverlap(decision, entry, job, now);
+    }
+    if (decision instanceof DispatchDecision.Wait
+        && ticket != null
+        && ticket.stage() == QueueTicket.Stage.UP
+        && !calls.hasOtherInFlight(job.id(), entry.due())) {
+      // This occurrence holds queue capacity that earlier occurrences may be waiting for. To avoid
+      // a deadlock, it waits only if another call of the job is in flight.
+      return new DispatchDecision.Deliver();
     }
     return decision instanceof DispatchDecision.CatchUp
         ? new DispatchDecision.CatchUp(ticket != null || isBacklog(entry, job))
@@ -187,7 +172,7 @@ public final class DispatchRules {
   /// Returns the time by which any earlier call for this entry must have timed out. The entry's
   /// concurrency key must not pass to another occurrence before then.
   private Instant callDeadline(SlotEntry entry, Job job) {
-    return lost.getOrDefault(entry, begun)
+    return Objects.requireNonNullElse(calls.lostAt(entry), begun)
         .plus(job.spec().target().timeout())
         .plus(DeliveryFence.CLOCKS_APART);
   }
@@ -220,8 +205,9 @@ public final class DispatchRules {
     Instant nominal = now.minus(job.spec().offset());
     Duration late = Duration.between(entry.due(), nominal);
     boolean scheduled = entry.cause().origin() == Origin.SCHEDULED;
+    // The job advanced when a withheld call started, so the misfire policy no longer applies.
     boolean isTakenUp =
-        (withheld.contains(entry) && job.spec().schedule().recurring())
+        (calls.wasWithheld(entry) && job.spec().schedule().recurring())
             || entry.cause().equals(SlotEntry.Cause.DEFERRED);
     Misfire paused = scheduled ? job.missedAt(entry.due()) : null;
     DispatchDecision decision =

@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
-import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.List;
 /// Any number of executions of a one-time job can therefore wait. They are parked in the replicated
 /// state (`OneTimeOverlapTransitions`), where neither a failover nor a misfire policy can drop
 /// them. `skip`, the default, has no effect.
-public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, AppliedLog log) {
+public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, AppliedLog log) {
   /// How often a retry or a redelivery checks whether the job's other call has ended.
   private static final Duration POLL = Duration.ofMillis(100);
 
@@ -57,7 +57,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
     Overlap overlap = entry.cause().overlapOr(job.spec().policies().overlap());
     if (overlap == Overlap.ALLOW
         || entry.cause().origin().isRepair()
-        || jobLocks.isInFlight(job.id(), entry.due())) {
+        || calls.isInFlight(job.id(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
     if (overlap == Overlap.REPLACE && !replacedBy(entry).isEmpty()) {
@@ -87,13 +87,13 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
     }
     return reader.entries(entry.job()).stream()
         .filter(other -> replaces(job, entry, other))
-        .filter(other ->
-            !other.due().equals(job.nextDue()) || jobLocks.isInFlight(job.id(), other.due()))
+        .filter(
+            other -> !other.due().equals(job.nextDue()) || calls.isInFlight(job.id(), other.due()))
         .toList();
   }
 
   private boolean blocks(SlotEntry other, SlotEntry entry, Job job, Instant now) {
-    if (jobLocks.isInFlight(job.id(), other.due())) {
+    if (calls.isInFlight(job.id(), other.due())) {
       return true;
     }
     if (other.cause().origin().isRepair()) {
@@ -112,14 +112,14 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
   /// that call doesn't wait for it.
   DispatchDecision withoutOverlap(
       DispatchDecision decision, SlotEntry entry, Job job, Instant now) {
-    boolean calls =
+    boolean delivers =
         decision instanceof DispatchDecision.Deliver
             || decision instanceof DispatchDecision.CatchUp;
     boolean overlaps =
-        calls
+        delivers
             && entry.cause().overlap() != Overlap.ALLOW
-            && jobLocks.hasOtherInFlight(job.id(), entry.due())
-            && !jobLocks.isInFlight(job.id(), entry.due());
+            && calls.hasOtherInFlight(job.id(), entry.due())
+            && !calls.isInFlight(job.id(), entry.due());
     return overlaps ? new DispatchDecision.Later(now.plus(POLL)) : decision;
   }
 }

@@ -13,7 +13,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -49,12 +49,12 @@ public final class OverlapRules {
 
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
-  private final JobLocks jobLocks;
+  private final InFlightCalls calls;
 
-  OverlapRules(JobStore.Reader reader, DueTimes dueTimes, JobLocks jobLocks) {
+  OverlapRules(JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls) {
     this.reader = reader;
     this.dueTimes = dueTimes;
-    this.jobLocks = jobLocks;
+    this.calls = calls;
   }
 
   /// Decides on the first attempt of an occurrence that is due.
@@ -113,7 +113,7 @@ public final class OverlapRules {
     return reader.entries(entry.job()).stream()
         .filter(open -> open.due().isBefore(entry.due()))
         .filter(open -> !open.cause().origin().isRepair())
-        .allMatch(open -> isInLongBackoff(open, now) && !jobLocks.isInFlight(job.id(), open.due()));
+        .allMatch(open -> isInLongBackoff(open, now) && !calls.isInFlight(job.id(), open.due()));
   }
 
   private static boolean isInLongBackoff(SlotEntry open, Instant now) {

@@ -16,7 +16,7 @@ import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
-import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import java.time.Instant;
 import java.util.List;
@@ -31,15 +31,15 @@ public final class OccurrenceExplainer {
   private final SchedulerOptions options;
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
-  private final JobLocks jobLocks;
+  private final InFlightCalls calls;
   private final QueueExplainer queueExplainer;
 
   public OccurrenceExplainer(
-      SchedulerOptions options, JobStore.Reader reader, DueTimes dueTimes, JobLocks jobLocks) {
+      SchedulerOptions options, JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls) {
     this.options = options;
     this.reader = reader;
     this.dueTimes = dueTimes;
-    this.jobLocks = jobLocks;
+    this.calls = calls;
     this.queueExplainer = new QueueExplainer(reader.queues());
   }
 
@@ -133,7 +133,7 @@ public final class OccurrenceExplainer {
     queueExplainer.addPastWait(job, execution, reasons);
     attempted(execution, reasons);
     boolean deliveriesPaused =
-        !jobLocks.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
+        !calls.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
     if (entry.state() == PARKED) {
       boolean held = job.status() == JobStatus.PAUSED;
       reasons.add(
@@ -209,7 +209,7 @@ public final class OccurrenceExplainer {
   }
 
   private String progress(Job job, SlotEntry entry, String owner) {
-    if (jobLocks.isInFlight(job.id(), entry.due())) {
+    if (calls.isInFlight(job.id(), entry.due())) {
       return "its call is in flight";
     }
     return owner.equals(options.node())

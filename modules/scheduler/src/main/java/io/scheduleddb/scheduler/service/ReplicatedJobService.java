@@ -29,7 +29,7 @@ import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
-import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
@@ -60,7 +60,7 @@ public final class ReplicatedJobService implements JobService {
   private final Capacity capacity;
   private final DueTimes dueTimes;
   private final PauseSettler pauseSettler;
-  private final JobLocks jobLocks;
+  private final InFlightCalls calls;
   private final InstantSource clock;
   private final JobAdmission admission;
   private final ReplaceCommandFactory replaceCommands;
@@ -73,7 +73,7 @@ public final class ReplicatedJobService implements JobService {
       CommandClient commandClient,
       Capacity capacity,
       DueTimes dueTimes,
-      JobLocks jobLocks,
+      InFlightCalls calls,
       InstantSource clock,
       JobAdmission admission,
       Supplier<Telemetry.Vitals> vitals) {
@@ -83,7 +83,7 @@ public final class ReplicatedJobService implements JobService {
     this.capacity = capacity;
     this.dueTimes = dueTimes;
     this.pauseSettler = new PauseSettler(commandClient, dueTimes);
-    this.jobLocks = jobLocks;
+    this.calls = calls;
     this.clock = clock;
     this.admission = admission;
     this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes);
@@ -288,7 +288,7 @@ public final class ReplicatedJobService implements JobService {
   /// the delivering node knows of them. Other nodes, and a leader that has stepped down, report
   /// `pending` until an attempt is recorded.
   private Job withLiveStatus(Job job) {
-    boolean delivering = job.status() == JobStatus.PENDING && jobLocks.isInFlight(job.id());
+    boolean delivering = job.status() == JobStatus.PENDING && !calls.dues(job.id()).isEmpty();
     return delivering ? job.seenAs(JobStatus.IN_PROGRESS) : job;
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
@@ -17,18 +18,22 @@ class JobLocksTest {
 
   private final JobLocks jobLocks = new JobLocks();
 
+  private static SlotEntry entry(Instant due) {
+    return new SlotEntry(1, due, 7, due, 1);
+  }
+
   private Command prepared() {
     return jobLocks.prepare(new JobCommand.CancelJob(JOB, null, List.of()));
   }
 
   @Test
   void aCommandEitherListsACallAsInFlightOrPreventsIt() {
-    assertTrue(jobLocks.start(JOB, null, DUE));
+    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
     Command cancel = prepared();
     assertEquals(new JobCommand.CancelJob(JOB, null, List.of(DUE)), cancel);
-    assertFalse(jobLocks.start(JOB, null, DUE.plusSeconds(1)));
+    assertFalse(jobLocks.start(JOB, null, entry(DUE.plusSeconds(1))));
     jobLocks.release(cancel);
-    assertTrue(jobLocks.start(JOB, null, DUE.plusSeconds(1)));
+    assertTrue(jobLocks.start(JOB, null, entry(DUE.plusSeconds(1))));
   }
 
   @Test
@@ -37,17 +42,30 @@ class JobLocksTest {
     Command other = prepared();
     jobLocks.release(givenUp);
     jobLocks.release(givenUp);
-    assertFalse(jobLocks.start(JOB, null, DUE), "the other still holds the job");
+    assertFalse(jobLocks.start(JOB, null, entry(DUE)), "the other still holds the job");
     jobLocks.release(other);
-    assertTrue(jobLocks.start(JOB, null, DUE));
+    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
+  }
+
+  @Test
+  void aLostCallCountsAsInFlightAndAWithheldCallDoesNot() {
+    InFlightCalls calls = jobLocks.calls();
+    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
+    assertTrue(calls.lost(entry(DUE), DUE));
+    assertEquals(List.of(DUE), calls.dues(JOB));
+    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
+    assertEquals(List.of(DUE), calls.dues(JOB));
+    assertTrue(calls.withheld(entry(DUE)));
+    assertTrue(calls.isEmpty());
+    assertEquals(DUE, calls.lostAt(entry(DUE)), "the first call may still have been made");
   }
 
   @Test
   void forgetsSettledCommands() {
-    assertTrue(jobLocks.start(JOB, null, DUE));
-    assertTrue(jobLocks.isInFlight(JOB));
-    jobLocks.end(JOB, DUE);
-    assertFalse(jobLocks.isInFlight(JOB));
+    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
+    assertTrue(jobLocks.calls().isInFlight(JOB, DUE));
+    jobLocks.calls().settled(entry(DUE));
+    assertFalse(jobLocks.calls().isInFlight(JOB, DUE));
     assertEquals(new JobCommand.CancelJob(JOB, null, List.of()), prepared());
   }
 }

@@ -36,7 +36,7 @@ class DispatchEntriesTest {
       new DispatchEntries(
           OPTIONS,
           new SlotReader(reader),
-          new CallLimiter(OPTIONS, new NamespaceLimiter(reader.namespaces())),
+          new CallLimiter(OPTIONS, new QueueGate(), new NamespaceLimiter(reader.namespaces())),
           new DeferredSearches(reader, new CalendarCache(() -> 0, _ -> null)));
 
   @AfterEach

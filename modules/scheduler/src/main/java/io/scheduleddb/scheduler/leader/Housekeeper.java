@@ -1,0 +1,91 @@
+package io.scheduleddb.scheduler.leader;
+
+import io.scheduleddb.api.Event;
+import io.scheduleddb.api.ZoneData;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Once a minute, purges expired data and replicates this node's settings.
+
+public final class Housekeeper implements LeaderTask {
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final int PURGE_LIMIT = 1_000;
+
+  /// How long an idempotency key is honored.
+  private static final Duration KEY_RETENTION = Duration.ofHours(24);
+
+  private final LeaderContext context;
+  private Instant purgeAt = Instant.MIN;
+  private long purgedRows;
+
+  public Housekeeper(LeaderContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void lead(Inbox.Message.Leading epoch, Instant now) {
+    purgeAt = now.plus(INTERVAL);
+  }
+
+  @Override
+  public void begin(Instant now) {
+    replicateSettings();
+  }
+
+  /// Replicates the version of the time zone data and the default notification settings. The log
+  /// refuses these commands until all nodes support them, so they are sent periodically.
+  private void replicateSettings() {
+    context.commandSender().sendOnce(new CalendarCommand.NoteZoneData(ZoneData.VERSION));
+    JobNotices defaults = context.options().defaults().notices().defaults();
+    if (!context.reader().notices().defaults().equals(defaults)) {
+      context.commandSender().sendOnce(new NoticeCommand.SetDefaultNotices(defaults));
+    }
+  }
+
+  @Override
+  public Instant step(Instant now) {
+    if (!now.isBefore(purgeAt)) {
+      purgeAt = now.plus(INTERVAL);
+      replicateSettings();
+      SchedulerOptions options = context.options();
+      Command purge =
+          new HistoryCommand.PurgeHistory(
+              now.minus(options.retention()),
+              now.minus(KEY_RETENTION),
+              PURGE_LIMIT,
+              now.minus(options.auditRetention()));
+      context.commandSender().send(purge);
+    }
+    return purgeAt;
+  }
+
+  /// A purge can take several commands, and writes one log message when it is complete.
+  @Override
+  public void receive(Inbox.Message.ForTasks message, Instant now) {
+    if (message instanceof Inbox.Message.Purged(int rows, boolean all)) {
+      purgeAt = all ? now : now.plus(INTERVAL);
+      purgedRows += rows;
+      if (!all && purgedRows > 0) {
+        Event.of("purged").with("rows", purgedRows).info("purged expired data");
+        purgedRows = 0;
+      }
+    }
+  }
+
+  @Override
+  public boolean runsWhilePaused() {
+    return true;
+  }
+
+  @Override
+  public boolean isPeriodic() {
+    return true;
+  }
+}
