@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// Encodes a job for the log and the store, as the `JobSpec` message of `log.proto`. Fields are
 /// written in numerical order, so equal jobs have equal bytes.
 public final class JobSpecCodec {
-  /// The field number of `Target.uncalled`. This flag is written whenever there is no URL. It
-  /// states explicitly that applying the log entry requires support for jobs without a URL.
+  /// The field number of `Target.uncalled`. This flag is written for a [Target.None]. It states
+  /// explicitly that applying the log entry requires support for jobs without a URL.
   private static final int UNCALLED = 7;
 
   private static final Map<JobPart, Message> MESSAGES = new EnumMap<>(JobPart.class);
@@ -88,7 +88,7 @@ public final class JobSpecCodec {
               write(inner, field, job);
             }
             if (part == JobPart.TARGET) {
-              inner.flag(UNCALLED, !(job.target() instanceof Target.Http));
+              inner.flag(UNCALLED, job.target() instanceof Target.None);
             }
           });
     }
