@@ -3258,7 +3258,7 @@ components:
             The namespaces in which the key is valid, or `*` for all. If omitted, it is valid in `default`, or
             everywhere with the scope `admin`. A key created within a namespace is valid only there
         expires_at: {type: string, format: date-time, description: 'When the key expires, at the latest together with the requesting key. If omitted, it expires with that key, or never'}
-    Scope: {type: string, x-extensible-enum: [read, write, trigger, admin], description: '`read`, `write`, `trigger` or `admin`. `trigger` allows starting calls outside the schedule, and `admin` allows everything'}
+    Scope: {type: string, x-extensible-enum: [read, write, trigger, work, admin], description: '`read`, `write`, `trigger`, `work` or `admin`. `trigger` allows starting calls outside the schedule, `work` allows leasing executions, and `admin` allows everything'}
     Key:
       type: object
       additionalProperties: true
@@ -3667,11 +3667,13 @@ components:
             - /problems/unavailable
             - /problems/not-upgraded
             - /problems/capacity
+            - /problems/lease-not-found
+            - /problems/lease-ended
           description: |
             One of `/problems/invalid-request`, `/problems/unauthorized`, `/problems/forbidden`, `/problems/not-found`,
             `/problems/method-not-allowed`, `/problems/conflict`, `/problems/precondition-failed`, `/problems/too-large`,
             `/problems/unsupported-media-type`, `/problems/key-reused`, `/problems/limited`, `/problems/internal`, `/problems/unavailable`,
-            `/problems/not-upgraded`, `/problems/capacity`
+            `/problems/not-upgraded`, `/problems/capacity`, `/problems/lease-not-found`, `/problems/lease-ended`
         title: {type: string}
         status: {type: integer, format: int32}
         detail: {type: string}

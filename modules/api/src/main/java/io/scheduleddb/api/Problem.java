@@ -31,7 +31,9 @@ public record Problem(
     INTERNAL(500, "The server failed"),
     UNAVAILABLE(503, "The server is temporarily unavailable"),
     NOT_UPGRADED(503, "Not all nodes support this yet"),
-    CAPACITY(507, "A server limit has been reached");
+    CAPACITY(507, "A server limit has been reached"),
+    LEASE_NOT_FOUND(404, "No such lease"),
+    LEASE_ENDED(409, "The lease has ended");
 
     private final int status;
     private final String title;

@@ -86,7 +86,7 @@ class RolesFileParserTest {
       value = {
         "[]                                       | must be a JSON object",
         "{'a': 1}                                 | must be an object",
-        "{'a': {}}                                | needs scopes: read, write, trigger, admin",
+        "{'a': {}}                                | needs scopes: read, write, trigger, work, admin",
         "{'a': {'scopes': ['reed']}}              | unknown scope \"reed\"",
         "{'a': {'scopes': ['read'], 'role': 1}}   | unknown field \"role\"",
         "{'a': {'scopes': [1]}}                   | a list of strings",

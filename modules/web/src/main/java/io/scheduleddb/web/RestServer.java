@@ -4,7 +4,6 @@ import io.helidon.metrics.api.MeterRegistry;
 import io.helidon.webserver.WebServer;
 import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.cluster.ClusterService;
-import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.TestClock;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -27,6 +26,7 @@ import io.scheduleddb.web.http.HttpMeters;
 import io.scheduleddb.web.http.PublicLinks;
 import io.scheduleddb.web.http.RequestHandler;
 import io.scheduleddb.web.http.RequestMemory;
+import io.scheduleddb.web.http.RequestSlots;
 import io.scheduleddb.web.http.RequestTraces;
 import io.scheduleddb.web.http.RequestWork;
 import io.scheduleddb.web.http.Routes;
@@ -39,7 +39,6 @@ import io.scheduleddb.web.observe.NodeLifecycle;
 import io.scheduleddb.web.observe.ProcessMeters;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /// The node's HTTP server.
@@ -57,6 +56,7 @@ public final class RestServer implements AutoCloseable {
   private final MeterRegistry registry;
   private final Telemetry telemetry;
   private final StallWatch stalls;
+  private final RequestSlots slots;
   private final ConnectionDrain drain = new ConnectionDrain(System::nanoTime);
   private final WebServer server;
 
@@ -86,6 +86,7 @@ public final class RestServer implements AutoCloseable {
                 control, options.access().identityProvider(), options.node(), options.version()));
     Routes routes = new Routes(Stream.concat(endpoints.stream(), extraEndpoints.stream()).toList());
     stalls = new StallWatch(options.limits().readTimeout());
+    slots = new RequestSlots(options.limits().requests(), options.limits().longPolls());
     BodyLimits bodies = BodyLimits.of(options.limits().bodyBytes());
     RequestHandler handler =
         new RequestHandler(
@@ -99,8 +100,7 @@ public final class RestServer implements AutoCloseable {
             new PeerGuard(tls == null ? null : tls.peers()),
             new HttpMeters(meterFactory),
             new RequestTraces(tracing),
-            new Semaphore(options.limits().requests()),
-            new TenantShares(Math.max(1, options.limits().requests() / 2)),
+            slots,
             bodies,
             RequestMemory.ofHeap(),
             new RequestWork(),
@@ -162,10 +162,11 @@ public final class RestServer implements AutoCloseable {
   }
 
   /// Begins the shutdown. The node reports that it isn't ready and asks clients to close their
-  /// connections, but still serves requests.
+  /// connections, but still serves requests. Long polls end immediately.
   public void stopping() {
     lifecycle.stops();
     drain.begin();
+    slots.stop();
   }
 
   /// Returns the names of the failing checks of `/health/ready`; empty if the node is ready.
@@ -188,6 +189,7 @@ public final class RestServer implements AutoCloseable {
   /// the rest.
   @Override
   public void close() {
+    slots.stop();
     drain.await();
     server.stop();
     stalls.close();

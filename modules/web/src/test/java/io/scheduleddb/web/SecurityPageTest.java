@@ -30,8 +30,8 @@ final class SecurityPageTest {
   private static final String ADMIN = "the-key-of-the-administrator";
   private static final String HEAD =
       """
-      | request | no key | `read` | `write` | `trigger` | `admin` |
-      |---|---|---|---|---|---|
+      | request | no key | `read` | `write` | `trigger` | `work` | `admin` |
+      |---|---|---|---|---|---|---|
       """;
   private static final Pattern TABLE = Pattern.compile(Pattern.quote(HEAD) + "(?:\\|.*\n)*");
 

@@ -10,6 +10,8 @@ public enum Scope {
   WRITE,
   /// Run jobs outside their schedule: trigger, redeliver and backfill.
   TRIGGER,
+  /// Lease the executions of worker jobs.
+  WORK,
   /// Everything, including keys, backups and cluster membership.
   ADMIN;
 

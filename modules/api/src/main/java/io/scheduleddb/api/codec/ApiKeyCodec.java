@@ -50,6 +50,7 @@ public final class ApiKeyCodec {
       case WRITE -> 2;
       case TRIGGER -> 4;
       case ADMIN -> 8;
+      case WORK -> 16;
     };
   }
 

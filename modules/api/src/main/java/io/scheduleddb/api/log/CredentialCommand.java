@@ -5,6 +5,7 @@ import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
 
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeySecret;
+import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoWriter;
@@ -63,7 +64,7 @@ public sealed interface CredentialCommand extends Command {
             CommandType.define(80, CreateKey.class)
                 .write((out, it) -> out.message(1, it.key(), ApiKeyCodec::write))
                 .read(in -> new CreateKey(in.message(1, ApiKeyCodec::read)))
-                .since(RELEASE_1_0)
+                .since(it -> it.key().scopes().contains(Scope.WORK) ? RELEASE_1_1 : RELEASE_1_0)
                 .auditSubject(it -> it.key().id())
                 .takesNoLock()
                 .stores(_ -> 0)

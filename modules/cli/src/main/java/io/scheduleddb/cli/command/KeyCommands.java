@@ -35,7 +35,7 @@ final class KeyCommands {
             .option(
                 "--scope",
                 "SCOPES",
-                "comma-separated scopes: read, write, trigger, admin (default: read)")
+                "comma-separated scopes: read, write, trigger, work, admin (default: read)")
             .option("--role", "ROLE", "viewer, operator, editor or admin, instead of --scope")
             .options("--queue", "NAME", "restrict the key to jobs in this queue; repeatable")
             .options(

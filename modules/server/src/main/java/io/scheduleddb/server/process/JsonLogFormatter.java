@@ -2,6 +2,7 @@ package io.scheduleddb.server.process;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.LeaseTokenMask;
 import java.util.logging.LogRecord;
 
 /// Formats each record as one line of JSON with `time`, `level`, `logger`, `node` and `message`. An
@@ -30,7 +31,7 @@ final class JsonLogFormatter extends LogFormatter {
     if (record.getThrown() != null) {
       append("error", describe(record, record.getThrown()), line);
     }
-    return line + "\n";
+    return LeaseTokenMask.mask(line + "\n");
   }
 
   private static void append(String name, Object value, JsonText line) {

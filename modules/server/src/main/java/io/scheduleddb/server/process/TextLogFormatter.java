@@ -2,6 +2,7 @@ package io.scheduleddb.server.process;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.LeaseTokenMask;
 import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 
@@ -32,7 +33,7 @@ final class TextLogFormatter extends LogFormatter {
     if (thrown == null || isBrief(record)) {
       line.append(System.lineSeparator());
     }
-    return line.toString();
+    return LeaseTokenMask.mask(line.toString());
   }
 
   /// Appends a field as `name=value`. The value is quoted as a JSON string unless it consists only

@@ -17,6 +17,7 @@ public enum Permission {
   OVERVIEW(Scope.READ),
   WRITE(Scope.WRITE),
   TRIGGER(Scope.TRIGGER),
+  WORK(Scope.WORK),
   /// Requires an admin key, even if API keys are otherwise optional.
   ADMIN(Scope.ADMIN),
   /// Managing API keys. Like [#ADMIN], but a namespace's admin key suffices in that namespace.

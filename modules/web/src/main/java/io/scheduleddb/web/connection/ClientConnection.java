@@ -81,6 +81,23 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     }
   }
 
+  /// Runs `action` on another thread if the current thread's client disconnects before it sends
+  /// anything more. Call it after reading the request body.
+  public static void onDisconnect(Runnable action) {
+    ClientConnection connection = CURRENT.get();
+    if (connection != null) {
+      var _ =
+          connection
+              .source
+              .readAhead()
+              .whenComplete((_, failure) -> {
+                if (failure != null) {
+                  action.run();
+                }
+              });
+    }
+  }
+
   private void skipBlankLines() {
     while (reader.available() > 1 && reader.startsWithNewLine()) {
       reader.skip(2);

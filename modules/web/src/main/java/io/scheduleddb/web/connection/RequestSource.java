@@ -1,8 +1,11 @@
 package io.scheduleddb.web.connection;
 
 import io.helidon.common.buffers.DataReader;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http1.Http1Config;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private final ResponseSink responses;
   private final Http1Config limits;
   private final BooleanSupplier atStart;
+
+  /// The next bytes, if another thread is already reading them.
+  private @Nullable CompletableFuture<byte[]> readAhead;
 
   /// @param limits the maximum size of a request head, which Helidon enforces
   /// @param atStart whether the next byte starts a request
@@ -111,7 +117,33 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     }
   }
 
+  /// Starts to read the next bytes on another thread, which is the only way to notice that a client
+  /// has disconnected while its request is being handled. The future fails if it has.
+  CompletableFuture<byte[]> readAhead() {
+    if (readAhead == null) {
+      readAhead = CompletableFuture.supplyAsync(this::read, Thread::startVirtualThread);
+    }
+    return readAhead;
+  }
+
   private byte[] next() {
+    CompletableFuture<byte[]> pending = readAhead;
+    if (pending == null) {
+      return read();
+    }
+    readAhead = null;
+    try {
+      return pending.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      // Helidon interrupts an idle connection to close it.
+      Thread.currentThread().interrupt();
+      throw new CloseConnectionException("the connection is idle", e);
+    }
+  }
+
+  private byte[] read() {
     socket.ensureAvailable();
     return socket.readBytes(socket.available());
   }

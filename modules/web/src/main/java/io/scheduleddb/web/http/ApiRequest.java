@@ -29,9 +29,11 @@ import io.scheduleddb.web.body.RequestContent;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.observe.NodeLifecycle;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// @param names the values of the path variables
 /// @param lifecycle the node's lifecycle state
 /// @param handler provides the limits for reading the body
+/// @param slot the request's place among those in flight
 /// @param memory the request's heap reservation, held until the response is sent
 /// @param rights the caller's permissions
 /// @param in the request's namespace; null for all namespaces
@@ -51,6 +54,7 @@ public record ApiRequest(
     NodeLifecycle lifecycle,
     QueryParameters query,
     RequestHandler handler,
+    RequestSlots.Slot slot,
     MemoryPool.Part memory,
     AccessRights rights,
     @Nullable NamespaceName in,
@@ -292,6 +296,19 @@ public record ApiRequest(
     catchUp(query.consistency());
     memory.reserve(RequestMemory.READING);
     return Consistency.LOCAL;
+  }
+
+  /// Waits for `signal` as a long poll, which counts against its own limit and has no memory
+  /// reservation. Returns false if `timeout` passes first, the client disconnects or the node
+  /// stops. Read the body before, and reserve memory again afterward. The caller's key is checked
+  /// again after the wait.
+  ///
+  /// @throws ProblemException if this node can't take another long poll
+  public boolean await(CompletableFuture<?> signal, Duration timeout) {
+    memory.keep(0);
+    boolean signalled = slot.await(signal, timeout);
+    confirmKey();
+    return signalled;
   }
 
   /// Waits until this node has caught up to `wanted`, and then checks the caller's key again.

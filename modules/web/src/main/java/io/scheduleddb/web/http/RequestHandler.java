@@ -10,13 +10,13 @@ import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -33,9 +33,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /// Handles every request: finds its endpoint, runs it and sends the response.
@@ -44,8 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// @param control authenticates and authorizes requests
 /// @param browsers rejects the requests of other sites' web pages
 /// @param peers rejects callers without a node's certificate on the routes for nodes
-/// @param clients limits the number of client requests in flight
-/// @param tenants limits each tenant's share of the client requests in flight
+/// @param slots limits the client requests in flight
 /// @param folder the directory in which large bodies are spooled
 public record RequestHandler(
     Routes routes,
@@ -55,8 +52,7 @@ public record RequestHandler(
     PeerGuard peers,
     HttpMeters meters,
     RequestTraces traces,
-    Semaphore clients,
-    TenantShares tenants,
+    RequestSlots slots,
     BodyLimits bodies,
     RequestMemory memory,
     RequestWork work,
@@ -85,9 +81,11 @@ public record RequestHandler(
   @Override
   public void handle(ServerRequest request, ServerResponse response) {
     long start = System.nanoTime();
-    String path = Routes.path(request.prologue().uriPath().rawPath());
+    String target = Routes.path(request.prologue().uriPath().rawPath());
     String method = request.prologue().method().text();
-    Match match = routes.match(path);
+    Match match = routes.match(target);
+    String path = RequestPath.masked(target);
+    RequestSlots.Slot slot = slots.slot();
     Endpoint endpoint = match == null ? null : match.endpoint(method);
     Tracing.Request trace = traces.begin(request, path, endpoint);
     boolean keepAlive;
@@ -96,9 +94,9 @@ public record RequestHandler(
       TraceContext context = trace.context();
       ApiResponse made =
           context == null
-              ? respond(request, path, match, endpoint, part, sending)
+              ? respond(request, path, match, endpoint, slot, part, sending)
               : ScopedValue.where(Tracing.REQUEST, context)
-                  .call(() -> respond(request, path, match, endpoint, part, sending));
+                  .call(() -> respond(request, path, match, endpoint, slot, part, sending));
       ApiResponse apiResponse = RequestMemory.pass(made, part, sending, path);
       meters.decided(apiResponse);
       keepAlive = keepsAlive(request, path);
@@ -107,7 +105,8 @@ public record RequestHandler(
       }
       send(request, response, apiResponse);
       if (!path.equals(LONG_POLL_PATH)) {
-        meters.responded(endpoint, apiResponse.status(), System.nanoTime() - start);
+        meters.responded(
+            endpoint, apiResponse.status(), System.nanoTime() - start - slot.waitedNanos());
       }
       trace.responded(apiResponse.status().code());
     } catch (RuntimeException e) {
@@ -136,9 +135,10 @@ public record RequestHandler(
       String path,
       @Nullable Match match,
       @Nullable Endpoint endpoint,
+      RequestSlots.Slot slot,
       MemoryPool.Part part,
       MemoryPool.Part sending) {
-    try {
+    try (slot) {
       browsers.check(request.prologue().method().text(), request.headers());
       if (match == null) {
         return ProblemWriter.respond(
@@ -154,6 +154,9 @@ public record RequestHandler(
       String tenant = rights.tenant(match.namespace());
       part.chargeTo(tenant);
       sending.chargeTo(tenant);
+      if (endpoint.access() == Endpoint.Access.CLIENT) {
+        slot.acquire(tenant);
+      }
       return control
           .audit()
           .of(
@@ -161,7 +164,7 @@ public record RequestHandler(
               request,
               action,
               subject,
-              () -> admitted(request, match, endpoint, rights, part));
+              () -> respond(request, match, endpoint, rights, slot, part));
     } catch (ProblemException refusal) {
       return ProblemWriter.respond(refusal.problem(), path);
     } catch (DataReader.InsufficientDataAvailableException e) {
@@ -182,41 +185,10 @@ public record RequestHandler(
   /// there is neither.
   private static @Nullable String subject(Match match) {
     String first = match.names().isEmpty() ? "" : match.names().getFirst();
-    String name = ResourceName.isValid(first) ? first : "";
+    String name = ResourceName.isValid(LeaseTokenMask.mask(first)) ? first : "";
     NamespaceName namespace = match.namespace();
     String subject = namespace == null ? name : namespace.qualify(name);
     return subject.isEmpty() ? null : subject;
-  }
-
-  private ApiResponse admitted(
-      ServerRequest request,
-      Match match,
-      Endpoint endpoint,
-      AccessRights rights,
-      MemoryPool.Part part) {
-    if (endpoint.access() != Endpoint.Access.CLIENT) {
-      return respond(request, match, endpoint, rights, part);
-    }
-    String tenant = rights.tenant(match.namespace());
-    if (tenant != null && !tenants.tryAcquire(tenant, 1, Duration.ZERO)) {
-      throw new ProblemException(
-          Problem.Kind.UNAVAILABLE,
-          "too many requests for this namespace are in flight; the limit is " + tenants.share());
-    }
-    boolean admitted = clients.tryAcquire();
-    try {
-      if (!admitted) {
-        throw new ProblemException(Problem.Kind.UNAVAILABLE, "too many requests are in flight");
-      }
-      return respond(request, match, endpoint, rights, part);
-    } finally {
-      if (admitted) {
-        clients.release();
-      }
-      if (tenant != null) {
-        tenants.release(tenant, 1);
-      }
-    }
   }
 
   private ApiResponse respond(
@@ -224,6 +196,7 @@ public record RequestHandler(
       Match match,
       Endpoint endpoint,
       AccessRights rights,
+      RequestSlots.Slot slot,
       MemoryPool.Part part) {
     QueryParameters query = new QueryParameters(request.query().rawValue());
     query.require(endpoint.query(), endpoint.method().equals("GET"));
@@ -234,6 +207,7 @@ public record RequestHandler(
             lifecycle,
             query,
             this,
+            slot,
             part,
             rights,
             match.namespace(),

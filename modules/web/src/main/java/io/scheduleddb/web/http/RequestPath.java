@@ -1,6 +1,8 @@
 package io.scheduleddb.web.http;
 
+import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.NamespaceName;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A request path, split into a namespace and an endpoint path. `/namespaces/billing/jobs` is
@@ -9,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param path the path without the namespace
 /// @param namespace null for all namespaces
 public record RequestPath(String path, @Nullable NamespaceName namespace) {
+  private static final Pattern LEASE =
+      Pattern.compile("^((?:/namespaces/[^/]+)?/leases/)(?!batch$)[^/]+");
   private static final String PREFIX = "/namespaces/";
   private static final String ALL = "-";
 
@@ -32,5 +36,12 @@ public record RequestPath(String path, @Nullable NamespaceName namespace) {
   /// @param local the path relative to the namespace
   public static String to(NamespaceName namespace, String local) {
     return namespace.isDefault() ? local : PREFIX + namespace + local;
+  }
+
+  /// Returns a path without lease tokens, for logs, traces and errors. The token of a lease route
+  /// is found by its position, because it may be percent-encoded.
+  static String masked(String path) {
+    return LeaseTokenMask.mask(
+        path.contains("/leases/") ? LEASE.matcher(path).replaceFirst("$1********") : path);
   }
 }
