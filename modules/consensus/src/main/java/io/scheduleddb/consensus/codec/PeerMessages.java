@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.LogFormat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between nodes and their encoding. `link.proto` documents the fields.
@@ -96,17 +97,9 @@ public final class PeerMessages {
   }
 
   public static Calls readCalls(byte[] bytes) {
-    ProtoReader in = reader(bytes);
-    String cluster = "";
-    byte[] message = {};
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> cluster = in.text();
-        case 2 -> message = in.octets();
-        default -> in.skip();
-      }
-    }
-    return new Calls(cluster, message);
+    ProtoFields in = reader(bytes).fields();
+    return new Calls(
+        in.text(1), Objects.requireNonNullElse(in.maybe(2, ProtoReader::octets), new byte[0]));
   }
 
   /// Begins a [Propose]; [#append] adds the items.
@@ -176,30 +169,14 @@ public final class PeerMessages {
   }
 
   public static List<Turned> readProposed(byte[] bytes) {
-    ProtoReader in = reader(bytes);
-    List<Turned> turned = new ArrayList<>();
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> turned.add(in.message(PeerMessages::turned));
-        default -> in.skip();
-      }
-    }
-    return turned;
+    return reader(bytes).fields().messages(1, PeerMessages::turned);
   }
 
-  private static Turned turned(ProtoReader in) {
-    long number = 0;
-    String kind = "";
-    String detail = "";
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> number = in.number();
-        case 2 -> kind = in.text();
-        case 3 -> detail = in.text();
-        default -> in.skip();
-      }
-    }
-    return new Turned(number, kind.isEmpty() ? null : Problem.of(kind(kind), detail), detail);
+  private static Turned turned(ProtoReader message) {
+    ProtoFields in = message.fields();
+    String kind = in.text(2);
+    String detail = in.text(3);
+    return new Turned(in.number(1), kind.isEmpty() ? null : Problem.of(kind(kind), detail), detail);
   }
 
   /// Parses the name of a problem kind. An unknown name comes from a newer leader, and is mapped to
@@ -221,17 +198,8 @@ public final class PeerMessages {
   }
 
   public static Read readRead(byte[] bytes) {
-    ProtoReader in = reader(bytes);
-    String cluster = "";
-    boolean unconfirmed = false;
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> cluster = in.text();
-        case 2 -> unconfirmed = in.flag();
-        default -> in.skip();
-      }
-    }
-    return new Read(cluster, unconfirmed);
+    ProtoFields in = reader(bytes).fields();
+    return new Read(in.text(1), in.flag(2));
   }
 
   public static byte[] write(long index) {
@@ -241,15 +209,7 @@ public final class PeerMessages {
   }
 
   public static long readIndex(byte[] bytes) {
-    ProtoReader in = reader(bytes);
-    long index = 0;
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> index = in.number();
-        default -> in.skip();
-      }
-    }
-    return index;
+    return reader(bytes).fields().number(1);
   }
 
   public static byte[] write(Pulse pulse) {
@@ -268,32 +228,17 @@ public final class PeerMessages {
   }
 
   public static Pulse readPulse(byte[] bytes) {
-    ProtoReader in = reader(bytes);
-    String cluster = "";
-    long term = 0;
-    String leader = "";
-    String address = "";
-    Content agreed = Content.NONE;
-    Instant stamp = Instant.EPOCH;
-    Instant time = Instant.EPOCH;
-    long committed = -1;
-    Formats formats = Formats.UNREPORTED;
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> cluster = in.text();
-        case 2 -> term = in.number();
-        case 3 -> leader = in.text();
-        case 4 -> address = in.text();
-        case 7 -> stamp = in.time();
-        case 8 -> committed = in.number();
-        case 9 -> time = in.time();
-        case 11 -> agreed = in.message(PeerMessages::content);
-        case 12 -> formats = new Formats(in.small(), formats.used);
-        case 13 -> formats = new Formats(formats.reads, in.small());
-        default -> in.skip();
-      }
-    }
-    return new Pulse(cluster, term, leader, address, agreed, stamp, time, committed, formats);
+    ProtoFields in = reader(bytes).fields();
+    return new Pulse(
+        in.text(1),
+        in.number(2),
+        in.text(3),
+        in.text(4),
+        content(in, 11),
+        in.time(7),
+        in.time(9),
+        in.has(8) ? in.number(8) : -1,
+        new Formats(format(in, 12), format(in, 13)));
   }
 
   public static byte[] write(PulseResponse response) {
@@ -309,27 +254,19 @@ public final class PeerMessages {
   }
 
   public static PulseResponse readPulseResponse(byte[] bytes) {
-    ProtoReader in = reader(bytes);
-    String peer = "";
-    long term = 0;
-    Instant time = Instant.EPOCH;
-    @Nullable String shortage = null;
-    Content content = Content.NONE;
-    int reads = LogFormat.FIRST;
-    boolean diskPressure = false;
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> peer = in.text();
-        case 2 -> term = in.number();
-        case 3 -> time = in.time();
-        case 4 -> shortage = in.text();
-        case 8 -> content = in.message(PeerMessages::content);
-        case 9 -> reads = in.small();
-        case 10 -> diskPressure = in.flag();
-        default -> in.skip();
-      }
-    }
-    return new PulseResponse(peer, term, time, shortage, content, reads, diskPressure);
+    ProtoFields in = reader(bytes).fields();
+    return new PulseResponse(
+        in.text(1),
+        in.number(2),
+        in.time(3),
+        in.maybeText(4),
+        content(in, 8),
+        format(in, 9),
+        in.flag(10));
+  }
+
+  private static int format(ProtoFields in, int field) {
+    return in.has(field) ? in.small(field) : LogFormat.FIRST;
   }
 
   private static void write(ProtoWriter out, int field, Content content) {
@@ -346,21 +283,11 @@ public final class PeerMessages {
     }
   }
 
-  private static Content content(ProtoReader in) {
-    long index = 0;
-    int schema = 0;
-    String hash = "";
-    boolean provisional = false;
-    while (in.next()) {
-      switch (in.field()) {
-        case 1 -> index = in.number();
-        case 2 -> schema = in.small();
-        case 3 -> hash = in.text();
-        case 4 -> provisional = in.number() != 0;
-        default -> in.skip();
-      }
-    }
-    return new Content(index, schema, hash, provisional);
+  private static Content content(ProtoFields outer, int field) {
+    ProtoFields in = outer.maybeMessage(field, ProtoReader::fields);
+    return in == null
+        ? Content.NONE
+        : new Content(in.number(1), in.small(2), in.text(3), in.flag(4));
   }
 
   private static ProtoReader reader(byte[] bytes) {
