@@ -2,9 +2,19 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.service.ApiKeyService;
+import io.scheduleddb.api.service.AuditService;
+import io.scheduleddb.api.service.CalendarService;
+import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NoticeService;
+import io.scheduleddb.api.service.OverviewService;
+import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.api.service.SecretService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
 import java.util.SortedSet;
@@ -31,9 +41,13 @@ public final class BoundServices {
     return rights.seesHeaders() ? job : HeaderMask.masked(job);
   }
 
-  /// Returns `services`, restricted to the caller's rights.
+  /// Returns `services`, restricted to the caller's rights. A service that isn't listed here is
+  /// forbidden for a caller who is restricted to some jobs or who may not see headers.
   public static Services of(Services services, AccessRights rights) {
     KeyBinding binding = rights.binding();
+    if (!binding.isBound() && rights.seesHeaders()) {
+      return services;
+    }
     BoundJobs jobs = new BoundJobs(services.jobs(), binding, !rights.seesHeaders());
     SortedSet<String> wholeQueues = binding.labels().isEmpty() ? binding.queues() : NO_QUEUE;
     // Masking is the outer layer, because BoundQueueService compares a request with the unmasked
@@ -42,39 +56,26 @@ public final class BoundServices {
         binding.isBound()
             ? new BoundQueueService(services.queues(), wholeQueues)
             : services.queues();
-    QueueService queues = jobs.masks() ? new MaskedQueueService(covered) : covered;
-    NoticeService notices = new BoundNoticeService(jobs, services.notices(), wholeQueues);
-    if (!binding.isBound()) {
-      return jobs.masks()
-          ? new Services(
-              new BoundJobService(jobs),
-              new BoundInsightService(jobs, services.insight()),
-              new BoundPauseService(jobs, services.pauses()),
-              new BoundRedeliveryService(jobs, services.redeliveries()),
-              services.calendars(),
-              queues,
-              services.keys(),
-              services.secrets(),
-              services.audit(),
-              new BoundOverviewService(jobs, services.overview()),
-              services.namespaces(),
-              new BoundDeliveryService(jobs, services.deliveries()),
-              notices)
-          : services;
-    }
-    return new Services(
-        new BoundJobService(jobs),
-        new BoundInsightService(jobs, services.insight()),
-        new BoundPauseService(jobs, services.pauses()),
-        new BoundRedeliveryService(jobs, services.redeliveries()),
-        new BoundCalendarService(services.calendars()),
-        queues,
-        services.keys(),
-        new BoundSecretService(),
-        services.audit(),
-        new BoundOverviewService(jobs, services.overview()),
-        services.namespaces(),
-        new BoundDeliveryService(jobs, services.deliveries()),
-        notices);
+    return new AllowedServices()
+        .allow(JobService.class, new BoundJobService(jobs))
+        .allow(InsightService.class, new BoundInsightService(jobs, services.insight()))
+        .allow(PauseService.class, new BoundPauseService(jobs, services.pauses()))
+        .allow(RedeliveryService.class, new BoundRedeliveryService(jobs, services.redeliveries()))
+        .allow(OverviewService.class, new BoundOverviewService(jobs, services.overview()))
+        .allow(DeliveryService.class, new BoundDeliveryService(jobs, services.deliveries()))
+        .allow(NoticeService.class, new BoundNoticeService(jobs, services.notices(), wholeQueues))
+        .allow(QueueService.class, jobs.masks() ? new MaskedQueueService(covered) : covered)
+        .allow(
+            CalendarService.class,
+            binding.isBound()
+                ? new BoundCalendarService(services.calendars())
+                : services.calendars())
+        .allow(
+            SecretService.class, binding.isBound() ? new BoundSecretService() : services.secrets())
+        // These services return no jobs. The permissions of their routes protect them.
+        .allow(ApiKeyService.class, services.keys())
+        .allow(AuditService.class, services.audit())
+        .allow(NamespaceService.class, services.namespaces())
+        .build();
   }
 }
