@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
@@ -41,7 +42,11 @@ final class BatchTransitions {
 
   private static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
     Reply repeated = JobTransitions.repeatedRequestReply(create, context);
-    return (Reply.Stored) (repeated != null ? repeated : JobTransitions.store(create, context));
+    if (repeated instanceof Reply.Stored stored) {
+      return stored;
+    }
+    Invariant.check(repeated == null, "refusal of a batch that was already accepted", create);
+    return JobTransitions.store(create, context);
   }
 
   /// Returns a refusal if the new jobs together exceed a namespace's limit, or null.

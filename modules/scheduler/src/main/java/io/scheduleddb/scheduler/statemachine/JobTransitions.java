@@ -32,7 +32,7 @@ final class JobTransitions {
   }
 
   /// Stores a new job.
-  static Reply store(JobCommand.CreateJob create, ApplyContext context) {
+  static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
     Instant now = context.now();
     Job job =
         new Job(

@@ -38,8 +38,8 @@ final class StorageQuotas {
 
   private StorageQuotas() {}
 
-  /// Returns a refusal if a command exceeds a limit, or null if it doesn't. Doesn't change the
-  /// store.
+  /// Returns a refusal if a command exceeds a limit or its namespace is deleted, and otherwise
+  /// null. Doesn't change the store.
   static Reply.@Nullable Refused rejectionReason(StoringCommand command, ApplyContext context) {
     JobStore.Writer writer = context.writer();
     boolean limited = context.has(LogFeature.STORAGE_QUOTAS);
