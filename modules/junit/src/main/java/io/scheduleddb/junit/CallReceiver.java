@@ -1,5 +1,6 @@
 package io.scheduleddb.junit;
 
+import java.util.concurrent.CompletableFuture;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.scheduleddb.client.WebhookCall;
@@ -48,7 +49,8 @@ public final class CallReceiver {
     }
     server.createContext("/", this::handle);
     server.setExecutor(threads);
-    server.start();
+    // The server's threads inherit the daemon status, so an open receiver can't keep the JVM alive.
+    CompletableFuture.runAsync(server::start, threads).join();
   }
 
   /**

@@ -33,12 +33,9 @@ final class NodeProcess {
   }
 
   /** Starts a node and waits until it accepts requests. */
-  static NodeProcess start(@Nullable Instant now) {
-    return start(ProgramFinder.find(), now);
-  }
-
-  static NodeProcess start(Path program, @Nullable Instant now) {
+  static NodeProcess start(Path program, @Nullable Instant now, List<String> flags) {
     List<String> command = new ArrayList<>(List.of(program.toString(), "dev", "--port", "0"));
+    command.addAll(flags);
     if (now != null) {
       command.addAll(List.of("--now", now.toString()));
     }

@@ -1,5 +1,14 @@
 package io.scheduleddb.junit;
 
+import java.util.Map;
+import java.util.HashMap;
+import io.scheduleddb.client.PayloadCodec;
+import io.scheduleddb.client.Worker;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.ScheduledDbClient;
@@ -34,7 +43,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>In a static field, the extension starts one node for the test class and calls {@link #reset()}
  * before each test. In an instance field, it starts a node for each test. Tests that share a node
- * must not run concurrently.
+ * must not run concurrently. Classes that inherit a static field share its node, so a cached Spring
+ * context keeps working.
  *
  * <p>The extension needs the {@code scheduled-db} executable. It checks the system property {@code
  * scheduled-db.program}, the environment variable {@code SCHEDULED_DB}, the path, and {@code
@@ -46,20 +56,29 @@ public final class ScheduledDbExtension
   private static final Duration ADVANCE_TIMEOUT = Duration.ofMinutes(10);
 
   private final @Nullable Instant start;
-  private @Nullable Running running;
+  private final List<String> flags;
+  private final Map<String, String> secrets;
+  private final PayloadCodec codec;
+  private final TestNodeHolder node;
+  private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
   /** The nesting depth of the running test classes that share the node. */
   private int classes;
 
-  private record Running(NodeProcess node, ScheduledDbClient client, CallReceiver receiver) {}
+  /** Whether an application may have been configured with the node's URL. */
+  private volatile boolean isUrlKnown;
 
-  private ScheduledDbExtension(@Nullable Instant start) {
+  private ScheduledDbExtension(@Nullable Instant start, List<String> flags, Map<String, String> secrets, PayloadCodec codec) {
+    this.secrets = secrets;
     this.start = start;
+    this.flags = flags;
+    this.codec = codec;
+    this.node = new TestNodeHolder(start, flags, codec);
   }
 
   /** Creates an extension whose clock starts at the time when the node starts. */
   public static ScheduledDbExtension start() {
-    return new ScheduledDbExtension(null);
+    return new ScheduledDbExtension(null, List.of(), Map.of(), PayloadCodec.plain());
   }
 
   /**
@@ -74,13 +93,38 @@ public final class ScheduledDbExtension
 
   /** Creates an extension whose clock starts at this instant in every test. */
   public static ScheduledDbExtension startingAt(Instant instant) {
-    return new ScheduledDbExtension(instant);
+    return new ScheduledDbExtension(instant, List.of(), Map.of(), PayloadCodec.plain());
+  }
+
+  /**
+   * Returns a copy of this extension whose node has another setting. {@code scheduled-db dev
+   * --help} lists the supported settings.
+   *
+   * @param name the setting's name, such as {@code SIGNING_SECRET} or {@code --signing-secret}
+   */
+  public ScheduledDbExtension withSetting(String name, String value) {
+    String flag = name.replaceFirst("^--", "").toLowerCase(Locale.ROOT).replace('_', '-');
+    List<String> all = new ArrayList<>(flags);
+    all.add("--" + flag + "=" + value);
+    return new ScheduledDbExtension(start, List.copyOf(all), secrets, codec);
+  }
+
+  /** Returns a copy of this extension whose node has this secret in every test. */
+  public ScheduledDbExtension withSecret(String name, String value) {
+    Map<String, String> all = new HashMap<>(secrets);
+    all.put(name, value);
+    return new ScheduledDbExtension(start, flags, Map.copyOf(all), codec);
+  }
+
+  /** Returns a copy of this extension whose {@link #client()} converts payloads with this codec. */
+  public ScheduledDbExtension withPayloadCodec(PayloadCodec codec) {
+    return new ScheduledDbExtension(start, flags, secrets, codec);
   }
 
   @Override
   public void beforeAll(ExtensionContext context) {
     if (classes++ == 0) {
-      launch();
+      node.open();
     }
   }
 
@@ -89,38 +133,34 @@ public final class ScheduledDbExtension
     if (classes > 0) {
       reset();
     } else {
-      launch();
+      node.open();
+      storeSecrets();
     }
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
+    workers.forEach(Worker::close);
+    workers.clear();
     if (classes == 0) {
-      close();
+      node.close();
     }
   }
 
   @Override
   public void afterAll(ExtensionContext context) {
-    if (--classes == 0) {
-      close();
+    if (--classes > 0) {
+      return;
+    }
+    if (isUrlKnown) {
+      node.park();
+    } else {
+      node.close();
     }
   }
 
-  private void launch() {
-    NodeProcess node = NodeProcess.start(start);
-    running = new Running(node, ScheduledDbClient.of(node.url()), new CallReceiver());
-  }
-
-  private void close() {
-    if (running != null) {
-      running.node.close();
-      running.receiver.close();
-      running = null;
-    }
-  }
-
-  private Running running() {
+  private TestNodeHolder.Running running() {
+    TestNodeHolder.Running running = node.running();
     if (running == null) {
       throw new IllegalStateException(
           "no test is running: register the extension with @RegisterExtension, and use it in tests");
@@ -130,17 +170,38 @@ public final class ScheduledDbExtension
 
   /** Returns a client connected to the node. */
   public ScheduledDbClient client() {
-    return running().client;
+    return running().client();
   }
 
-  /** Returns the node's base URL, for configuring the application under test. */
-  public String url() {
-    return running().node.url();
+  /**
+   * Returns the node's base URL, for configuring the application under test. This starts the node
+   * if necessary. In a static field, the URL stays the same for all test classes that share it.
+   */
+  public synchronized String url() {
+    isUrlKnown = true;
+    return (node.running() == null ? node.open() : running()).node().url();
+  }
+
+  /**
+   * Starts a worker, and closes it after the test. {@link #advance} waits for its handlers.
+   *
+   * @param builder a builder from {@code client().worker(queue)}
+   */
+  public Worker startWorker(Worker.Builder builder) {
+    Worker worker =
+        builder.heartbeatInterval(Duration.ofMillis(100)).shutdownTimeout(Duration.ZERO).start();
+    workers.add(worker);
+    return worker;
+  }
+
+  /** Returns a clock that shows the node's time in UTC, for the application under test. */
+  public Clock clock() {
+    return new TestNodeClock(this::now, ZoneOffset.UTC);
   }
 
   /** Returns the receiver that records the calls of jobs. */
   public CallReceiver receiver() {
-    return running().receiver;
+    return running().receiver();
   }
 
   /** Returns the node's current time, which changes only when the test advances it. */
@@ -209,5 +270,10 @@ public final class ScheduledDbExtension
   public void reset() {
     client().send(ApiRequest.post("/test/reset").repeatable());
     receiver().reset();
+    storeSecrets();
+  }
+
+  private void storeSecrets() {
+    secrets.forEach((name, value) -> client().send(ApiRequest.put("/secrets", name).field("value", value)));
   }
 }

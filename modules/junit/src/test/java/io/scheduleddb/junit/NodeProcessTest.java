@@ -1,5 +1,6 @@
 package io.scheduleddb.junit;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,7 +28,7 @@ class NodeProcessTest {
   void startsTheProgramAndReadsWhereItListens() throws IOException {
     Path program =
         program("echo \"{\\\"url\\\":\\\"http://127.0.0.1:1/$*\\\"}\"; exec cat > /dev/null");
-    NodeProcess node = NodeProcess.start(program, Instant.parse("2027-03-01T00:00:00Z"));
+    NodeProcess node = NodeProcess.start(program, Instant.parse("2027-03-01T00:00:00Z"), List.of());
     assertEquals("http://127.0.0.1:1/dev --port 0 --now 2027-03-01T00:00:00Z", node.url());
     node.close();
   }
@@ -36,7 +37,7 @@ class NodeProcessTest {
   void reportsAReleaseWithoutTheDevCommand() throws IOException {
     Path program = program("exit 64");
     String message =
-        assertThrows(IllegalStateException.class, () -> NodeProcess.start(program, null))
+        assertThrows(IllegalStateException.class, () -> NodeProcess.start(program, null, List.of()))
             .getMessage();
     assertTrue(message.contains("has the dev command"), message);
   }
