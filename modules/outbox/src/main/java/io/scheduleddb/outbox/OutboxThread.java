@@ -1,0 +1,87 @@
+package io.scheduleddb.outbox;
+
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Empties the outbox in the background: whenever it is woken, and at a fixed interval. */
+final class OutboxThread {
+  /** How long closing waits for requests in flight. Their rows stay in the table afterward. */
+  private static final long CLOSE_TIMEOUT_MS = 2000;
+
+  private final Flush flush;
+  private final Duration interval;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final Thread thread = new Thread(this::run, "scheduled-db-outbox");
+  private volatile boolean isClosed;
+  private volatile @Nullable Exception failure;
+
+  @FunctionalInterface
+  interface Flush {
+    void run() throws SQLException;
+  }
+
+  OutboxThread(Flush flush, Duration interval) {
+    this.flush = flush;
+    this.interval = interval;
+  }
+
+  synchronized void start() {
+    if (thread.getState() == Thread.State.NEW) {
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  void wake() {
+    // After a failure, only the interval causes retries, so that commits don't multiply them.
+    if (failure == null && wakeUps.availablePermits() == 0) {
+      wakeUps.release();
+    }
+  }
+
+  Optional<Exception> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  private void run() {
+    try {
+      do {
+        flushOnce();
+        boolean unused = wakeUps.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS);
+      } while (!isClosed);
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void flushOnce() {
+    try {
+      flush.run();
+      if (failure != null) {
+        OutboxRelay.LOG.log(Level.INFO, "Sending the outbox works again");
+      }
+      failure = null;
+    } catch (SQLException | RuntimeException e) {
+      if (failure == null && !isClosed) {
+        OutboxRelay.LOG.log(Level.WARNING, "Sending the outbox failed and will be retried: " + e);
+      }
+      failure = e;
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    wakeUps.release();
+    try {
+      thread.join(CLOSE_TIMEOUT_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    thread.interrupt();
+  }
+}
