@@ -1,0 +1,66 @@
+package io.scheduleddb.spring;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.outbox.Outbox;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Adds metrics and a health indicator if the application has the libraries for them. */
+@Configuration(proxyBeanMethods = false)
+final class ActuatorConfiguration {
+  private static final String HEALTH_ENABLED = "management.health.scheduled-db.enabled";
+
+  @Bean
+  StarterHealth scheduledDbHealth(
+      ScheduledDbClient client,
+      EmbeddedWorker worker,
+      JobDeclarations declarations,
+      ObjectProvider<Outbox> outbox) {
+    return new StarterHealth(client, worker, declarations, outbox.getIfUnique());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
+  static final class Metrics {
+    @Bean
+    StarterMeters scheduledDbMeters(
+        ObjectProvider<MeterRegistry> registries, ObjectProvider<Outbox> outboxes) {
+      return new StarterMeters(registries, outboxes);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+  @ConditionalOnProperty(name = HEALTH_ENABLED, havingValue = "true", matchIfMissing = true)
+  static final class Boot3Health {
+    @Bean
+    org.springframework.boot.actuate.health.HealthIndicator scheduledDbHealthIndicator(
+        StarterHealth health) {
+      return () -> {
+        StarterHealth.Report report = health.check();
+        return org.springframework.boot.actuate.health.Health.status(report.status())
+            .withDetails(report.details())
+            .build();
+      };
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+  @ConditionalOnProperty(name = HEALTH_ENABLED, havingValue = "true", matchIfMissing = true)
+  static final class Boot4Health {
+    @Bean
+    HealthIndicator scheduledDbHealthIndicator(StarterHealth health) {
+      return () -> {
+        StarterHealth.Report report = health.check();
+        return Health.status(report.status()).withDetails(report.details()).build();
+      };
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.client.Worker;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs the annotated methods while the application context is running. It starts last and stops
+ * first, so the beans that the methods use outlive it. Starting never waits for the cluster.
+ */
+final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle {
+  private static final Log LOG = LogFactory.getLog(EmbeddedWorker.class);
+  private static final long FIRST_PAUSE_MS = 500;
+  private static final long LONGEST_PAUSE_MS = 30_000;
+
+  private final ConfigurableListableBeanFactory beans;
+  private final ScheduledDbClient client;
+  private final ApplicationQueue queue;
+  private final JobDeclarations declarations;
+  private final ScheduledDbProperties.WorkerProperties properties;
+  private final Map<String, WorkHandler> handlers = new TreeMap<>();
+  private volatile @Nullable Worker worker;
+  private volatile @Nullable Thread synchronizer;
+
+  EmbeddedWorker(
+      ConfigurableListableBeanFactory beans,
+      ScheduledDbClient client,
+      ApplicationQueue queue,
+      JobDeclarations declarations,
+      ScheduledDbProperties.WorkerProperties properties) {
+    this.beans = beans;
+    this.client = client;
+    this.queue = queue;
+    this.declarations = declarations;
+    this.properties = properties;
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    JobMethods methods = JobMethods.find(beans, queue);
+    beans
+        .getBeanProvider(ScheduledJobCustomizer.class)
+        .orderedStream()
+        .forEach(customizer -> methods.jobs().forEach(customizer::customize));
+    declarations.declare(properties.enabled() ? methods.jobs() : Map.of());
+    handlers.putAll(methods.handlers());
+    beans.getBeanProvider(HandlerDecorator.class).forEach(each -> handlers.replaceAll(each::decorate));
+  }
+
+  @Override
+  public void start() {
+    if (!properties.enabled()) {
+      return;
+    }
+    if (!handlers.isEmpty()) {
+      Worker.Builder builder =
+          client
+              .worker(queue.name())
+              .concurrency(properties.concurrency())
+              .heartbeatInterval(properties.heartbeatInterval())
+              .shutdownTimeout(properties.shutdownTimeout());
+      handlers.forEach(builder::handle);
+      worker = builder.start();
+      LOG.info("Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
+    }
+    Thread thread = new Thread(this::synchronizeUntilDone, "scheduled-db-declarations");
+    thread.setDaemon(true);
+    synchronizer = thread;
+    thread.start();
+  }
+
+  private void synchronizeUntilDone() {
+    String logged = "";
+    for (long pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
+      try {
+        declarations.synchronize();
+        return;
+      } catch (RuntimeException e) {
+        if (!logged.equals(e.getClass().getName()) && !Thread.currentThread().isInterrupted()) {
+          logged = e.getClass().getName();
+          LOG.warn("Storing the scheduled jobs failed and will be retried: " + e.getMessage());
+        }
+      }
+      try {
+        Thread.sleep(pause);
+      } catch (InterruptedException stopped) {
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void stop() {
+    Thread thread = synchronizer;
+    Worker running = worker;
+    if (thread != null) {
+      thread.interrupt();
+    }
+    if (running != null) {
+      running.close();
+    }
+    worker = null;
+    synchronizer = null;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return synchronizer != null;
+  }
+
+  /** Returns the worker, or empty if the application runs no handlers. */
+  Optional<Worker> worker() {
+    return Optional.ofNullable(worker);
+  }
+}

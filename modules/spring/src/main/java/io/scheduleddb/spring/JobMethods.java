@@ -1,0 +1,116 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.WorkHandler;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanInitializationException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The annotated methods of all beans. They are found from the beans' types, so lazy beans are
+ * included without being created.
+ */
+final class JobMethods {
+  private final ConfigurableListableBeanFactory beans;
+  private final ApplicationQueue queue;
+  private final Map<String, WorkHandler> handlers = new TreeMap<>();
+  private final Map<String, NewJob> jobs = new TreeMap<>();
+
+  private JobMethods(ConfigurableListableBeanFactory beans, ApplicationQueue queue) {
+    this.beans = beans;
+    this.queue = queue;
+  }
+
+  /** Finds and validates the methods. Throws if an annotation or a signature is invalid. */
+  static JobMethods find(ConfigurableListableBeanFactory beans, ApplicationQueue queue) {
+    JobMethods methods = new JobMethods(beans, queue);
+    for (String name : beans.getBeanNamesForType(Object.class)) {
+      // A scoped bean is found through its proxy.
+      Class<?> type =
+          ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
+      if (type != null
+          && AnnotationUtils.isCandidateClass(type, List.of(ScheduledJob.class, JobHandler.class))) {
+        methods.addBean(name, ClassUtils.getUserClass(type));
+      }
+    }
+    return methods;
+  }
+
+  /** Returns the handlers by name. That of a scheduled method is named after its job. */
+  Map<String, WorkHandler> handlers() {
+    return handlers;
+  }
+
+  /** Returns the jobs of the scheduled methods by ID. */
+  Map<String, NewJob> jobs() {
+    return jobs;
+  }
+
+  private void addBean(String bean, Class<?> type) {
+    forEach(
+        type,
+        JobHandler.class,
+        (method, annotation) ->
+            add(
+                ApplicationQueue.checked("the name", resolve(annotation.value())),
+                handler(bean, type, method, /* allowsPayload= */ true)));
+    forEach(
+        type,
+        ScheduledJob.class,
+        (method, annotation) -> {
+          ScheduledJobAttributes attributes = new ScheduledJobAttributes(annotation, this::resolve);
+          String id = attributes.id(queue.name() + "." + type.getSimpleName() + "." + method.getName());
+          attributes.job().ifPresent(job -> {
+            add(id, handler(bean, type, method, /* allowsPayload= */ false));
+            jobs.put(id, job.id(id).queue(queue.name()).handler(id));
+          });
+        });
+  }
+
+  private static <A extends Annotation> void forEach(
+      Class<?> type, Class<A> annotation, BiConsumer<Method, A> action) {
+    MethodIntrospector.MetadataLookup<A> lookup =
+        method -> AnnotatedElementUtils.findMergedAnnotation(method, annotation);
+    MethodIntrospector.selectMethods(type, lookup)
+        .forEach((method, found) -> {
+          try {
+            action.accept(method, found);
+          } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new BeanInitializationException(
+                "Invalid @%s on %s.%s: %s"
+                    .formatted(annotation.getSimpleName(), type.getName(), method.getName(), e.getMessage()));
+          }
+        });
+  }
+
+  private WorkHandler handler(String bean, Class<?> type, Method method, boolean allowsPayload) {
+    // Fails now if a proxy hides the method, for example because it is private.
+    AopUtils.selectInvocableMethod(method, beans.getType(bean));
+    return new MethodHandler(() -> beans.getBean(bean), type, method, allowsPayload);
+  }
+
+  private void add(String name, WorkHandler handler) {
+    WorkHandler other = handlers.putIfAbsent(name, handler);
+    if (other != null) {
+      throw new IllegalArgumentException("the name \"" + name + "\" is also used by " + other);
+    }
+  }
+
+  private String resolve(String attribute) {
+    return Objects.toString(new EmbeddedValueResolver(beans).resolveStringValue(attribute), "").strip();
+  }
+}

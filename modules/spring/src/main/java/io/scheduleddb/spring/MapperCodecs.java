@@ -1,0 +1,67 @@
+package io.scheduleddb.spring;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.scheduleddb.client.PayloadCodec;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Adapts the application's JSON mapper: Jackson 3 in Spring Boot 4, and Jackson 2 in Spring Boot 3.
+ * Each adapter is a separate class, so that it is loaded only if its library is present.
+ */
+final class MapperCodecs {
+  private MapperCodecs() {}
+
+  static PayloadCodec find(BeanFactory beans) {
+    PayloadCodec codec = null;
+    if (isPresent("tools.jackson.databind.json.JsonMapper")) {
+      codec = Jackson3.find(beans);
+    }
+    if (codec == null && isPresent("com.fasterxml.jackson.databind.ObjectMapper")) {
+      codec = Jackson2.find(beans);
+    }
+    return codec == null ? PayloadCodec.plain() : codec;
+  }
+
+  private static boolean isPresent(String className) {
+    return ClassUtils.isPresent(className, MapperCodecs.class.getClassLoader());
+  }
+
+  private record Jackson3(JsonMapper mapper) implements PayloadCodec {
+    static @Nullable PayloadCodec find(BeanFactory beans) {
+      JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfUnique();
+      return mapper == null ? null : new Jackson3(mapper);
+    }
+
+    @Override
+    public String toJson(Object value) {
+      return mapper.writeValueAsString(value);
+    }
+
+    @Override
+    public @Nullable Object fromJson(String json, Type type) {
+      return mapper.readValue(json, mapper.constructType(type));
+    }
+  }
+
+  private record Jackson2(ObjectMapper mapper) implements PayloadCodec {
+    static @Nullable PayloadCodec find(BeanFactory beans) {
+      ObjectMapper mapper = beans.getBeanProvider(ObjectMapper.class).getIfUnique();
+      return mapper == null ? null : new Jackson2(mapper);
+    }
+
+    @Override
+    public String toJson(Object value) throws IOException {
+      return mapper.writeValueAsString(value);
+    }
+
+    @Override
+    public @Nullable Object fromJson(String json, Type type) throws IOException {
+      return mapper.readValue(json, mapper.constructType(type));
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.WorkHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ReflectionUtils;
+
+/** Calls an annotated method through its bean's proxy, so that transactions and other advice apply. */
+final class MethodHandler implements WorkHandler {
+  private final Supplier<Object> bean;
+  private final Method method;
+  private final Class<?> beanClass;
+
+  /**
+   * Checks the method's signature.
+   *
+   * @param beanClass the bean's class without proxies, which resolves generic parameter types
+   */
+  MethodHandler(Supplier<Object> bean, Class<?> beanClass, Method method, boolean allowsPayload) {
+    this.bean = bean;
+    this.beanClass = beanClass;
+    this.method = method;
+    long payloads =
+        Arrays.stream(method.getParameterTypes()).filter(type -> type != JobContext.class).count();
+    if (payloads > (allowsPayload ? 1 : 0)) {
+      throw new IllegalArgumentException(
+          allowsPayload
+              ? "the method can have one parameter for the payload, and a JobContext"
+              : "the method can have no parameter other than a JobContext");
+    }
+    if (endsAfterReturning(method)) {
+      throw new IllegalArgumentException(
+          "the method must finish its work before it returns, or return a Future; otherwise the"
+              + " job would be recorded as completed too early");
+    }
+  }
+
+  private static boolean endsAfterReturning(Method method) {
+    Class<?> returned = method.getReturnType();
+    if (Future.class.isAssignableFrom(returned) || CompletionStage.class.isAssignableFrom(returned)) {
+      return false;
+    }
+    return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class)
+        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null
+        || Arrays.stream(method.getParameterTypes())
+            .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));
+  }
+
+  @Override
+  public void handle(JobContext job) throws Exception {
+    Object target = bean.get();
+    Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+    ReflectionUtils.makeAccessible(invocable);
+    Object[] arguments =
+        Arrays.stream(method.getGenericParameterTypes()).map(type -> argument(type, job)).toArray();
+    try {
+      Object result = awaited(invocable.invoke(target, arguments));
+      if (result != null) {
+        job.result(result);
+      }
+    } catch (InvocationTargetException | ExecutionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    }
+  }
+
+  private Object argument(Type type, JobContext job) {
+    if (type == JobContext.class) {
+      return job;
+    }
+    Object payload = job.payload(GenericTypeResolver.resolveType(type, beanClass));
+    if (payload == null) {
+      throw new JobFailedException("the job has no payload; expected a " + type.getTypeName());
+    }
+    return payload;
+  }
+
+  private static @Nullable Object awaited(@Nullable Object returned)
+      throws InterruptedException, ExecutionException {
+    Object value = returned instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : returned;
+    if (!(value instanceof Future<?> future)) {
+      return value;
+    }
+    try {
+      return future.get();
+    } catch (InterruptedException e) {
+      future.cancel(true);
+      throw e;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return beanClass.getName() + "." + method.getName();
+  }
+}

@@ -1,0 +1,74 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.PayloadCodec;
+import io.scheduleddb.client.ScheduledDbClient;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+
+/** Configures the client and the embedded worker from the {@code scheduled-db} properties. */
+@AutoConfiguration
+@ConditionalOnProperty(name = "scheduled-db.enabled", havingValue = "true", matchIfMissing = true)
+@EnableConfigurationProperties(ScheduledDbProperties.class)
+@Import({OutboxConfiguration.class, ActuatorConfiguration.class})
+public final class ScheduledDbAutoConfiguration {
+  ScheduledDbAutoConfiguration() {}
+
+  @Bean
+  @ConditionalOnMissingBean
+  ScheduledDbClient scheduledDbClient(
+      ScheduledDbProperties properties, ObjectProvider<PayloadCodec> codec, BeanFactory beans) {
+    if (properties.url().isEmpty()) {
+      throw new IllegalStateException(
+          "scheduled-db.url is not set; set it to a URL such as http://localhost:8080, or set"
+              + " scheduled-db.enabled=false");
+    }
+    ScheduledDbClient.Builder builder =
+        ScheduledDbClient.builder(properties.url().toArray(String[]::new))
+            .namespace(properties.namespace())
+            .timeLimit(properties.timeLimit())
+            .payloadCodec(codec.getIfAvailable(() -> MapperCodecs.find(beans)));
+    String apiKey = properties.apiKey();
+    if (apiKey != null && !apiKey.isBlank()) {
+      builder.apiKey(apiKey);
+    }
+    if (properties.trust() != null) {
+      builder.trust(properties.trust());
+    }
+    return builder.build();
+  }
+
+  @Bean
+  ApplicationQueue scheduledDbQueue(
+      ScheduledDbProperties properties, Environment environment, BeanFactory beans) {
+    return ApplicationQueue.of(properties.queue(), environment, beans);
+  }
+
+  @Bean
+  JobDeclarations scheduledDbDeclarations(ScheduledDbClient client, ApplicationQueue queue) {
+    return new JobDeclarations(client, queue);
+  }
+
+  @Bean
+  EmbeddedWorker scheduledDbWorker(
+      ConfigurableListableBeanFactory beans,
+      ScheduledDbClient client,
+      ApplicationQueue queue,
+      JobDeclarations declarations,
+      ScheduledDbProperties properties) {
+    return new EmbeddedWorker(beans, client, queue, declarations, properties.worker());
+  }
+
+  @Bean
+  ScheduledDbJobs scheduledDbJobs(
+      ScheduledDbClient client, ApplicationQueue queue, ObjectProvider<TransactionalOutbox> outbox) {
+    return new ScheduledDbJobs(client, queue, outbox.getIfAvailable());
+  }
+}

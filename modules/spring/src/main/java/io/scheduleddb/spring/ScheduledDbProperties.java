@@ -1,0 +1,39 @@
+package io.scheduleddb.spring;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/** The starter's properties. {@code spring-configuration-metadata.json} describes each of them. */
+@ConfigurationProperties("scheduled-db")
+record ScheduledDbProperties(
+    @DefaultValue List<String> url,
+    @Nullable String apiKey,
+    @DefaultValue("default") String namespace,
+    @Nullable Path trust,
+    @DefaultValue("10s") Duration timeLimit,
+    @Nullable String queue,
+    @DefaultValue WorkerProperties worker,
+    @DefaultValue OutboxProperties outbox) {
+
+  record WorkerProperties(
+      @DefaultValue("true") boolean enabled,
+      @DefaultValue("10") int concurrency,
+      @DefaultValue("5s") Duration heartbeatInterval,
+      @DefaultValue("20s") Duration shutdownTimeout) {}
+
+  record OutboxProperties(
+      @DefaultValue("false") boolean enabled,
+      @DefaultValue("scheduled_db_outbox") String table,
+      @DefaultValue("false") boolean createTable,
+      @DefaultValue("1s") Duration pollInterval) {}
+
+  /** Omits the API key. */
+  @Override
+  public String toString() {
+    return "ScheduledDbProperties[url=" + url + "]";
+  }
+}

@@ -1,0 +1,46 @@
+package io.scheduleddb.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs a bean's method on a schedule, on one instance of the application at a time. The method has
+ * no parameter, or one of type {@link io.scheduleddb.client.JobContext}. An exception fails the
+ * attempt, which is then retried.
+ *
+ * <p>Set exactly one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. The value {@code
+ * "-"} disables the method. All attributes can contain property placeholders. Durations are written
+ * as in Spring Boot's properties, such as {@code 30s} or {@code PT1H}; a plain number means
+ * milliseconds.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface ScheduledJob {
+  /**
+   * The job's ID. The default is {@code queue.Class.method}, so set it if the job and its history
+   * should survive a rename.
+   */
+  String id() default "";
+
+  /** A cron expression with six fields, as in Spring's {@code @Scheduled}. */
+  String cron() default "";
+
+  /** The time zone of {@link #cron}. The default is the JVM's time zone. */
+  String zone() default "";
+
+  /** The time between the starts of executions, at least one second. */
+  String fixedRate() default "";
+
+  /** The time from the end of one execution to the start of the next, at least one second. */
+  String fixedDelay() default "";
+
+  /** The longest time that one attempt may take, up to 30 days. The default is one hour. */
+  String workTimeout() default "";
+
+  /** The maximum number of attempts per execution. The default is the server's retry policy. */
+  String maxAttempts() default "";
+}

@@ -1,0 +1,95 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.RetryPolicy;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.StringUtils;
+
+/** Validates the attributes of a {@link ScheduledJob} and converts them to a job. */
+final class ScheduledJobAttributes {
+  /** Every interval counts from this Monday, so that no restart or deployment can shift it. */
+  private static final String ANCHOR = "2024-01-01T00:00:00Z";
+
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+
+  private final ScheduledJob annotation;
+  private final UnaryOperator<String> placeholders;
+
+  ScheduledJobAttributes(ScheduledJob annotation, UnaryOperator<String> placeholders) {
+    this.annotation = annotation;
+    this.placeholders = placeholders;
+  }
+
+  String id(String defaultId) {
+    String id = placeholders.apply(annotation.id());
+    return ApplicationQueue.checked("id", id.isEmpty() ? defaultId : id);
+  }
+
+  /** Returns the job, or empty if the method is disabled. */
+  Optional<NewJob> job() {
+    String cron = placeholders.apply(annotation.cron());
+    String fixedRate = placeholders.apply(annotation.fixedRate());
+    String fixedDelay = placeholders.apply(annotation.fixedDelay());
+    String zone = placeholders.apply(annotation.zone());
+    List<String> schedules = Stream.of(cron, fixedRate, fixedDelay).filter(each -> !each.isEmpty()).toList();
+    if (schedules.size() != 1) {
+      throw new IllegalArgumentException(
+          "exactly one of cron, fixedRate and fixedDelay must be set, but found " + schedules);
+    }
+    if (schedules.get(0).equals("-")) {
+      return Optional.empty();
+    }
+    if (!cron.isEmpty()) {
+      return Optional.of(withLimits(cron(cron, zone)));
+    }
+    return Optional.of(
+        withLimits(
+            fixedRate.isEmpty()
+                ? NewJob.fixedDelay(duration("fixedDelay", fixedDelay))
+                : NewJob.every(duration("fixedRate", fixedRate)).set("anchor", ANCHOR)));
+  }
+
+  private static NewJob cron(String expression, String zone) {
+    // Parsing reports a mistake at startup, even while the cluster is unreachable.
+    CronExpression.parse(expression);
+    ZoneId zoneId =
+        zone.isEmpty() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
+    return NewJob.cron(expression, zoneId.normalized()).set("cron_dialect", "spring");
+  }
+
+  private NewJob withLimits(NewJob job) {
+    String workTimeout = placeholders.apply(annotation.workTimeout());
+    if (!workTimeout.isEmpty()) {
+      job.workTimeout(duration("workTimeout", workTimeout));
+    }
+    String maxAttempts = placeholders.apply(annotation.maxAttempts());
+    if (!maxAttempts.isEmpty()) {
+      if (!maxAttempts.matches("[1-9]\\d?|100")) {
+        throw new IllegalArgumentException(
+            "maxAttempts is \"" + maxAttempts + "\"; expected a number from 1 to 100");
+      }
+      job.retry(new RetryPolicy().maxAttempts(Integer.parseInt(maxAttempts)));
+    }
+    return job;
+  }
+
+  private static Duration duration(String attribute, String text) {
+    try {
+      Duration duration = DurationStyle.detectAndParse(text);
+      if (duration.compareTo(SHORTEST) >= 0) {
+        return duration;
+      }
+    } catch (IllegalArgumentException e) {
+      // Reported below.
+    }
+    throw new IllegalArgumentException(
+        attribute + " is \"" + text + "\"; expected at least one second, such as 30s, 5m or PT1H");
+  }
+}

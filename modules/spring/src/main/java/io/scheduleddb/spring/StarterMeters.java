@@ -1,0 +1,95 @@
+package io.scheduleddb.spring;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.outbox.Outbox;
+import io.scheduleddb.outbox.OutboxStatus;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/** Publishes the meters of the handlers and the outbox, if the application has a registry. */
+final class StarterMeters implements HandlerDecorator, SmartInitializingSingleton {
+  private final ObjectProvider<MeterRegistry> registries;
+  private final ObjectProvider<Outbox> outboxes;
+  private final AtomicInteger running = new AtomicInteger();
+
+  StarterMeters(ObjectProvider<MeterRegistry> registries, ObjectProvider<Outbox> outboxes) {
+    this.registries = registries;
+    this.outboxes = outboxes;
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    registries.ifUnique(registry -> {
+      Gauge.builder("scheduled.db.handlers.running", running, AtomicInteger::get)
+          .description("The handlers that are running")
+          .register(registry);
+      outboxes.ifUnique(outbox -> {
+        gauge("pending", outbox, OutboxStatus::pending)
+            .description("The operations that have not been sent")
+            .register(registry);
+        gauge("rejected", outbox, OutboxStatus::rejected)
+            .description("The operations that the server rejected")
+            .register(registry);
+        gauge("age", outbox, status -> status.oldestPending().toMillis() / 1e3)
+            .description("The age of the oldest operation that has not been sent")
+            .baseUnit("seconds")
+            .register(registry);
+      });
+    });
+  }
+
+  private static Gauge.Builder<Outbox> gauge(
+      String name, Outbox outbox, ToDoubleFunction<OutboxStatus> value) {
+    return Gauge.builder(
+        "scheduled.db.outbox." + name,
+        outbox,
+        source -> {
+          try {
+            return value.applyAsDouble(source.status());
+          } catch (SQLException unavailable) {
+            return Double.NaN;
+          }
+        });
+  }
+
+  @Override
+  public WorkHandler decorate(String name, WorkHandler handler) {
+    MeterRegistry registry = registries.getIfUnique();
+    if (registry == null) {
+      return handler;
+    }
+    Timer completed = timer(registry, name, "completed");
+    Timer failed = timer(registry, name, "failed");
+    Timer stopped = timer(registry, name, "stopped");
+    return job -> {
+      long start = System.nanoTime();
+      boolean isCompleted = false;
+      running.incrementAndGet();
+      try {
+        handler.handle(job);
+        isCompleted = true;
+      } finally {
+        running.decrementAndGet();
+        Timer failure = job.stopReason().isPresent() ? stopped : failed;
+        (isCompleted ? completed : failure).record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+      }
+    };
+  }
+
+  private static Timer timer(MeterRegistry registry, String handler, String outcome) {
+    return Timer.builder("scheduled.db.handler")
+        .description("The attempts that this instance has run")
+        .tags("handler", handler, "outcome", outcome)
+        .register(registry);
+  }
+}
