@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 
 /// Runs a benchmark and prints the result. The arguments are
-/// `creates|batches|deliveries|lateness|recurring|fairness|compare|courier|chart|all` and `[--name
-/// number ...]`. [CourierBenchmark] uses the additional command `sink`.
+/// `creates|client|batches|deliveries|lateness|recurring|fairness|compare|courier|chart|all` and
+/// `[--name number ...]`. [CourierBenchmark] uses the additional command `sink`.
 public final class BenchMain {
   private static final List<String> NODE =
       List.of("creates", "batches", "deliveries", "lateness", "recurring");
@@ -34,6 +34,7 @@ public final class BenchMain {
     BenchScenarios scenarios = new BenchScenarios(options);
     return switch (scenario) {
       case "creates" -> scenarios.creates().toString();
+      case "client" -> new ClientCreatesScenario(options).measure();
       case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
       case "lateness" -> scenarios.lateness().toString();

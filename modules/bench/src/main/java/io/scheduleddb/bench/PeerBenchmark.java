@@ -1,5 +1,6 @@
 package io.scheduleddb.bench;
 
+import io.scheduleddb.testkit.cluster.PostgresServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

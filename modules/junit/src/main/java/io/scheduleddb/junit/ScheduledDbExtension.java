@@ -1,21 +1,21 @@
 package io.scheduleddb.junit;
 
-import java.util.Map;
-import java.util.HashMap;
-import io.scheduleddb.client.PayloadCodec;
-import io.scheduleddb.client.Worker;
-import java.time.Clock;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Locale;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.Worker;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -68,7 +68,11 @@ public final class ScheduledDbExtension
   /** Whether an application may have been configured with the node's URL. */
   private volatile boolean isUrlKnown;
 
-  private ScheduledDbExtension(@Nullable Instant start, List<String> flags, Map<String, String> secrets, PayloadCodec codec) {
+  private ScheduledDbExtension(
+      @Nullable Instant start,
+      List<String> flags,
+      Map<String, String> secrets,
+      PayloadCodec codec) {
     this.secrets = secrets;
     this.start = start;
     this.flags = flags;
@@ -274,6 +278,7 @@ public final class ScheduledDbExtension
   }
 
   private void storeSecrets() {
-    secrets.forEach((name, value) -> client().send(ApiRequest.put("/secrets", name).field("value", value)));
+    secrets.forEach(
+        (name, value) -> client().send(ApiRequest.put("/secrets", name).field("value", value)));
   }
 }

@@ -34,7 +34,8 @@ class BinaryCompatibilityTest {
 
   @Test
   void theLibrariesStillHaveTheApiOfRelease1() throws Exception {
-    List<String> missing = new ArrayList<>(Files.readAllLines(Path.of("src/test/resources/api-1.0.txt")));
+    List<String> missing =
+        new ArrayList<>(Files.readAllLines(Path.of("src/test/resources/api-1.0.txt")));
     assertTrue(missing.size() > 400, "recorded facts: " + missing.size());
     missing.removeAll(PublicApiListing.ofLibraries());
     assertEquals(List.of(), missing);
@@ -48,6 +49,8 @@ class BinaryCompatibilityTest {
   }
 
   private static List<String> facts(Class<?> type) {
-    return PublicApiListing.of(type).stream().map(fact -> fact.substring(fact.indexOf(' '))).toList();
+    return PublicApiListing.of(type).stream()
+        .map(fact -> fact.substring(fact.indexOf(' ')))
+        .toList();
   }
 }

@@ -34,8 +34,7 @@ final class PublicApiListing {
 
   static SortedSet<String> ofLibraries() throws Exception {
     SortedSet<String> facts = new TreeSet<>();
-    for (Class<?> entry :
-        List.of(ScheduledDbClient.class, ScheduledDbExtension.class)) {
+    for (Class<?> entry : List.of(ScheduledDbClient.class, ScheduledDbExtension.class)) {
       for (String name : classNames(entry)) {
         Class<?> type = Class.forName(name, false, entry.getClassLoader());
         if (isVisible(type)) {
@@ -50,7 +49,8 @@ final class PublicApiListing {
     Path location = Path.of(entry.getProtectionDomain().getCodeSource().getLocation().toURI());
     String folder = entry.getPackageName().replace('.', '/');
     try (FileSystem jar = Files.isDirectory(location) ? null : FileSystems.newFileSystem(location);
-        Stream<Path> files = Files.list(jar == null ? location.resolve(folder) : jar.getPath(folder))) {
+        Stream<Path> files =
+            Files.list(jar == null ? location.resolve(folder) : jar.getPath(folder))) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith(".class"))
@@ -68,7 +68,9 @@ final class PublicApiListing {
     List<String> facts = new ArrayList<>();
     facts.add(type.isInterface() ? "is an interface" : "is a class");
     supertypes(type).forEach(each -> facts.add("is a " + each.getName()));
-    if (!Modifier.isFinal(type.getModifiers()) && !type.isSealed() && (type.isInterface() || type.getConstructors().length > 0)) {
+    if (!Modifier.isFinal(type.getModifiers())
+        && !type.isSealed()
+        && (type.isInterface() || type.getConstructors().length > 0)) {
       // A new abstract method changes this line, because it breaks existing implementations.
       facts.add(
           "is implemented by "
@@ -79,12 +81,15 @@ final class PublicApiListing {
                   .toList());
     }
     Stream.of(type.getConstructors()).forEach(each -> facts.add("new" + parameters(each)));
-    Stream.of(type.getMethods()).filter(PublicApiListing::isOurs).forEach(each -> facts.add(signature(each)));
+    Stream.of(type.getMethods())
+        .filter(PublicApiListing::isOurs)
+        .forEach(each -> facts.add(signature(each)));
     for (Field field : type.getFields()) {
       facts.add(modifier(field) + field.getName() + " " + field.getType().getTypeName());
     }
     return facts.stream()
-        .map(fact -> (type.getName() + " " + fact).replaceAll("io\\.scheduleddb\\.|java\\.lang\\.", ""))
+        .map(fact ->
+            (type.getName() + " " + fact).replaceAll("io\\.scheduleddb\\.|java\\.lang\\.", ""))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -96,11 +101,18 @@ final class PublicApiListing {
   private static Stream<Class<?>> supertypes(Class<?> type) {
     return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
         .filter(each -> each != Object.class)
-        .flatMap(each -> Stream.concat(Stream.of(each), each.getName().startsWith("io.scheduleddb.") ? supertypes(each) : Stream.empty()));
+        .flatMap(each ->
+            Stream.concat(
+                Stream.of(each),
+                each.getName().startsWith("io.scheduleddb.") ? supertypes(each) : Stream.empty()));
   }
 
   private static String signature(Method method) {
-    return modifier(method) + method.getName() + parameters(method) + " " + method.getReturnType().getTypeName();
+    return modifier(method)
+        + method.getName()
+        + parameters(method)
+        + " "
+        + method.getReturnType().getTypeName();
   }
 
   private static String modifier(Member member) {

@@ -182,11 +182,15 @@ public final class Outbox implements AutoCloseable {
       this.dataSource = dataSource;
     }
 
-    /** Sets the table's name, optionally with a schema. The default is {@code scheduled_db_outbox}. */
+    /**
+     * Sets the table's name, optionally with a schema. The default is {@code scheduled_db_outbox}.
+     */
     public Builder table(String name) {
       if (!TABLE.matcher(name).matches()) {
         throw new IllegalArgumentException(
-            "invalid table \"" + name + "\": expected letters, digits and underscores, optionally after a schema and a dot");
+            "invalid table \""
+                + name
+                + "\": expected letters, digits and underscores, optionally after a schema and a dot");
       }
       table = name;
       return this;
@@ -195,7 +199,8 @@ public final class Outbox implements AutoCloseable {
     /** Sets how often the thread looks for rows. The default is one second. */
     public Builder pollInterval(Duration interval) {
       if (interval.toMillis() < 1) {
-        throw new IllegalArgumentException("the poll interval must be at least 1 ms, but is " + interval);
+        throw new IllegalArgumentException(
+            "the poll interval must be at least 1 ms, but is " + interval);
       }
       pollInterval = interval;
       return this;

@@ -19,10 +19,27 @@ final class OutboxJobs {
   /** The fields that a placeholder drops, because they schedule the job or make it recurring. */
   private static final List<String> SCHEDULE_FIELDS =
       List.of(
-          "type", "delay", "cron_expression", "cron_dialect", "interval", "rrule", "anchor",
-          "fixed_delay", "after", "after_outcome", "manual", "time_zone", "dst_gap", "dst_overlap",
-          "start_date", "last_date", "max_occurrences", "exclude", "exclude_calendars",
-          "overlap_policy", "pause_after_failures");
+          "type",
+          "delay",
+          "cron_expression",
+          "cron_dialect",
+          "interval",
+          "rrule",
+          "anchor",
+          "fixed_delay",
+          "after",
+          "after_outcome",
+          "manual",
+          "time_zone",
+          "dst_gap",
+          "dst_overlap",
+          "start_date",
+          "last_date",
+          "max_occurrences",
+          "exclude",
+          "exclude_calendars",
+          "overlap_policy",
+          "pause_after_failures");
 
   private static final Duration PLACEHOLDER_DELAY = Duration.ofDays(3650);
 
@@ -45,7 +62,9 @@ final class OutboxJobs {
     NewJob copy = NewJob.fromJson(job);
     copy.id(job.value("id") == null ? UUID.randomUUID().toString() : checkedId(job.value("id")));
     // The delay of a dependent job counts from the end of its predecessors.
-    if (job.value("delay") != null && job.value("after") == null && job.value("timestamp") == null) {
+    if (job.value("delay") != null
+        && job.value("after") == null
+        && job.value("timestamp") == null) {
       Instant due = now.plus(delay(job.value("delay"))).plusNanos(999_999);
       copy.set("delay", null).set("timestamp", due.truncatedTo(ChronoUnit.MILLIS).toString());
     }
@@ -62,7 +81,9 @@ final class OutboxJobs {
       // Reported below.
     }
     throw new IllegalArgumentException(
-        "invalid delay \"" + value + "\": expected an ISO 8601 duration of zero or more, such as PT1H");
+        "invalid delay \""
+            + value
+            + "\": expected an ISO 8601 duration of zero or more, such as PT1H");
   }
 
   /**

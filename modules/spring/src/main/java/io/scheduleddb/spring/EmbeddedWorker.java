@@ -53,7 +53,9 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
         .forEach(customizer -> methods.jobs().forEach(customizer::customize));
     declarations.declare(properties.enabled() ? methods.jobs() : Map.of());
     handlers.putAll(methods.handlers());
-    beans.getBeanProvider(HandlerDecorator.class).forEach(each -> handlers.replaceAll(each::decorate));
+    beans
+        .getBeanProvider(HandlerDecorator.class)
+        .forEach(each -> handlers.replaceAll(each::decorate));
   }
 
   @Override
@@ -70,7 +72,8 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
               .shutdownTimeout(properties.shutdownTimeout());
       handlers.forEach(builder::handle);
       worker = builder.start();
-      LOG.info("Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
+      LOG.info(
+          "Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
     }
     Thread thread = new Thread(this::synchronizeUntilDone, "scheduled-db-declarations");
     thread.setDaemon(true);

@@ -65,8 +65,7 @@ public final class JobDeclarations {
   }
 
   private static String digest(Object json) {
-    return DigestUtils.md5DigestAsHex(
-        sorted(json).toString().getBytes(StandardCharsets.UTF_8));
+    return DigestUtils.md5DigestAsHex(sorted(json).toString().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Sorts the fields of objects, because the order of a map can differ between JVMs. */
@@ -98,7 +97,10 @@ public final class JobDeclarations {
         store(id, declaration).ifPresent(problem -> problems.put(id, problem)));
     List<String> obsolete = obsolete();
     if (!obsolete.isEmpty() && !obsolete.equals(state.obsolete)) {
-      LOG.warn("No method declares the jobs " + obsolete + ". Delete them when no older instance is running");
+      LOG.warn(
+          "No method declares the jobs "
+              + obsolete
+              + ". Delete them when no older instance is running");
     }
     state = new State(problems.isEmpty(), problems, obsolete);
     if (!problems.isEmpty()) {
@@ -141,7 +143,9 @@ public final class JobDeclarations {
 
   private List<String> obsolete() {
     try {
-      return client.jobs().list(new JobFilter().label(OWNER, queue.name()))
+      return client
+          .jobs()
+          .list(new JobFilter().label(OWNER, queue.name()))
           .filter(job -> job.status() != JobStatus.CANCELLED)
           .map(Job::id)
           .filter(id -> !declarations.containsKey(id))

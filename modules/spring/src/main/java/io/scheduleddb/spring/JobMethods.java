@@ -41,9 +41,12 @@ final class JobMethods {
     for (String name : beans.getBeanNamesForType(Object.class)) {
       // A scoped bean is found through its proxy.
       Class<?> type =
-          ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
+          ScopedProxyUtils.isScopedTarget(name)
+              ? null
+              : AutoProxyUtils.determineTargetClass(beans, name);
       if (type != null
-          && AnnotationUtils.isCandidateClass(type, List.of(ScheduledJob.class, JobHandler.class))) {
+          && AnnotationUtils.isCandidateClass(
+              type, List.of(ScheduledJob.class, JobHandler.class))) {
         methods.addBean(name, ClassUtils.getUserClass(type));
       }
     }
@@ -73,11 +76,14 @@ final class JobMethods {
         ScheduledJob.class,
         (method, annotation) -> {
           ScheduledJobAttributes attributes = new ScheduledJobAttributes(annotation, this::resolve);
-          String id = attributes.id(queue.name() + "." + type.getSimpleName() + "." + method.getName());
-          attributes.job().ifPresent(job -> {
-            add(id, handler(bean, type, method, /* allowsPayload= */ false));
-            jobs.put(id, job.id(id).queue(queue.name()).handler(id));
-          });
+          String id =
+              attributes.id(queue.name() + "." + type.getSimpleName() + "." + method.getName());
+          attributes
+              .job()
+              .ifPresent(job -> {
+                add(id, handler(bean, type, method, /* allowsPayload= */ false));
+                jobs.put(id, job.id(id).queue(queue.name()).handler(id));
+              });
         });
   }
 
@@ -92,7 +98,11 @@ final class JobMethods {
           } catch (IllegalArgumentException | IllegalStateException e) {
             throw new BeanInitializationException(
                 "Invalid @%s on %s.%s: %s"
-                    .formatted(annotation.getSimpleName(), type.getName(), method.getName(), e.getMessage()));
+                    .formatted(
+                        annotation.getSimpleName(),
+                        type.getName(),
+                        method.getName(),
+                        e.getMessage()));
           }
         });
   }
@@ -111,6 +121,7 @@ final class JobMethods {
   }
 
   private String resolve(String attribute) {
-    return Objects.toString(new EmbeddedValueResolver(beans).resolveStringValue(attribute), "").strip();
+    return Objects.toString(new EmbeddedValueResolver(beans).resolveStringValue(attribute), "")
+        .strip();
   }
 }

@@ -19,7 +19,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
 
-/** Calls an annotated method through its bean's proxy, so that transactions and other advice apply. */
+/**
+ * Calls an annotated method through its bean's proxy, so that transactions and other advice apply.
+ */
 final class MethodHandler implements WorkHandler {
   private final Supplier<Object> bean;
   private final Method method;
@@ -51,7 +53,8 @@ final class MethodHandler implements WorkHandler {
 
   private static boolean endsAfterReturning(Method method) {
     Class<?> returned = method.getReturnType();
-    if (Future.class.isAssignableFrom(returned) || CompletionStage.class.isAssignableFrom(returned)) {
+    if (Future.class.isAssignableFrom(returned)
+        || CompletionStage.class.isAssignableFrom(returned)) {
       return false;
     }
     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
@@ -94,7 +97,8 @@ final class MethodHandler implements WorkHandler {
 
   private static @Nullable Object awaited(@Nullable Object returned)
       throws InterruptedException, ExecutionException {
-    Object value = returned instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : returned;
+    Object value =
+        returned instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : returned;
     if (!(value instanceof Future<?> future)) {
       return value;
     }

@@ -68,7 +68,9 @@ public final class ScheduledDbAutoConfiguration {
 
   @Bean
   ScheduledDbJobs scheduledDbJobs(
-      ScheduledDbClient client, ApplicationQueue queue, ObjectProvider<TransactionalOutbox> outbox) {
+      ScheduledDbClient client,
+      ApplicationQueue queue,
+      ObjectProvider<TransactionalOutbox> outbox) {
     return new ScheduledDbJobs(client, queue, outbox.getIfAvailable());
   }
 }

@@ -38,7 +38,8 @@ final class ScheduledJobAttributes {
     String fixedRate = placeholders.apply(annotation.fixedRate());
     String fixedDelay = placeholders.apply(annotation.fixedDelay());
     String zone = placeholders.apply(annotation.zone());
-    List<String> schedules = Stream.of(cron, fixedRate, fixedDelay).filter(each -> !each.isEmpty()).toList();
+    List<String> schedules =
+        Stream.of(cron, fixedRate, fixedDelay).filter(each -> !each.isEmpty()).toList();
     if (schedules.size() != 1) {
       throw new IllegalArgumentException(
           "exactly one of cron, fixedRate and fixedDelay must be set, but found " + schedules);

@@ -27,7 +27,10 @@ final class StarterHealth {
   record Report(String status, Map<String, Object> details) {}
 
   StarterHealth(
-      ScheduledDbClient client, EmbeddedWorker worker, JobDeclarations declarations, @Nullable Outbox outbox) {
+      ScheduledDbClient client,
+      EmbeddedWorker worker,
+      JobDeclarations declarations,
+      @Nullable Outbox outbox) {
     this.client = client;
     this.worker = worker;
     this.declarations = declarations;
@@ -39,7 +42,10 @@ final class StarterHealth {
     Map<String, Object> details = new LinkedHashMap<>();
     checkCluster(problems);
     worker.worker().ifPresent(running -> details.put("runningHandlers", running.running()));
-    worker.worker().flatMap(Worker::pollFailure).ifPresent(e -> problems.add("polling: " + e.getMessage()));
+    worker
+        .worker()
+        .flatMap(Worker::pollFailure)
+        .ifPresent(e -> problems.add("polling: " + e.getMessage()));
     JobDeclarations.State state = declarations.state();
     details.put("jobsSynchronized", state.isSynchronized());
     state.problems().forEach((id, problem) -> problems.add("job " + id + ": " + problem));
@@ -69,14 +75,18 @@ final class StarterHealth {
     }
   }
 
-  private static void checkOutbox(Outbox outbox, List<String> problems, Map<String, Object> details) {
+  private static void checkOutbox(
+      Outbox outbox, List<String> problems, Map<String, Object> details) {
     try {
       OutboxStatus status = outbox.status();
       details.put("outboxPending", status.pending());
       details.put("outboxRejected", status.rejected());
       outbox.failure().ifPresent(e -> problems.add("outbox: " + e.getMessage()));
-      outbox.rejected(1).forEach(row ->
-          problems.add("outbox row " + row.id() + " for job " + row.jobId() + ": " + row.problem()));
+      outbox
+          .rejected(1)
+          .forEach(row ->
+              problems.add(
+                  "outbox row " + row.id() + " for job " + row.jobId() + ": " + row.problem()));
     } catch (SQLException e) {
       problems.add("outbox: " + e.getMessage());
     }

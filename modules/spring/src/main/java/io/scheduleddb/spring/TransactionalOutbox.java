@@ -55,7 +55,8 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     return String.valueOf(jdbc.execute(checked));
   }
 
-  private String joined(Connection connection, ConnectionCallback<String> insert) throws SQLException {
+  private String joined(Connection connection, ConnectionCallback<String> insert)
+      throws SQLException {
     if (connection.getAutoCommit()) {
       throw new IllegalTransactionStateException(
           "the current transaction does not include the outbox's DataSource, so a rollback would"
@@ -66,7 +67,8 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     return id;
   }
 
-  private String committed(Connection connection, ConnectionCallback<String> insert) throws SQLException {
+  private String committed(Connection connection, ConnectionCallback<String> insert)
+      throws SQLException {
     String id = String.valueOf(insert.doInConnection(connection));
     // A pool without auto-commit would roll the row back when the connection is returned.
     if (!connection.getAutoCommit()) {

@@ -36,7 +36,7 @@ public final class PeerInstance {
   private static final int CONNECTIONS = 20;
 
   /// The schema that db-scheduler requires.
-  private static final String TABLE =
+  static final String TABLE =
       """
       CREATE TABLE IF NOT EXISTS scheduled_tasks (
         task_name text, task_instance text, task_data bytea, execution_time timestamptz,

@@ -1,8 +1,8 @@
-package io.scheduleddb.bench;
+package io.scheduleddb.testkit.cluster;
 
-import io.scheduleddb.testkit.cluster.NodePlace;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A PostgreSQL server with an empty database, on a free loopback port. Apart from
 /// `max_connections`, it uses the default settings.
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
   /// Debian's installation directory, with one subdirectory per version.
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
@@ -32,7 +32,7 @@ final class PostgresServer implements AutoCloseable {
   }
 
   /// Returns the directory of PostgreSQL's programs, or null if it isn't installed.
-  static @Nullable Path programs() throws IOException {
+  public static @Nullable Path programs() throws IOException {
     List<Path> folders = new ArrayList<>();
     for (String folder : System.getenv("PATH").split(File.pathSeparator)) {
       folders.add(Path.of(folder));
@@ -51,15 +51,23 @@ final class PostgresServer implements AutoCloseable {
         .orElse(null);
   }
 
-  static PostgresServer start(Path programs) throws IOException, InterruptedException {
-    Path data = Files.createTempDirectory("bench-postgres");
+  public static PostgresServer start(Path programs) throws IOException, InterruptedException {
+    Path data = Files.createTempDirectory("postgres");
     if (isRoot()) {
       Files.setOwner(
           data,
           data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
     }
     PostgresServer server = new PostgresServer(programs, data, NodePlace.freePort());
-    server.run("initdb", "-D", data.toString(), "-U", "bench", "--auth=trust", "--encoding=UTF8");
+    server.run(
+        "initdb",
+        "-D",
+        data.toString(),
+        "-U",
+        "bench",
+        "--auth=trust",
+        "--encoding=UTF8",
+        "--no-sync");
     String options = "-h 127.0.0.1 -p %d -k %s -c max_connections=300".formatted(server.port, data);
     String log = data.resolve("log").toString();
     server.run("pg_ctl", "start", "-w", "-D", data.toString(), "-l", log, "-o", options);
@@ -74,7 +82,7 @@ final class PostgresServer implements AutoCloseable {
     List<String> command = new ArrayList<>(isRoot() ? AS_NOBODY : List.of());
     command.add(programs.resolve(program).toString());
     command.addAll(List.of(arguments));
-    Path output = Files.createTempFile("bench-postgres", ".log");
+    Path output = Files.createTempFile("postgres", ".log");
     Process process =
         new ProcessBuilder(command)
             .directory(data.toFile())
@@ -87,13 +95,13 @@ final class PostgresServer implements AutoCloseable {
     Files.delete(output);
   }
 
-  String url() {
+  public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench";
   }
 
   /// Returns the IDs of the server's current processes. Processes that the server starts later
   /// inherit the cgroup of these processes.
-  List<Long> processes() throws IOException {
+  public List<Long> processes() throws IOException {
     long first = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
     List<Long> all = new ArrayList<>(List.of(first));
     ProcessHandle.of(first).stream()
@@ -106,8 +114,13 @@ final class PostgresServer implements AutoCloseable {
   public void close() {
     try {
       run("pg_ctl", "stop", "-w", "-m", "immediate", "-D", data.toString());
+      try (Stream<Path> files = Files.walk(data)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
     } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
+      throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
