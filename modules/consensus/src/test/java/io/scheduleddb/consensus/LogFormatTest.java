@@ -168,6 +168,10 @@ class LogFormatTest {
         newest =
             switch (value) {
               case Message inner -> Math.max(newest, since(inner, schema));
+              // One bit of this field, the scope `work`, is newer than the field.
+              case Integer bits
+                  when each.getKey().getFullName().endsWith("ApiKey.scopes") && (bits & 16) != 0 ->
+                  Math.max(newest, LogFormat.RELEASE_1_1);
               case EnumValueDescriptor constant ->
                   Math.max(
                       newest,
