@@ -146,6 +146,7 @@ final class Endpoints {
         // Identity providers redirect browsers here, with parameters that the page reads.
         Endpoint.free("/ui", Set.of(QueryParameters.ANY), DashboardEndpoints::index),
         Endpoint.free("/ui/{file}", DashboardEndpoints::file),
+        Endpoint.free("/ui/{folder}/{file}", DashboardEndpoints::file),
         Endpoint.free("/health", probes::health),
         Endpoint.free("/health/live", probes::live),
         Endpoint.free("/health/ready", probes::ready),

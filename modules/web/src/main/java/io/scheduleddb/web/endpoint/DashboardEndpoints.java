@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class DashboardEndpoints {
   private static final String FOLDER = "/META-INF/ui/";
   private static final String INDEX = "index.html";
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z.-]*\\.(html|css|js|svg)");
+  private static final Pattern NAME =
+      Pattern.compile("([a-z-]+/)?[a-z][a-z.-]*\\.(html|css|js|svg)");
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -83,9 +84,9 @@ public final class DashboardEndpoints {
     return folder ? respond(INDEX, exchange.request()) : redirect(exchange);
   }
 
-  /// `GET /ui/{file}`.
+  /// `GET /ui/{file}` and `GET /ui/{folder}/{file}`.
   public static ApiResponse file(ApiRequest exchange) {
-    return respond(exchange.rawId(), exchange.request());
+    return respond(String.join("/", exchange.names()), exchange.request());
   }
 
   private static ApiResponse respond(String name, ServerRequest request) {
