@@ -1,5 +1,8 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
@@ -73,6 +76,21 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public EarlyPurgeStore.Reader earlyPurge() {
     return new EarlyPurgeReader(store);
+  }
+
+  @Override
+  public StatisticsStore.Reader statistics() {
+    return new ExecutionReader(store);
+  }
+
+  @Override
+  public PastSpecStore.Reader pastSpecs() {
+    return new ExecutionReader(store);
+  }
+
+  @Override
+  public OpenExecutionStore openExecutions() {
+    return new ExecutionReader(store);
   }
 
   @Override

@@ -1,5 +1,9 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.storage.table.PastSpecTable;
+import io.scheduleddb.storage.table.RollupTable;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
@@ -73,6 +77,8 @@ final class SqliteWriter implements JobStore.Writer {
   private final StatusCountTable counts;
   private final UsageTable usage;
   private final HistoryRows history;
+  private final RollupTable rollups;
+  private final PastSpecTable pastSpecs;
   private final NamespaceTable namespaces;
   private final QueueWriter queues;
   private final Purge purge;
@@ -90,7 +96,9 @@ final class SqliteWriter implements JobStore.Writer {
     grants = new GrantTable(session);
     ledger = new LedgerTable(session);
     usage = new UsageTable(session);
-    history = new HistoryRows(session, usage);
+    rollups = new RollupTable(session);
+    pastSpecs = new PastSpecTable(session, usage);
+    history = new HistoryRows(session, usage, pastSpecs);
     redeliveries = new RedeliveryTable(session, history);
     keys = new IdempotencyKeyTable(session);
     calendars = new CalendarTable(session);
@@ -110,6 +118,7 @@ final class SqliteWriter implements JobStore.Writer {
   LogPosition commit() {
     counts.store();
     usage.store();
+    rollups.store();
     namespaces.store();
     meta.store();
     commits.time(session::commit);
@@ -132,6 +141,8 @@ final class SqliteWriter implements JobStore.Writer {
     namespaces.forget();
     counts.forget();
     usage.forget();
+    rollups.forget();
+    pastSpecs.forget();
     zones.forget();
     notices.forget();
     meta.forget();
@@ -163,6 +174,16 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public EarlyPurgeStore.Writer earlyPurge() {
     return earlyPurge;
+  }
+
+  @Override
+  public StatisticsStore.Writer statistics() {
+    return rollups;
+  }
+
+  @Override
+  public PastSpecStore.Writer pastSpecs() {
+    return pastSpecs;
   }
 
   @Override
@@ -264,6 +285,7 @@ final class SqliteWriter implements JobStore.Writer {
     recent.forget(job.number());
     slots.removeAll(job.number());
     queues.removeAll(job.number());
+    pastSpecs.removeAll(job.number());
     usage.removeJob(job.number());
     jobs.delete(job);
     counts.add(job.number(), job.status(), -1);

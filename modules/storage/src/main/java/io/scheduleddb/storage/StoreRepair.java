@@ -37,7 +37,7 @@ public final class StoreRepair {
       List.of(CheckedTables.CALENDAR, CheckedTables.NAMESPACE);
 
   private static final List<String> TABLES_BY_JOB =
-      List.of("job_label", "slot_entry", "turn", "job_calendar", "job_behind");
+      List.of("job_label", "slot_entry", "turn", "job_calendar", "job_behind", "past_spec");
 
   private static final String HALF_JOBS =
       """

@@ -28,7 +28,7 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
 
   /// Selects the entries that meet all of the conditions.
   ///
-  /// @param outcomes the accepted outcomes; never empty
+  /// @param outcomes the accepted outcomes
   /// @param jobs the accepted jobs; empty for any
   /// @param labels labels that the job must currently have
   /// @param queues the job must currently be in one of these; empty for any
@@ -42,13 +42,24 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
       Set<String> queues,
       @Nullable Instant from,
       @Nullable Instant to,
-      @Nullable NamespaceName namespace) {
+      @Nullable NamespaceName namespace,
+      ErrorFilter errors) {
     public Filter {
       outcomes = Set.copyOf(outcomes);
       jobs = Set.copyOf(jobs);
       labels = Map.copyOf(labels);
       queues = Set.copyOf(queues);
-      Invariant.check(!outcomes.isEmpty(), "no outcome asked for", labels);
+    }
+
+    /// Creates a filter that ignores errors.
+    public Filter(Set<Outcome> outcomes, Set<JobId> jobs, Map<String, String> labels, Set<String> queues,
+        @Nullable Instant from, @Nullable Instant to, @Nullable NamespaceName namespace) {
+      this(outcomes, jobs, labels, queues, from, to, namespace, ErrorFilter.ANY);
+    }
+
+    /// Returns whether an instant is within the time range.
+    public boolean includes(Instant at) {
+      return (from == null || !at.isBefore(from)) && (to == null || at.isBefore(to));
     }
 
     /// Creates a filter for one job, or for all jobs if `job` is null, in any queue.
@@ -63,7 +74,7 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
 
     /// Returns a copy with different labels and queues.
     public Filter in(Map<String, String> otherLabels, Set<String> otherQueues) {
-      return new Filter(outcomes, jobs, otherLabels, otherQueues, from, to, namespace);
+      return new Filter(outcomes, jobs, otherLabels, otherQueues, from, to, namespace, errors);
     }
   }
 

@@ -78,6 +78,10 @@ public interface JobStore extends AutoCloseable {
 
     EarlyPurgeStore.Writer earlyPurge();
 
+    StatisticsStore.Writer statistics();
+
+    PastSpecStore.Writer pastSpecs();
+
     /// Returns whether deliveries are paused.
     DeliveryState deliveryState();
 
@@ -183,6 +187,12 @@ public interface JobStore extends AutoCloseable {
     NoticeStore.Reader notices();
 
     EarlyPurgeStore.Reader earlyPurge();
+
+    StatisticsStore.Reader statistics();
+
+    PastSpecStore.Reader pastSpecs();
+
+    OpenExecutionStore openExecutions();
 
     NamespaceStore.Reader namespaces();
 

@@ -81,6 +81,12 @@ public final class CheckedTables {
                   + " excerpt, error_type, error_message, waited_ms, retry_after_ms")
           .withoutBackfill();
 
+  public static final CheckedTable ROLLUP =
+      CheckedTable.of("rollup", "namespace, span_ms, start", "namespace, span_ms, start, body").withoutBackfill();
+
+  public static final CheckedTable PAST_SPEC =
+      CheckedTable.of("past_spec", "job, until_index", "job, until_index, replaced_at, known_from, body").withoutBackfill();
+
   public static final List<CheckedTable> ALL =
       List.of(
           META,
@@ -101,6 +107,8 @@ public final class CheckedTables {
           NOTICE_DEFAULT,
           IDEMPOTENCY_KEY,
           DELIVERY_STATE,
+          ROLLUP,
+          PAST_SPEC,
           LEDGER,
           ATTEMPT);
 

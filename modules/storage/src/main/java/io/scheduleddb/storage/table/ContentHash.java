@@ -65,6 +65,9 @@ public final class ContentHash {
           new Table("delivery_state", "one"),
           new Table("new_cluster", "one"),
           new Table("purge_mark", "key"),
+          new Table("rollup", "namespace, span_ms, start"),
+          new Table("past_spec", "job, until_index"),
+          new Table("past_spec_start", "one"),
           new Table("notice", "url, alarm, idx, job, due"),
           new Table("notice_default", "one"));
 

@@ -47,10 +47,12 @@ public final class HistoryRows {
 
   private final Session session;
   private final UsageTable usage;
+  private final PastSpecTable pastSpecs;
 
-  public HistoryRows(Session session, UsageTable usage) {
+  public HistoryRows(Session session, UsageTable usage, PastSpecTable pastSpecs) {
     this.session = session;
     this.usage = usage;
+    this.pastSpecs = pastSpecs;
   }
 
   /// Deletes the oldest attempts of a job.
@@ -58,9 +60,11 @@ public final class HistoryRows {
     return delete(job, session.sql(JOB_ATTEMPTS).number(job).number(limit));
   }
 
-  /// Deletes the first attempts of one execution.
+  /// Deletes the first attempts of one execution, and the past specs that are no longer needed.
   public int attempts(long job, Instant due, int limit) {
-    return delete(job, session.sql(ATTEMPTS).number(job).instant(due).number(limit));
+    int deleted = delete(job, session.sql(ATTEMPTS).number(job).instant(due).number(limit));
+    pastSpecs.removeUnused(job);
+    return deleted;
   }
 
   /// Deletes the attempt with this number.

@@ -27,12 +27,15 @@ import org.jspecify.annotations.Nullable;
 /// Every outcome except `completed` is indexed in that order, both overall and per job, and a
 /// search merges the index ranges of the requested outcomes. Completed occurrences are found only
 /// through the index `ledger_by_age`, because an index of their own would add a write to every
-/// delivery. The label filter is checked row by row, and so is the job filter if completed
-/// occurrences are requested. To bound that work, a search stops after examining [#MAX_EXAMINED]
+/// delivery. Labels, queues and errors are checked row by row, and so is a job with a long history
+/// if completed occurrences are requested. To bound that work, a search stops after examining [#MAX_EXAMINED]
 /// rows even if its page isn't full.
 public final class LedgerSearch {
   /// The maximum number of occurrences that one search examines, which takes about 20 ms.
   static final int MAX_EXAMINED = 10_000;
+
+  /// The maximum number of occurrences of one job that a query sorts.
+  private static final int MAX_SORTED = 3_000;
 
   private static final int BATCH = 256;
 
@@ -49,10 +52,10 @@ public final class LedgerSearch {
       SELECT + "ledger_by_job_outcome WHERE outcome = ? AND outcome <> 0 AND job = ?" + ORDER;
   private static final String BY_AGE = SELECT + "ledger_by_age WHERE true" + ORDER;
 
-  private static final String ID = "SELECT id FROM job WHERE number = ?";
-  private static final String QUEUE = "SELECT queue FROM spec WHERE number = ?";
-  private static final String LABEL =
-      "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
+  private static final String OF_JOB =
+      "SELECT recorded_at, job, due, outcome, reason, origin FROM ledger WHERE job = ?"
+          + ORDER.replace("recorded_at", "+recorded_at");
+  private static final String HAS_LONG_HISTORY = "SELECT 1 FROM ledger WHERE job = ? LIMIT 1 OFFSET ?";
 
   private static final Comparator<Line> NEWEST =
       Comparator.comparing((Line line) -> line.place.recordedAt())
@@ -63,31 +66,33 @@ public final class LedgerSearch {
   private final Session session;
   private final Filter filter;
   private final Set<Long> jobs;
-  private final JobNumbers numbers;
+  private final ExecutionMatcher matcher;
+
+  /// Whether the filter names one job whose history is short enough to be sorted.
+  private final boolean sortsHistory;
 
   private record Line(Place place, Outcome outcome, @Nullable String reason, Origin origin) {}
 
   public LedgerSearch(Session session, Filter filter) {
     this.session = session;
     this.filter = filter;
-    JobTable table = new JobTable(session);
-    this.jobs =
-        filter.jobs().stream()
-            .map(table::job)
-            .filter(Objects::nonNull)
-            .map(Job::number)
-            .collect(Collectors.toSet());
-    this.numbers = JobNumbers.of(filter.namespace(), session);
+    this.matcher = new ExecutionMatcher(session, filter);
+    this.jobs = matcher.jobs();
+    this.sortsHistory = jobs.size() == 1 && !hasLongHistory(jobs.iterator().next());
+  }
+
+  private boolean hasLongHistory(long job) {
+    return session.sql(HAS_LONG_HISTORY).number(job).number(MAX_SORTED).first(Row::number) != null;
   }
 
   /// Implements [io.scheduleddb.api.store.JobStore.Reader#settled].
   public LedgerEntry.Page page(@Nullable Place after, int limit, long maxBytes) {
     Found found = new Found(maxBytes);
-    if (!filter.jobs().isEmpty() && jobs.isEmpty()) {
+    if (matcher.matchesNothing()) {
       return found.page(null);
     }
     Place place = start(after);
-    for (int seen = 0; seen < MAX_EXAMINED; seen += BATCH) {
+    for (int seen = 0; seen < MAX_EXAMINED && matcher.queries() < MAX_EXAMINED; seen += BATCH) {
       List<Line> lines = lines(place);
       for (Line line : lines) {
         LedgerEntry settled = shown(line);
@@ -150,7 +155,9 @@ public final class LedgerSearch {
   private List<Line> lines(Place place) {
     List<Line> lines = new ArrayList<>();
     if (filter.outcomes().contains(Outcome.COMPLETED)) {
-      lines.addAll(linesAfter(session.sql(BY_AGE), place));
+      SqlStatement query =
+ sortsHistory ? session.sql(OF_JOB).number(jobs.iterator().next()) : session.sql(BY_AGE);
+      lines.addAll(linesAfter(query, place));
     } else {
       for (Outcome outcome : filter.outcomes()) {
         int code = EnumCodes.OUTCOME.of(outcome);
@@ -186,30 +193,13 @@ public final class LedgerSearch {
   /// deleted.
   private @Nullable LedgerEntry shown(Line line) {
     Place place = line.place;
-    boolean wanted =
-        numbers.has(place.job())
-            && filter.outcomes().contains(line.outcome)
-            && (jobs.isEmpty() || jobs.contains(place.job()))
-            && filter.labels().entrySet().stream()
-                .allMatch(label -> has(place.job(), label.getKey(), label.getValue()))
-            && (filter.queues().isEmpty() || filter.queues().contains(queue(place.job())));
-    String id = wanted ? session.sql(ID).number(place.job()).first(Row::text) : null;
-    if (id == null) {
+    ExecutionMatcher.Owner owner =
+        filter.outcomes().contains(line.outcome) ? matcher.match(place.job(), place.due(), line.reason) : null;
+    if (owner == null) {
       return null;
     }
     Execution execution =
-        new Execution(
-            place.due(), line.outcome, place.recordedAt(), line.reason, List.of(), line.origin);
-    return new LedgerEntry(place.job(), new JobId(id), execution);
-  }
-
-  /// Returns the job's queue, or an empty string if it has none.
-  private String queue(long number) {
-    String queue = session.sql(QUEUE).number(number).first(Row::textOrNull);
-    return queue == null ? "" : queue;
-  }
-
-  private boolean has(long number, String key, String value) {
-    return session.sql(LABEL).text(key).text(value).number(number).first(Row::number) != null;
+        new Execution(place.due(), line.outcome, place.recordedAt(), line.reason, List.of(), line.origin);
+    return new LedgerEntry(place.job(), owner.id(), execution);
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.codec.ApiKeyCodec;
@@ -40,6 +41,9 @@ public final class UsageMigration {
     byNumber(Usage.Kind.JOBS, "spec", "number", StoredSize.JOB + " + length(body)");
     byNumber(Usage.Kind.HISTORY, "ledger", "job", HistoryRows.OUTCOME_BYTES);
     byNumber(Usage.Kind.HISTORY, "attempt", "job", HistoryRows.ATTEMPT_BYTES);
+    if (Schema.version(session) == Schema.CURRENT) {
+      byNumber(Usage.Kind.HISTORY, "past_spec", "job", PastSpecTable.BYTES);
+    }
     byName(Usage.Kind.CALENDARS, "calendar", CalendarTable.BYTES);
     byName(Usage.Kind.SECRETS, "secret", SecretTable.BYTES);
     queues();

@@ -105,6 +105,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
   public void removeExecution(long job, Instant due) {
     List.copyOf(tables.attempts(job, due, due).keySet())
         .forEach(attempt -> writer.set(tables.attempts, attempt, null));
+    writer.pastSpecs().removeUnused(job);
     writer.set(tables.ledger, new Occurrence(job, due), null);
   }
 

@@ -1,5 +1,7 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.testkit.store.Tables.Ending;
@@ -42,16 +44,24 @@ final class MemoryLedger {
 
   private static boolean shows(
       Tables tables, LedgerEntry.Filter filter, Map.Entry<Occurrence, Ending> each) {
-    Job job = tables.jobs.get(each.getKey().job());
-    Instant at = each.getValue().recordedAt();
+    Ending ending = each.getValue();
+    return filter.outcomes().contains(ending.outcome())
+        && filter.includes(ending.recordedAt())
+        && matches(tables, filter, each.getKey(), ending.reason());
+  }
+
+  /// Returns whether an occurrence meets the conditions of a filter other than outcome and time.
+  static boolean matches(Tables tables, LedgerEntry.Filter filter, Occurrence it, @Nullable String reason) {
+    Job job = tables.jobs.get(it.job());
+    Map.Entry<Tables.Try, Attempt> last = tables.attempts(it.job(), it.due(), it.due()).lastEntry();
+    ErrorType type = last == null ? null : last.getValue().result().errorType();
+    String message = last == null ? null : last.getValue().result().errorMessage();
     return job != null
         && (filter.namespace() == null || filter.namespace().has(job.id().value()))
-        && filter.outcomes().contains(each.getValue().outcome())
         && (filter.jobs().isEmpty() || filter.jobs().contains(job.id()))
         && job.spec().labels().entrySet().containsAll(filter.labels().entrySet())
         && isIn(filter.queues(), job.spec().placement().queue())
-        && (filter.from() == null || !at.isBefore(filter.from()))
-        && (filter.to() == null || at.isBefore(filter.to()));
+        && filter.errors().matches(type, message, reason);
   }
 
   private static LedgerEntry settled(Tables tables, Occurrence it) {

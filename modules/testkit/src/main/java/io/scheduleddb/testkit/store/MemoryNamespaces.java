@@ -152,6 +152,7 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
     List<Tables.Try> attempts =
         tables.attempts(job, due, due).keySet().stream().limit(limit).toList();
     attempts.forEach(attempt -> writer.set(tables.attempts, attempt, null));
+    writer.pastSpecs().removeUnused(job);
     Tables.Occurrence execution = new Tables.Occurrence(job, due);
     if (attempts.size() == limit || !tables.ledger.containsKey(execution)) {
       return attempts.size();

@@ -76,7 +76,11 @@ final class MemoryPurge {
   }
 
   private void occurrence(Occurrence it) {
+    if (rows == limit) {
+      return;
+    }
     take(tables.attempts, tables.attempts(it.job(), it.due(), it.due()).keySet());
+    writer.pastSpecs().removeUnused(it.job());
     take(tables.ledger, List.of(it));
   }
 

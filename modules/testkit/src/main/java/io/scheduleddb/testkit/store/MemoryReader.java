@@ -1,5 +1,8 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
@@ -61,6 +64,21 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public EarlyPurgeStore.Reader earlyPurge() {
     return new MemoryEarlyPurge.Committed(store);
+  }
+
+  @Override
+  public StatisticsStore.Reader statistics() {
+    return new MemoryStatistics.Committed(store);
+  }
+
+  @Override
+  public PastSpecStore.Reader pastSpecs() {
+    return new MemoryPastSpecs.Committed(store);
+  }
+
+  @Override
+  public OpenExecutionStore openExecutions() {
+    return new MemoryOpenExecutions(store);
   }
 
   @Override

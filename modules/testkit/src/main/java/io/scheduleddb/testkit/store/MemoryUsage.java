@@ -54,12 +54,13 @@ record MemoryUsage(Tables tables) {
     return switch (kind) {
       case JOBS -> sizes(tables.jobs, owned, job -> tables.size(job.spec()));
       case HISTORY ->
-          Stream.concat(
+          Stream.of(
+              pastSpecSizes(owned),
               sizes(
                   tables.ledger,
                   it -> owned.test(it.job()),
                   end -> StoredSize.ofOutcome(end.reason())),
-              sizes(tables.attempts, it -> owned.test(it.occurrence().job()), StoredSize::of));
+              sizes(tables.attempts, it -> owned.test(it.occurrence().job()), StoredSize::of)).flatMap(sizes -> sizes);
       case CALENDARS -> sizes(tables.calendars, name::has, StoredSize::of);
       case SECRETS -> sizes(tables.secrets, name::has, StoredSize::of);
       case QUEUES -> sizes(tables.queues, name::has, StoredSize::of);
@@ -68,6 +69,13 @@ record MemoryUsage(Tables tables) {
               .filter(key -> key.binding().owner().equals(name))
               .map(key -> () -> StoredSize.of(key));
     };
+  }
+
+  private Stream<LongSupplier> pastSpecSizes(Predicate<Long> owned) {
+    return tables.pastSpecs.entrySet().stream()
+        .filter(each -> owned.test(each.getKey()))
+        .flatMap(each -> each.getValue().stream())
+        .map(past -> () -> tables.size(past.spec()));
   }
 
   private static <K, V> Stream<LongSupplier> sizes(

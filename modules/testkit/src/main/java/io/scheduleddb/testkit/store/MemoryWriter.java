@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
@@ -74,6 +75,16 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public EarlyPurgeStore.Writer earlyPurge() {
     return new MemoryEarlyPurge(tables(), this);
+  }
+
+  @Override
+  public StatisticsStore.Writer statistics() {
+    return new MemoryStatistics(tables(), this);
+  }
+
+  @Override
+  public MemoryPastSpecs pastSpecs() {
+    return new MemoryPastSpecs(tables(), this);
   }
 
   @Override
@@ -181,6 +192,7 @@ final class MemoryWriter implements JobStore.Writer {
     set(tables.prints, job.number(), null);
     set(tables.behind, job.number(), null);
     set(tables.jobZoneData, job.number(), null);
+    set(tables.pastSpecs, job.number(), null);
   }
 
   @Override

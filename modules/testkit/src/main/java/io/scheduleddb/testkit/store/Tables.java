@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
@@ -65,6 +66,9 @@ final class Tables {
   final NavigableMap<String, JobNotices> noticeDefaults = new TreeMap<>();
   final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
+  final NavigableMap<MemoryStatistics.RollupKey, ExecutionTotals> rollups = new TreeMap<>(MemoryStatistics.RollupKey.ORDER);
+  final NavigableMap<Long, List<MemoryPastSpecs.PastSpec>> pastSpecs = new TreeMap<>();
+  final NavigableMap<String, Long> pastSpecStart = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
   final NavigableMap<Long, String> jobZoneData = new TreeMap<>();
@@ -132,6 +136,9 @@ final class Tables {
         noticeDefaults,
         newCluster,
         purgeMarks,
+        rollups,
+        pastSpecs,
+        pastSpecStart,
         zoneData,
         deliveryState,
         jobZoneData);

@@ -1,0 +1,164 @@
+package io.scheduleddb.api.store;
+
+import java.util.Arrays;
+import io.scheduleddb.api.delivery.Attempt;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+/// Counts the calls and outcomes of a period. Totals can be added without losing precision, so short
+/// periods combine into long ones. Mutable and not thread-safe.
+///
+/// Durations are counted in histograms with four buckets for each power of two. A percentile is the
+/// upper bound of its bucket, and therefore at most 25% too high.
+public final class ExecutionTotals {
+  // The positions of the counters are part of the storage format.
+  private static final int CALLS = 0;
+  private static final int FAILED_CALLS = 1;
+  private static final int RESPONSE_MILLIS = 2;
+  private static final int MAX_RESPONSE_MILLIS = 3;
+  private static final int MAX_LATENESS_MILLIS = 4;
+  private static final int OUTCOMES = 5;
+  private static final int BUCKETS = 128;
+  private static final int RESPONSE_TIMES = 16;
+  private static final int LATENESS = RESPONSE_TIMES + BUCKETS;
+
+  private final long[] counters = new long[LATENESS + BUCKETS];
+
+  /// Creates empty totals.
+  public ExecutionTotals() {}
+
+  /// Counts a call.
+  public void add(Attempt attempt) {
+    Attempt.Result result = attempt.result();
+    addCall(result.responseTime(), attempt.lateness(), result.errorType() != null);
+  }
+
+  /// Counts a call.
+  public void addCall(Duration responseTime, Duration lateness, boolean failed) {
+    long responseMillis = Math.max(0, responseTime.toMillis());
+    long lateMillis = Math.max(0, lateness.toMillis());
+    merge(CALLS, 1);
+    merge(FAILED_CALLS, failed ? 1 : 0);
+    merge(RESPONSE_MILLIS, responseMillis);
+    merge(MAX_RESPONSE_MILLIS, responseMillis);
+    merge(MAX_LATENESS_MILLIS, lateMillis);
+    merge(RESPONSE_TIMES + bucket(responseMillis), 1);
+    merge(LATENESS + bucket(lateMillis), 1);
+  }
+
+  /// Counts a finished execution.
+  public void add(Outcome outcome) {
+    merge(position(outcome), 1);
+  }
+
+  /// Adds `other` to these totals, and returns them.
+  public ExecutionTotals addAll(ExecutionTotals other) {
+    for (int i = 0; i < counters.length; i++) {
+      merge(i, other.counters[i]);
+    }
+    return this;
+  }
+
+  public long calls() {
+    return counters[CALLS];
+  }
+
+  public long failedCalls() {
+    return counters[FAILED_CALLS];
+  }
+
+  /// Returns the number of executions that ended with an outcome.
+  public long count(Outcome outcome) {
+    return counters[position(outcome)];
+  }
+
+  public Duration meanResponseTime() {
+    return Duration.ofMillis(counters[RESPONSE_MILLIS] / Math.max(1, calls()));
+  }
+
+  /// Returns a percentile of the response time. A `share` of 1 gives the exact maximum.
+  public Duration responseTime(double share) {
+    return percentile(RESPONSE_TIMES, MAX_RESPONSE_MILLIS, share);
+  }
+
+  /// Returns a percentile of the lateness. A `share` of 1 gives the exact maximum.
+  public Duration lateness(double share) {
+    return percentile(LATENESS, MAX_LATENESS_MILLIS, share);
+  }
+
+  /// Encodes each counter that isn't zero as a protobuf field.
+  public byte[] toBytes() {
+    ProtoWriter out = new ProtoWriter();
+    for (int i = 0; i < counters.length; i++) {
+      if (counters[i] != 0) {
+        out.number(i + 1, counters[i]);
+      }
+    }
+    return out.toBytes();
+  }
+
+  /// Decodes the result of [#toBytes].
+  public static ExecutionTotals read(byte[] bytes) {
+    ExecutionTotals totals = new ExecutionTotals();
+    for (ProtoReader in = new ProtoReader(bytes); in.next(); ) {
+      totals.counters[in.field() - 1] = in.number();
+    }
+    return totals;
+  }
+
+  private void merge(int position, long value) {
+    boolean isMaximum = position == MAX_RESPONSE_MILLIS || position == MAX_LATENESS_MILLIS;
+    counters[position] = isMaximum ? Math.max(counters[position], value) : counters[position] + value;
+  }
+
+  private Duration percentile(int histogram, int maximum, double share) {
+    long rest = (long) Math.ceil(calls() * share);
+    for (int bucket = 0; bucket < BUCKETS - 1; bucket++) {
+      rest -= counters[histogram + bucket];
+      if (rest <= 0) {
+        return Duration.ofMillis(Math.min(lowerBound(bucket + 1) - 1, counters[maximum]));
+      }
+    }
+    return Duration.ofMillis(counters[maximum]);
+  }
+
+  private static int bucket(long millis) {
+    int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(millis) - 3);
+    return (int) Math.min(BUCKETS - 1, 4L * shift + (millis >> shift));
+  }
+
+  private static long lowerBound(int bucket) {
+    int shift = Math.max(0, bucket / 4 - 1);
+    return (bucket - 4L * shift) << shift;
+  }
+
+  private static int position(Outcome outcome) {
+    return OUTCOMES
+        + switch (outcome) {
+          case COMPLETED -> 0;
+          case FAILED -> 1;
+          case TIMEOUT -> 2;
+          case CANCELLED -> 3;
+          case SKIPPED -> 4;
+          case MISSED -> 5;
+          case UNKNOWN -> 6;
+        };
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ExecutionTotals totals && Arrays.equals(counters, totals.counters);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(counters);
+  }
+
+  @Override
+  public String toString() {
+    return calls() + " calls, " + failedCalls() + " failed";
+  }
+}

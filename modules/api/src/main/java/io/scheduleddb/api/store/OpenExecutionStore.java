@@ -1,0 +1,35 @@
+package io.scheduleddb.api.store;
+
+import java.time.Instant;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import io.scheduleddb.api.delivery.SlotEntry;
+/// Searches the slot entries of all jobs. Each call does a bounded amount of work. A filter's time
+/// range applies to the scheduled time, and its outcomes are ignored. Thread-safe.
+public interface OpenExecutionStore {
+  /// Returns the matching entries after `after` that start at or before `until`, in the order of
+  /// their start times.
+  Scan byStart(Search search, SlotEntry after, Instant until);
+
+  /// Returns the matching retries after `after`, ordered by job, start time and scheduled time.
+  Scan retries(Search search, SlotEntry after);
+
+  /// @param wanted an additional condition; it must not block
+  /// @param limit the maximum number of results
+  record Search(LedgerEntry.Filter filter, Predicate<Match> wanted, int limit) {}
+
+  /// An entry, with the ID and status of its job.
+  record Match(SlotEntry entry, JobId id, JobStatus status) {}
+
+  /// @param next the entry after which to continue, or null at the end. It can be set even if there
+  ///   are fewer matches than requested
+  record Scan(List<Match> matches, @Nullable SlotEntry next) {
+    public Scan {
+      matches = List.copyOf(matches);
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.scheduleddb.api.store;
+
+import io.scheduleddb.api.delivery.Attempt;
+import java.time.Duration;
+import java.time.Instant;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.NamespaceName;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.job.Outcome;
+/// Stores rollups of the calls and outcomes of each namespace. They are independent of the history
+/// and its retention. Each minute has a rollup, which is later merged into that of its hour.
+public interface StatisticsStore {
+  /// How long the rollups of minutes are kept before they are merged.
+  Duration MINUTES_KEPT = Duration.ofHours(25);
+
+  /// How long the rollups of hours are kept.
+  Duration HOURS_KEPT = Duration.ofDays(31);
+
+  /// The maximum number of outcomes, and of attempts, that the statistics of one job cover.
+  int MAX_ROWS_PER_JOB = 10_000;
+
+  /// Write operations, valid only inside [JobStore#write].
+  interface Writer {
+    /// Counts a call of a job in the minute that contains `at`.
+    void count(long job, Instant at, Attempt attempt);
+
+    /// Counts an outcome of a job in the minute that contains `at`.
+    void count(long job, Instant at, Outcome outcome);
+
+    /// Merges old minutes into hours, and then removes old hours, oldest first. Returns the number
+    /// of removed rollups, which is at most `limit`.
+    int compact(Instant now, int limit);
+  }
+
+  /// Read operations. Thread-safe.
+  interface Reader {
+    /// Adds the rollups of a namespace, or of all namespaces if it is null, to `series`.
+    void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series);
+
+    /// Adds the history of a job to `series`, starting with the latest scheduled time. Returns false
+    /// if [#MAX_ROWS_PER_JOB] was reached before the start of the series.
+    boolean addJob(Job job, ExecutionSeries series);
+  }
+}

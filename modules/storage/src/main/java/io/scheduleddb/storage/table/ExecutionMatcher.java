@@ -1,0 +1,106 @@
+package io.scheduleddb.storage.table;
+
+import java.util.stream.Collectors;
+import io.scheduleddb.api.delivery.ErrorFilter;
+import io.scheduleddb.api.job.ErrorType;
+import java.time.Instant;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import java.util.Set;
+import io.scheduleddb.storage.sqlite.SqlStatement;
+/// Checks executions against the conditions of a filter that need other tables. Counts its queries,
+/// so that a search can bound its work.
+final class ExecutionMatcher {
+  private static final String JOB = "SELECT id, status FROM job WHERE number = ?";
+  private static final String QUEUE = "SELECT queue FROM spec WHERE number = ?";
+  private static final String LABEL = "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
+  private static final String LAST_ERROR =
+      """
+      SELECT error_type, error_message FROM attempt WHERE job = ? AND due = ?
+      ORDER BY number DESC LIMIT 1\
+      """;
+
+  private final Session session;
+  private final LedgerEntry.Filter filter;
+  private final Set<Long> jobs;
+  private final JobNumbers numbers;
+  private int queries;
+
+  /// The ID and status of a matching execution's job.
+  record Owner(JobId id, JobStatus status) {}
+
+  private record LastError(@Nullable ErrorType type, @Nullable String message) {}
+
+  ExecutionMatcher(Session session, LedgerEntry.Filter filter) {
+    this.session = session;
+    this.filter = filter;
+    JobTable table = new JobTable(session);
+    this.jobs = filter.jobs().stream().map(table::job).filter(Objects::nonNull).map(Job::number).collect(Collectors.toSet());
+    this.numbers = JobNumbers.of(filter.namespace(), session);
+  }
+
+  /// Returns the numbers of the existing jobs that the filter names.
+  Set<Long> jobs() {
+    return jobs;
+  }
+
+  JobNumbers numbers() {
+    return numbers;
+  }
+
+  /// Returns whether the filter names jobs, none of which exists.
+  boolean matchesNothing() {
+    return !filter.jobs().isEmpty() && jobs.isEmpty();
+  }
+
+  /// Returns the number of queries so far.
+  int queries() {
+    return queries;
+  }
+
+  /// Returns the execution's job, or null if the filter excludes the execution or the job was deleted.
+  @Nullable Owner match(long job, Instant due, @Nullable String reason) {
+    boolean matches =
+        numbers.has(job)
+            && (jobs.isEmpty() || jobs.contains(job))
+            && filter.labels().entrySet().stream().allMatch(label -> hasLabel(job, label))
+            && (filter.queues().isEmpty() || isInQueue(job))
+            && (filter.errors().equals(ErrorFilter.ANY) || hasError(job, due, reason));
+    return matches
+        ? query(JOB).number(job).first(row -> new Owner(new JobId(row.text()), EnumCodes.STATUS.word(row.code())))
+        : null;
+  }
+
+  private boolean hasLabel(long job, Map.Entry<String, String> label) {
+    return query(LABEL).text(label.getKey()).text(label.getValue()).number(job).first(Row::number) != null;
+  }
+
+  private boolean isInQueue(long job) {
+    String queue = query(QUEUE).number(job).first(Row::textOrNull);
+    return queue != null && filter.queues().contains(queue);
+  }
+
+  private boolean hasError(long job, Instant due, @Nullable String reason) {
+    LastError error = query(LAST_ERROR).number(job).instant(due).first(ExecutionMatcher::readError);
+    return error == null
+        ? filter.errors().matches(null, null, reason)
+        : filter.errors().matches(error.type, error.message, reason);
+  }
+
+  private static LastError readError(Row row) {
+    Long type = row.numberOrNull();
+    return new LastError(type == null ? null : EnumCodes.ERROR.word(type.intValue()), row.textOrNull());
+  }
+
+  private SqlStatement query(String sql) {
+    queries++;
+    return session.sql(sql);
+  }
+}

@@ -1,0 +1,140 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.ExecutionTotals;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import io.scheduleddb.api.NamespaceName;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.SqlStatement;
+import io.scheduleddb.api.store.StatisticsStore;
+/// The rollups of calls and outcomes. Counts are summed in memory and stored once per transaction,
+/// so the cost doesn't grow with the number of deliveries.
+///
+/// A row for [#TEAMS] holds the sum of all namespaces except `default`. The totals of a cluster are
+/// therefore two rows per period, and a cluster without namespaces writes only one.
+public final class RollupTable implements StatisticsStore.Writer {
+  private static final long TEAMS = -1;
+  private static final long MINUTE_MILLIS = 60_000;
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  private static final String KEY = " WHERE namespace = ? AND span_ms = ? AND start = ?";
+  private static final String GET = CheckedTables.ROLLUP.select() + KEY;
+  private static final String DELETE = "DELETE FROM rollup" + KEY;
+  private static final String PUT =
+      "INSERT "
+          + CheckedTables.ROLLUP.into()
+          + " ON CONFLICT DO UPDATE SET body = excluded.body, checksum = excluded.checksum";
+  private static final String SINCE =
+      CheckedTables.ROLLUP.select() + " WHERE namespace = ? AND span_ms = ? AND start >= ?";
+  private static final String OLD =
+      """
+      SELECT namespace, span_ms, start FROM rollup INDEXED BY rollup_by_age
+      WHERE span_ms = ? AND start < ? ORDER BY start, namespace LIMIT ?\
+      """;
+
+  private final Session session;
+  private final Map<Key, ExecutionTotals> changes = new HashMap<>();
+
+  private record Key(long namespace, long spanMillis, long start) {
+    static Key of(long namespace, long spanMillis, long at) {
+      return new Key(namespace, spanMillis, at - Math.floorMod(at, spanMillis));
+    }
+  }
+
+  public RollupTable(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public void count(long job, Instant at, Attempt attempt) {
+    minute(job, at).add(attempt);
+  }
+
+  @Override
+  public void count(long job, Instant at, Outcome outcome) {
+    minute(job, at).add(outcome);
+  }
+
+  private ExecutionTotals minute(long job, Instant at) {
+    Key key = Key.of(JobNumbers.namespace(job), MINUTE_MILLIS, at.toEpochMilli());
+    return changes.computeIfAbsent(key, _ -> new ExecutionTotals());
+  }
+
+  /// Stores the counts that are summed in memory.
+  public void store() {
+    Map<Key, ExecutionTotals> teams = new HashMap<>();
+    changes.forEach((key, totals) -> {
+      add(key, totals);
+      if (key.namespace != 0) {
+        teams.merge(new Key(TEAMS, key.spanMillis, key.start), totals, ExecutionTotals::addAll);
+      }
+    });
+    teams.forEach(this::add);
+    changes.clear();
+  }
+
+  /// Discards the counts of a transaction that failed.
+  public void forget() {
+    changes.clear();
+  }
+
+  @Override
+  public int compact(Instant now, int limit) {
+    store();
+    List<Key> minutes = older(MINUTE_MILLIS, now.minus(StatisticsStore.MINUTES_KEPT), limit);
+    for (Key minute : minutes) {
+      add(Key.of(minute.namespace, HOUR_MILLIS, minute.start), get(minute));
+      bind(DELETE, minute).run();
+    }
+    List<Key> hours = older(HOUR_MILLIS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
+    hours.forEach(hour -> bind(DELETE, hour).run());
+    return minutes.size() + hours.size();
+  }
+
+  /// Implements [StatisticsStore.Reader#addNamespace].
+  public void addTo(ExecutionSeries series, @Nullable NamespaceName namespace) {
+    Long number = namespace == null ? Long.valueOf(0) : JobNumbers.number(namespace, session);
+    for (long spanMillis : List.of(MINUTE_MILLIS, HOUR_MILLIS)) {
+      if (number != null) {
+        addTo(series, number, spanMillis);
+      }
+      if (namespace == null) {
+        addTo(series, TEAMS, spanMillis);
+      }
+    }
+  }
+
+  private void addTo(ExecutionSeries series, long namespace, long spanMillis) {
+    bind(SINCE, new Key(namespace, spanMillis, series.from().toEpochMilli()))
+        .each(row -> {
+          Instant start = row.verify(CheckedTables.ROLLUP).skip(2).instant();
+          series.update(start, period -> period.addAll(ExecutionTotals.read(row.bytes())));
+          return true;
+        });
+  }
+
+  private List<Key> older(long spanMillis, Instant before, int limit) {
+    return session.sql(OLD).number(spanMillis).instant(before).number(Math.max(0, limit))
+        .all(row -> new Key(row.number(), row.number(), row.number()));
+  }
+
+  private ExecutionTotals get(Key key) {
+    byte[] body = bind(GET, key).first(row -> row.verify(CheckedTables.ROLLUP).skip(3).bytes());
+    return body == null ? new ExecutionTotals() : ExecutionTotals.read(body);
+  }
+
+  private void add(Key key, ExecutionTotals totals) {
+    byte[] body = get(key).addAll(totals).toBytes();
+    bind(PUT, key).bytes(body).checksum(CheckedTables.ROLLUP).run();
+  }
+
+  private SqlStatement bind(String sql, Key key) {
+    return session.sql(sql).number(key.namespace).number(key.spanMillis).number(key.start);
+  }
+}

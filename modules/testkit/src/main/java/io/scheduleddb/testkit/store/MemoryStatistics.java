@@ -1,0 +1,117 @@
+package io.scheduleddb.testkit.store;
+
+import io.scheduleddb.api.delivery.Attempt;
+import java.util.function.BiConsumer;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.function.Consumer;
+import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.ExecutionTotals;
+import java.util.function.Function;
+import java.time.Instant;
+import io.scheduleddb.api.job.Job;
+import java.util.List;
+import io.scheduleddb.api.NamespaceName;
+import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.StatisticsStore;
+/// The rollups of calls and outcomes. Like SQLite, it also keeps the sum of all team namespaces, so
+/// that a purge counts the same number of rows.
+record MemoryStatistics(Tables tables, MemoryWriter writer) implements StatisticsStore.Writer {
+  private static final long TEAMS = -1;
+
+  /// Identifies a rollup. Minutes sort before hours.
+  record RollupKey(ChronoUnit unit, Instant start, long namespace) {
+    static final Comparator<RollupKey> ORDER =
+        Comparator.comparing(RollupKey::unit).thenComparing(RollupKey::start).thenComparingLong(RollupKey::namespace);
+
+    RollupKey {
+      start = start.truncatedTo(unit);
+    }
+  }
+
+  /// Reads the committed state.
+  record Committed(MemoryJobStore store) implements StatisticsStore.Reader {
+    @Override
+    public void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series) {
+      var _ = store.committed(tables -> {
+        tables.rollups.forEach((period, totals) -> {
+          if (namespace == null ? period.namespace != TEAMS : isOf(tables, namespace, period)) {
+            series.update(period.start, each -> each.addAll(totals));
+          }
+        });
+        return series;
+      });
+    }
+
+    private static boolean isOf(Tables tables, NamespaceName namespace, RollupKey period) {
+      Long job = tables.numbers.get(namespace.isDefault() ? Tables.ONLY : namespace.value());
+      return job != null && job >> MemoryNamespaces.BITS == period.namespace;
+    }
+
+    @Override
+    public boolean addJob(Job job, ExecutionSeries series) {
+      return store.committed(tables -> {
+        boolean allOutcomes =
+            add(Tables.of(job.number(), tables.ledger), Tables.Ending::recordedAt, (period, ending) -> period.add(ending.outcome()), series);
+        boolean allAttempts =
+            add(tables.attempts(job.number(), Instant.MIN, Instant.MAX), attempt -> attempt.result().endedAt(), ExecutionTotals::add, series);
+        return allOutcomes && allAttempts;
+      });
+    }
+
+    private static <V> boolean add(NavigableMap<?, V> rows, Function<V, Instant> time, BiConsumer<ExecutionTotals, V> count, ExecutionSeries series) {
+      List<V> newest = rows.descendingMap().values().stream().limit(StatisticsStore.MAX_ROWS_PER_JOB).toList();
+      newest.forEach(row -> series.update(time.apply(row), period -> count.accept(period, row)));
+      return newest.size() < StatisticsStore.MAX_ROWS_PER_JOB || time.apply(newest.getLast()).isBefore(series.from());
+    }
+  }
+
+  @Override
+  public void count(long job, Instant at, Attempt attempt) {
+    change(job, at, totals -> totals.add(attempt));
+  }
+
+  @Override
+  public void count(long job, Instant at, Outcome outcome) {
+    change(job, at, totals -> totals.add(outcome));
+  }
+
+  private void change(long job, Instant at, Consumer<ExecutionTotals> change) {
+    long namespace = job >> MemoryNamespaces.BITS;
+    change(new RollupKey(ChronoUnit.MINUTES, at, namespace), change);
+    if (namespace != 0) {
+      change(new RollupKey(ChronoUnit.MINUTES, at, TEAMS), change);
+    }
+  }
+
+  /// Changes a copy, because the values in the tables must be immutable.
+  private void change(RollupKey period, Consumer<ExecutionTotals> change) {
+    ExecutionTotals totals = new ExecutionTotals();
+    ExecutionTotals stored = tables.rollups.get(period);
+    change.accept(stored == null ? totals : totals.addAll(stored));
+    writer.set(tables.rollups, period, totals);
+  }
+
+  @Override
+  public int compact(Instant now, int limit) {
+    List<RollupKey> minutes = older(ChronoUnit.MINUTES, now.minus(StatisticsStore.MINUTES_KEPT), limit);
+    for (RollupKey minute : minutes) {
+      ExecutionTotals totals = Objects.requireNonNull(tables.rollups.get(minute));
+      change(new RollupKey(ChronoUnit.HOURS, minute.start, minute.namespace), hour -> hour.addAll(totals));
+      writer.set(tables.rollups, minute, null);
+    }
+    List<RollupKey> hours = older(ChronoUnit.HOURS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
+    hours.forEach(hour -> writer.set(tables.rollups, hour, null));
+    return minutes.size() + hours.size();
+  }
+
+  private List<RollupKey> older(ChronoUnit unit, Instant before, int limit) {
+    return tables.rollups.keySet().stream()
+        .filter(period -> period.unit == unit && period.start.isBefore(before))
+        .limit(Math.max(0, limit))
+        .toList();
+  }
+}
