@@ -108,7 +108,7 @@ final class SqliteWriter implements JobStore.Writer {
     notices = new NoticeTable(session);
     zones = new ZoneDataTable(session);
     counts = new StatusCountTable(session);
-    namespaces = new NamespaceTable(session, meta, counts, usage);
+    namespaces = new NamespaceTable(session, meta, counts, usage, history);
     queues = new QueueWriter(session);
     earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, history);
     purge = new Purge(session, this, keys, history);

@@ -38,6 +38,12 @@ public enum LogFeature {
   ROTATION_KEEPS_ALL(RELEASE_1_1),
   /// Deleting a namespace removes it from API keys.
   KEYS_LEAVE_NAMESPACE(RELEASE_1_1),
+  /// Calls and outcomes are counted in rollups.
+  STATISTICS(RELEASE_1_1),
+
+  /// A job's spec is kept when its request is replaced.
+  PAST_SPECS(RELEASE_1_1),
+
   /// Successful executions can be purged early.
   EARLY_PURGE(RELEASE_1_1);
 

@@ -80,6 +80,9 @@ final class OccurrenceTransitions {
             entry.due(),
             context.has(LogFeature.RECEIVER_THROTTLING) ? attempt : attempt.withoutRetryAfter());
     context.deliveries().ended(job.spec().target().url(), attempt);
+    if (context.has(LogFeature.STATISTICS)) {
+      context.writer().statistics().count(job.number(), context.now(), attempt);
+    }
     String pause = pauseReason(job, command, context);
     if (pause != null) {
       OverlapTransitions.skipParked(job, context);

@@ -42,6 +42,7 @@ final class ReplacementTransitions {
       return new Reply.Stored(job, false);
     }
     if (job != null && spec.isDueAs(job.spec())) {
+      keepSpec(job, replace, context);
       return replaceKeepingSchedule(job, replace.job(), context);
     }
     if (spec.schedule().recurring() && !replace.job().firstDue().isAfter(replace.from())) {
@@ -56,6 +57,19 @@ final class ReplacementTransitions {
     }
     Reply rejectionReason = NamespaceTransitions.rejectionReason(spec.id().namespace(), 1, context);
     return rejectionReason != null ? rejectionReason : JobTransitions.store(replace.job(), context);
+  }
+
+  /// Keeps the job's spec if the replacement changes its request, so that the history can still show
+  /// what was sent.
+  private static void keepSpec(Job job, Command.ReplaceJob replace, ApplyContext context) {
+    JobSpec spec = replace.job().spec();
+    boolean sameRequest =
+        spec.target().equals(job.spec().target())
+            && spec.schedule().recurring() == job.spec().schedule().recurring();
+    if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
+      boolean inFlight = context.entries(job).stream().anyMatch(entry -> mayHaveStarted(entry, replace, context));
+      context.writer().pastSpecs().keep(job, context.position().index(), context.now(), inFlight);
+    }
   }
 
   /// Replaces a spec that has the same due instants. Pending entries are kept.
@@ -86,6 +100,7 @@ final class ReplacementTransitions {
               Problem.Kind.CONFLICT,
               "the execution of job \"" + job.id() + "\" at " + first + " has already finished"));
     }
+    keepSpec(job, replace, context);
     long removed =
         (context.has(LogFeature.MISSED_NOT_COUNTED) ? uncounted(job, replace, context) : 0)
             + removeUnkept(job, replace, context);

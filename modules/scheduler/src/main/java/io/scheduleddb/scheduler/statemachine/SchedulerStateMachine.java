@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
@@ -52,6 +53,7 @@ public final class SchedulerStateMachine implements StateMachine {
   private final Inbox inbox;
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries;
+  private final ExecutionWaiters waiters = new ExecutionWaiters();
 
   /// The time of the last applied entry that had commands. It is [Instant#MAX] while that is
   /// unknown: after startup, and after installing another node's snapshot.
@@ -89,6 +91,11 @@ public final class SchedulerStateMachine implements StateMachine {
         new Inbox(),
         CalendarCache.of(store),
         new RecentDeliveries());
+  }
+
+  /// Returns the waiters that this state machine wakes.
+  public ExecutionWaiters waiters() {
+    return waiters;
   }
 
   @Override
@@ -131,6 +138,7 @@ public final class SchedulerStateMachine implements StateMachine {
       calendars.changed(changedCalendars);
     }
     inbox.putAll(effects);
+    waiters.committed(effects);
     return replies;
   }
 
@@ -143,6 +151,9 @@ public final class SchedulerStateMachine implements StateMachine {
               writer, slots, entry, effects, telemetry, new OccurrenceEvents(), deliveries);
       if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
+      }
+      if (context.has(LogFeature.PAST_SPECS) && !entry.commands().isEmpty()) {
+        writer.pastSpecs().startAt(entry.position().index());
       }
       List<Reply> entryReplies = new ArrayList<>(entry.commands().size());
       for (Command command : entry.commands()) {
@@ -294,6 +305,7 @@ public final class SchedulerStateMachine implements StateMachine {
     rows += context.writer().earlyPurge().expireMarks(command.before(), command.limit() - rows);
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
     rows += QuotaPurge.run(command.limit() - rows, context);
+    rows += context.writer().statistics().compact(context.now(), command.limit() - rows);
     return new Reply.Purged(rows);
   }
 
@@ -319,6 +331,7 @@ public final class SchedulerStateMachine implements StateMachine {
     store.replaceWith(file);
     newest = Instant.MAX;
     calendars.changed();
+    waiters.wakeAll();
   }
 
   @Override

@@ -47,6 +47,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private final MetaTable meta;
   private final StatusCountTable counts;
   private final UsageTable usage;
+  private final HistoryRows history;
 
   /// The cached rows. A null value means that the namespace has no row. That result is cached too,
   /// because most jobs use the default namespace, which may have no row.
@@ -58,11 +59,12 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private record Line(Namespace namespace, long number, long nextJob, long nextCreate) {}
 
   public NamespaceTable(
-      Session session, MetaTable meta, StatusCountTable counts, UsageTable usage) {
+      Session session, MetaTable meta, StatusCountTable counts, UsageTable usage, HistoryRows history) {
     this.session = session;
     this.meta = meta;
     this.counts = counts;
     this.usage = usage;
+    this.history = history;
   }
 
   /// Implements [NamespaceStore.Reader#namespace].
@@ -252,9 +254,8 @@ public final class NamespaceTable implements NamespaceStore.Writer {
 
   @Override
   public int purgeExecution(long job, Instant due, int limit) {
-    HistoryRows rows = new HistoryRows(session, usage);
-    int attempts = rows.attempts(job, due, limit);
-    return attempts == limit ? attempts : attempts + rows.outcome(job, due);
+    int attempts = history.attempts(job, due, limit);
+    return attempts == limit ? attempts : attempts + history.outcome(job, due);
   }
 
   @Override
