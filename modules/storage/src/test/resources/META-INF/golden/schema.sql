@@ -149,6 +149,19 @@ CREATE TABLE notice_default (
   on_failure TEXT,
   on_success TEXT
 , checksum INTEGER) STRICT;
+CREATE TABLE past_spec (
+  job         INTEGER NOT NULL,
+  until_index INTEGER NOT NULL,
+  replaced_at INTEGER NOT NULL,
+  known_from  INTEGER NOT NULL,
+  body        BLOB NOT NULL,
+  checksum    INTEGER,
+  PRIMARY KEY (job, until_index)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE past_spec_start (
+  one INTEGER PRIMARY KEY CHECK (one = 1),
+  idx INTEGER NOT NULL
+) STRICT;
 CREATE TABLE purge_mark (
   key     INTEGER PRIMARY KEY,
   through INTEGER NOT NULL
@@ -167,6 +180,14 @@ CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL
 , checksum INTEGER) STRICT, WITHOUT ROWID;
+CREATE TABLE rollup (
+  namespace INTEGER NOT NULL,
+  span_ms   INTEGER NOT NULL,
+  start     INTEGER NOT NULL,
+  body      BLOB NOT NULL,
+  checksum  INTEGER,
+  PRIMARY KEY (namespace, span_ms, start)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE secret (
   name TEXT PRIMARY KEY,
   body BLOB NOT NULL
@@ -231,6 +252,7 @@ CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX purge_mark_by_age ON purge_mark (through);
+CREATE INDEX rollup_by_age ON rollup (span_ms, start);
 CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);
 CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
 CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;

@@ -2,6 +2,8 @@ package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.RequestBody;
+import io.scheduleddb.api.delivery.RequestHeaders;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.delivery.egress.EgressProxies;
@@ -40,8 +42,11 @@ final class OutgoingRequest {
       throw new MalformedTargetException("the method can't be sent");
     }
     byte[] body = RequestBody.of(delivery, method, now);
-    return of(
-        method, url, RequestHeaders.of(delivery, body, now, userAgent, signing), body, proxies);
+    List<Header> token = OidcTokenIssuer.authorization(delivery, now, signing);
+    List<Header> headers =
+        new ArrayList<>(RequestHeaders.of(delivery, body, now, userAgent, token));
+    headers.addAll(WebhookSigner.signature(delivery, body, now, signing.keys().get()));
+    return of(method, url, headers, body, proxies);
   }
 
   /// Builds a request, adding the framing and proxy headers to `own`.

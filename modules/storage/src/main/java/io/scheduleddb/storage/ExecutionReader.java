@@ -1,46 +1,59 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.api.store.ExecutionSeries;
-import java.time.Instant;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.storage.table.JobStatisticsQuery;
 import io.scheduleddb.api.NamespaceName;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.storage.table.OpenExecutionSearch;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.storage.table.JobStatisticsQuery;
+import io.scheduleddb.storage.table.OpenExecutionSearch;
 import io.scheduleddb.storage.table.PastSpecTable;
 import io.scheduleddb.storage.table.RollupTable;
-import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.store.StatisticsStore;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
 /// Reads open executions, statistics and past specs through the reader pool.
-record ExecutionReader(SqliteJobStore store) implements OpenExecutionStore, StatisticsStore.Reader, PastSpecStore.Reader {
+record ExecutionReader(SqliteJobStore store)
+    implements OpenExecutionStore, StatisticsStore.Reader, PastSpecStore.Reader {
   @Override
   public Scan byStart(Search search, SlotEntry after, Instant until) {
-    return store.search(search.filter().namespace(), session -> new OpenExecutionSearch(session, search).byStart(after, until));
+    return store.search(
+        search.filter().namespace(),
+        session -> new OpenExecutionSearch(session, search).byStart(after, until));
   }
 
   @Override
   public Scan retries(Search search, SlotEntry after) {
-    return store.search(search.filter().namespace(), session -> new OpenExecutionSearch(session, search).retries(after));
+    return store.search(
+        search.filter().namespace(),
+        session -> new OpenExecutionSearch(session, search).retries(after));
   }
 
   @Override
   public void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series) {
-    var _ = store.search(namespace, session -> {
-      new RollupTable(session).addTo(series, namespace);
-      return series;
-    });
+    var _ =
+        store.search(
+            namespace,
+            session -> {
+              new RollupTable(session).addTo(series, namespace);
+              return series;
+            });
   }
 
   @Override
   public boolean addJob(Job job, ExecutionSeries series) {
-    return store.search(job.id().namespace(), session -> new JobStatisticsQuery(session, job.number(), series).run());
+    return store.search(
+        job.id().namespace(),
+        session -> new JobStatisticsQuery(session, job.number(), series).run());
   }
 
   @Override
   public PastSpecStore.@Nullable Used usedBy(long job, long fence) {
-    return store.<PastSpecStore.@Nullable Used>read(
-        open -> open.readers().<PastSpecStore.@Nullable Used>read(session -> PastSpecTable.usedBy(session, job, fence)));
+    return store.<PastSpecStore.@Nullable Used>read(open ->
+        open.readers()
+            .<PastSpecStore.@Nullable Used>read(
+                session -> PastSpecTable.usedBy(session, job, fence)));
   }
 }

@@ -1,8 +1,5 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.api.store.OpenExecutionStore;
-import io.scheduleddb.api.store.PastSpecStore;
-import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
@@ -22,8 +19,11 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.SecretStore;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;

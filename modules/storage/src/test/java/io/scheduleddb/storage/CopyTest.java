@@ -147,6 +147,9 @@ class CopyTest {
                   at(2)));
       writer.secrets().put(new Secret("s", List.of(new Secret.Sealed("x", null)), at(1), at(2)));
       writer.queues().put(Queue.unlimited("mail"));
+      writer.statistics().count(number, at(60), Outcome.FAILED);
+      writer.pastSpecs().startAt(1);
+      writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
       writer.queues().hold("mail", at(9));
       QueuePlacement line = new QueuePlacement("mail", 5, "eve");
       writer

@@ -1,52 +1,60 @@
 package io.scheduleddb.storage;
 
-import java.util.ArrayList;
-import io.scheduleddb.api.delivery.Attempt;
-import java.time.Duration;
-import java.util.EnumSet;
-import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.job.ErrorType;
-import io.scheduleddb.api.store.ExecutionSeries;
-import io.scheduleddb.api.store.ExecutionTotals;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.delivery.LedgerEntry;
-import java.util.List;
-import java.util.Map;
-import io.scheduleddb.api.NamespaceName;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.scheduleddb.api.store.OpenExecutionStore;
-import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.store.PastSpecStore;
-import java.util.Set;
-import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.store.StoredSize;
-import org.junit.jupiter.api.Test;
-import io.scheduleddb.api.namespace.Usage;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static io.scheduleddb.storage.StoreSamples.T0;
 import static io.scheduleddb.storage.StoreSamples.at;
 import static io.scheduleddb.storage.StoreSamples.carrying;
 import static io.scheduleddb.storage.StoreSamples.entry;
 import static io.scheduleddb.storage.StoreSamples.labelled;
 import static io.scheduleddb.storage.StoreSamples.once;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ErrorFilter;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.api.store.StoredSize;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /// Open executions, error filters, rollups and past specs.
 final class ExecutionStoreTest extends StoreContract {
   private static final SlotEntry START = new SlotEntry(0, Instant.EPOCH, 0, Instant.EPOCH, 0);
 
-  private static Attempt attempt(int number, long fence, @Nullable ErrorType error, String message) {
-    return new Attempt(number, "n1", fence, Duration.ofMillis(3),
+  private static Attempt attempt(
+      int number, long fence, @Nullable ErrorType error, String message) {
+    return new Attempt(
+        number,
+        "n1",
+        fence,
+        Duration.ofMillis(3),
         new Attempt.Result(at(60), at(61), 0, null, error, message, null));
   }
 
-  private static LedgerEntry.Filter filter(Set<JobId> jobs, Map<String, String> labels, ErrorFilter errors) {
-    return new LedgerEntry.Filter(EnumSet.allOf(Outcome.class), jobs, labels, Set.of(), null, null, null, errors);
+  private static LedgerEntry.Filter filter(
+      Set<JobId> jobs, Map<String, String> labels, ErrorFilter errors) {
+    return new LedgerEntry.Filter(
+        EnumSet.allOf(Outcome.class), jobs, labels, Set.of(), null, null, null, errors);
   }
 
   /// Follows a search to its end and returns the job numbers.
@@ -55,7 +63,8 @@ final class ExecutionStoreTest extends StoreContract {
     OpenExecutionStore.Search search = new OpenExecutionStore.Search(filter, _ -> true, limit);
     List<Long> jobs = new ArrayList<>();
     for (SlotEntry after = START; after != null; ) {
-      OpenExecutionStore.Scan scan = retries ? open.retries(search, after) : open.byStart(search, after, at(100));
+      OpenExecutionStore.Scan scan =
+          retries ? open.retries(search, after) : open.byStart(search, after, at(100));
       scan.matches().forEach(match -> jobs.add(match.entry().job()));
       after = scan.next();
     }
@@ -77,11 +86,18 @@ final class ExecutionStoreTest extends StoreContract {
     assertEquals(List.of(2L, 1L), open(all, 1, false));
     assertEquals(List.of(2L, 3L), open(all, 1, true));
     assertEquals(List.of(2L), open(all.in(Map.of("team", "a"), Set.of()), 9, false));
-    LedgerEntry.Filter named = filter(Set.of(once(1).id(), once(3).id()), Map.of(), ErrorFilter.ANY);
+    LedgerEntry.Filter named =
+        filter(Set.of(once(1).id(), once(3).id()), Map.of(), ErrorFilter.ANY);
     assertEquals(List.of(1L), open(named, 9, false));
     assertEquals(List.of(3L), open(named, 9, true));
-    assertEquals(List.of(3L), open(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(ErrorType.TIMEOUT), "too SLOW")), 9, true));
-    assertEquals(List.of(), open(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(), "first")), 9, true));
+    assertEquals(
+        List.of(3L),
+        open(
+            filter(Set.of(), Map.of(), new ErrorFilter(Set.of(ErrorType.TIMEOUT), "too SLOW")),
+            9,
+            true));
+    assertEquals(
+        List.of(), open(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(), "first")), 9, true));
   }
 
   @Test
@@ -106,13 +122,18 @@ final class ExecutionStoreTest extends StoreContract {
       writer.record(2, at(60), Outcome.CANCELLED, at(62), "the Disk was replaced");
       writer.record(3, at(60), Outcome.COMPLETED, at(63), null);
     });
-    assertEquals(List.of(2L, 1L), finished(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(), "disk"))));
-    assertEquals(List.of(1L), finished(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(ErrorType.TIMEOUT), null))));
+    assertEquals(
+        List.of(2L, 1L), finished(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(), "disk"))));
+    assertEquals(
+        List.of(1L),
+        finished(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(ErrorType.TIMEOUT), null))));
     assertEquals(List.of(3L), finished(filter(Set.of(once(3).id()), Map.of(), ErrorFilter.ANY)));
   }
 
   private List<Long> finished(LedgerEntry.Filter filter) {
-    return store.reader().settled(filter, null, 10, Long.MAX_VALUE).page().items().stream().map(LedgerEntry::job).toList();
+    return store.reader().settled(filter, null, 10, Long.MAX_VALUE).page().items().stream()
+        .map(LedgerEntry::job)
+        .toList();
   }
 
   private ExecutionSeries series(@Nullable NamespaceName namespace, Duration step) {
@@ -134,7 +155,8 @@ final class ExecutionStoreTest extends StoreContract {
     assertEquals(List.of(2L, 0L), minutes.stream().map(ExecutionTotals::calls).toList());
     assertEquals(1, minutes.getFirst().failedCalls());
     assertEquals(1, minutes.getLast().count(Outcome.COMPLETED));
-    assertEquals(new ExecutionTotals(), series(new NamespaceName("none"), Duration.ofHours(1)).total());
+    assertEquals(
+        new ExecutionTotals(), series(new NamespaceName("none"), Duration.ofHours(1)).total());
     ExecutionSeries all = series(null, Duration.ofHours(1));
     assertEquals(2, all.total().count(Outcome.COMPLETED));
 
@@ -152,10 +174,13 @@ final class ExecutionStoreTest extends StoreContract {
 
   @Test
   void aFailedTransactionCountsNothing() {
-    assertThrows(IllegalStateException.class, () -> write(writer -> {
-      writer.statistics().count(1, at(5), Outcome.FAILED);
-      throw new IllegalStateException();
-    }));
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            write(writer -> {
+              writer.statistics().count(1, at(5), Outcome.FAILED);
+              throw new IllegalStateException();
+            }));
     insert(once(1));
     assertEquals(new ExecutionTotals(), series(null, Duration.ofHours(1)).total());
   }
@@ -178,7 +203,8 @@ final class ExecutionStoreTest extends StoreContract {
   }
 
   private long historyBytes() {
-    return store.write(writer -> writer.namespaces().usage(NamespaceName.DEFAULT).bytes(Usage.Kind.HISTORY));
+    return store.write(
+        writer -> writer.namespaces().usage(NamespaceName.DEFAULT).bytes(Usage.Kind.HISTORY));
   }
 
   @Test

@@ -2,8 +2,9 @@ package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.job.ErrorType;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /// Selects executions by their error.
 ///
 /// @param types the last attempt must have one of these error types; empty for any
@@ -19,7 +20,8 @@ public record ErrorFilter(Set<ErrorType> types, @Nullable String text) {
   }
 
   /// Returns whether an execution matches, given the error of its last attempt and its reason.
-  public boolean matches(@Nullable ErrorType type, @Nullable String message, @Nullable String reason) {
+  public boolean matches(
+      @Nullable ErrorType type, @Nullable String message, @Nullable String reason) {
     return (types.isEmpty() || (type != null && types.contains(type)))
         && (text == null || contains(message, text) || contains(reason, text));
   }

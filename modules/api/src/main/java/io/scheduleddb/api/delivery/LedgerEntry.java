@@ -52,8 +52,14 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
     }
 
     /// Creates a filter that ignores errors.
-    public Filter(Set<Outcome> outcomes, Set<JobId> jobs, Map<String, String> labels, Set<String> queues,
-        @Nullable Instant from, @Nullable Instant to, @Nullable NamespaceName namespace) {
+    public Filter(
+        Set<Outcome> outcomes,
+        Set<JobId> jobs,
+        Map<String, String> labels,
+        Set<String> queues,
+        @Nullable Instant from,
+        @Nullable Instant to,
+        @Nullable NamespaceName namespace) {
       this(outcomes, jobs, labels, queues, from, to, namespace, ErrorFilter.ANY);
     }
 

@@ -1,10 +1,11 @@
 package io.scheduleddb.api.store;
 
-import java.util.function.Consumer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+
 /// Totals for consecutive periods of equal length. Not thread-safe.
 ///
 /// @param from the start of the first period

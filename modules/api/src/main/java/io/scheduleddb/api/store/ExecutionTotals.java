@@ -1,13 +1,15 @@
 package io.scheduleddb.api.store;
 
-import java.util.Arrays;
-import io.scheduleddb.api.delivery.Attempt;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
-/// Counts the calls and outcomes of a period. Totals can be added without losing precision, so short
+// short
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.Outcome;
+import java.time.Duration;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the calls and outcomes of a period. Totals can be added without losing precision, so
 /// periods combine into long ones. Mutable and not thread-safe.
 ///
 /// Durations are counted in histograms with four buckets for each power of two. A percentile is the
@@ -110,7 +112,8 @@ public final class ExecutionTotals {
 
   private void merge(int position, long value) {
     boolean isMaximum = position == MAX_RESPONSE_MILLIS || position == MAX_LATENESS_MILLIS;
-    counters[position] = isMaximum ? Math.max(counters[position], value) : counters[position] + value;
+    counters[position] =
+        isMaximum ? Math.max(counters[position], value) : counters[position] + value;
   }
 
   private Duration percentile(int histogram, int maximum, double share) {

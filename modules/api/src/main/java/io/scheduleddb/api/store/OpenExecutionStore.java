@@ -1,13 +1,14 @@
 package io.scheduleddb.api.store;
 
-import java.time.Instant;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.function.Predicate;
-import io.scheduleddb.api.delivery.SlotEntry;
+import org.jspecify.annotations.Nullable;
+
 /// Searches the slot entries of all jobs. Each call does a bounded amount of work. A filter's time
 /// range applies to the scheduled time, and its outcomes are ignored. Thread-safe.
 public interface OpenExecutionStore {

@@ -1,10 +1,11 @@
 package io.scheduleddb.api.store;
 
-import java.time.Duration;
-import java.time.Instant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+
 /// Keeps the replaced specs of jobs, so that the request of every recorded attempt can be rebuilt.
 /// An attempt stores nothing about its request. Its fence is the log index at its start, so it used
 /// the first spec that was replaced at a later index, or else the job's current spec.
@@ -44,7 +45,7 @@ public interface PastSpecStore {
   /// The spec that an attempt used.
   ///
   /// @param replaced whether it is no longer the job's current spec
-  /// @param certain false if the attempt is older than every known spec, in which case `spec` is the
-  ///   oldest known one
+  /// @param certain false if the attempt is older than every known spec, in which case `spec` is
+  ///   the oldest known one
   record Used(JobSpec spec, boolean replaced, boolean certain) {}
 }

@@ -1,12 +1,13 @@
 package io.scheduleddb.api.store;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
 import java.time.Duration;
 import java.time.Instant;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.NamespaceName;
 import org.jspecify.annotations.Nullable;
-import io.scheduleddb.api.job.Outcome;
+
 /// Stores rollups of the calls and outcomes of each namespace. They are independent of the history
 /// and its retention. Each minute has a rollup, which is later merged into that of its hour.
 public interface StatisticsStore {
@@ -37,8 +38,8 @@ public interface StatisticsStore {
     /// Adds the rollups of a namespace, or of all namespaces if it is null, to `series`.
     void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series);
 
-    /// Adds the history of a job to `series`, starting with the latest scheduled time. Returns false
-    /// if [#MAX_ROWS_PER_JOB] was reached before the start of the series.
+    /// Adds the history of a job to `series`, starting with the latest scheduled time. Returns
+    /// false if [#MAX_ROWS_PER_JOB] was reached before the start of the series.
     boolean addJob(Job job, ExecutionSeries series);
   }
 }

@@ -1,13 +1,15 @@
 package io.scheduleddb.scheduler.coordination;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import io.scheduleddb.api.delivery.SlotEntry;
+// on
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import io.scheduleddb.api.delivery.SlotEntry;
-/// Wakes the requests that wait for an execution to end. Every node applies the log, so this works on
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Wakes the requests that wait for an execution to end. Every node applies the log, so this works
 /// any node. Thread-safe.
 public final class ExecutionWaiters {
   private record Key(long job, Instant due) {}
@@ -15,16 +17,18 @@ public final class ExecutionWaiters {
   private final Map<Key, Set<CompletableFuture<Void>>> waiting = new ConcurrentHashMap<>();
 
   /// Returns a future that completes when the execution's entry is next removed: when an attempt
-  /// ends, the execution changes its state, or its job is deleted. The caller must cancel the future
-  /// if it stops waiting.
+  /// ends, the execution changes its state, or its job is deleted. The caller must cancel the
+  /// future if it stops waiting.
   public CompletableFuture<Void> nextChange(long job, Instant due) {
     Key key = new Key(job, due);
     CompletableFuture<Void> change = new CompletableFuture<>();
-    waiting.compute(key, (_, known) -> {
-      Set<CompletableFuture<Void>> all = known == null ? ConcurrentHashMap.newKeySet() : known;
-      all.add(change);
-      return all;
-    });
+    waiting.compute(
+        key,
+        (_, known) -> {
+          Set<CompletableFuture<Void>> all = known == null ? ConcurrentHashMap.newKeySet() : known;
+          all.add(change);
+          return all;
+        });
     var _ = change.whenComplete((_, _) -> forget(key, change));
     return change;
   }
@@ -51,9 +55,11 @@ public final class ExecutionWaiters {
   }
 
   private void forget(Key key, CompletableFuture<Void> change) {
-    waiting.computeIfPresent(key, (_, all) -> {
-      all.remove(change);
-      return all.isEmpty() ? null : all;
-    });
+    waiting.computeIfPresent(
+        key,
+        (_, all) -> {
+          all.remove(change);
+          return all.isEmpty() ? null : all;
+        });
   }
 }

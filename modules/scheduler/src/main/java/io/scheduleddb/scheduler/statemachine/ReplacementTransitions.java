@@ -59,15 +59,16 @@ final class ReplacementTransitions {
     return rejectionReason != null ? rejectionReason : JobTransitions.store(replace.job(), context);
   }
 
-  /// Keeps the job's spec if the replacement changes its request, so that the history can still show
-  /// what was sent.
+  /// Keeps the job's spec if the replacement changes its request, so that the history can still
+  /// show what was sent.
   private static void keepSpec(Job job, Command.ReplaceJob replace, ApplyContext context) {
     JobSpec spec = replace.job().spec();
     boolean sameRequest =
         spec.target().equals(job.spec().target())
             && spec.schedule().recurring() == job.spec().schedule().recurring();
     if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
-      boolean inFlight = context.entries(job).stream().anyMatch(entry -> mayHaveStarted(entry, replace, context));
+      boolean inFlight =
+          context.entries(job).stream().anyMatch(entry -> mayHaveStarted(entry, replace, context));
       context.writer().pastSpecs().keep(job, context.position().index(), context.now(), inFlight);
     }
   }

@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
@@ -30,6 +29,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
+import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;

@@ -82,10 +82,13 @@ public final class CheckedTables {
           .withoutBackfill();
 
   public static final CheckedTable ROLLUP =
-      CheckedTable.of("rollup", "namespace, span_ms, start", "namespace, span_ms, start, body").withoutBackfill();
+      CheckedTable.of("rollup", "namespace, span_ms, start", "namespace, span_ms, start, body")
+          .withoutBackfill();
 
   public static final CheckedTable PAST_SPEC =
-      CheckedTable.of("past_spec", "job, until_index", "job, until_index, replaced_at, known_from, body").withoutBackfill();
+      CheckedTable.of(
+              "past_spec", "job, until_index", "job, until_index, replaced_at, known_from, body")
+          .withoutBackfill();
 
   public static final List<CheckedTable> ALL =
       List.of(

@@ -1,26 +1,28 @@
 package io.scheduleddb.storage.table;
 
-import java.util.stream.Collectors;
 import io.scheduleddb.api.delivery.ErrorFilter;
+import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.ErrorType;
-import java.time.Instant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.delivery.LedgerEntry;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
-import java.util.Set;
 import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /// Checks executions against the conditions of a filter that need other tables. Counts its queries,
 /// so that a search can bound its work.
 final class ExecutionMatcher {
   private static final String JOB = "SELECT id, status FROM job WHERE number = ?";
   private static final String QUEUE = "SELECT queue FROM spec WHERE number = ?";
-  private static final String LABEL = "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
+  private static final String LABEL =
+      "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
   private static final String LAST_ERROR =
       """
       SELECT error_type, error_message FROM attempt WHERE job = ? AND due = ?
@@ -42,7 +44,12 @@ final class ExecutionMatcher {
     this.session = session;
     this.filter = filter;
     JobTable table = new JobTable(session);
-    this.jobs = filter.jobs().stream().map(table::job).filter(Objects::nonNull).map(Job::number).collect(Collectors.toSet());
+    this.jobs =
+        filter.jobs().stream()
+            .map(table::job)
+            .filter(Objects::nonNull)
+            .map(Job::number)
+            .collect(Collectors.toSet());
     this.numbers = JobNumbers.of(filter.namespace(), session);
   }
 
@@ -65,7 +72,8 @@ final class ExecutionMatcher {
     return queries;
   }
 
-  /// Returns the execution's job, or null if the filter excludes the execution or the job was deleted.
+  /// Returns the execution's job, or null if the filter excludes the execution or the job was
+  /// deleted.
   @Nullable Owner match(long job, Instant due, @Nullable String reason) {
     boolean matches =
         numbers.has(job)
@@ -74,12 +82,15 @@ final class ExecutionMatcher {
             && (filter.queues().isEmpty() || isInQueue(job))
             && (filter.errors().equals(ErrorFilter.ANY) || hasError(job, due, reason));
     return matches
-        ? query(JOB).number(job).first(row -> new Owner(new JobId(row.text()), EnumCodes.STATUS.word(row.code())))
+        ? query(JOB)
+            .number(job)
+            .first(row -> new Owner(new JobId(row.text()), EnumCodes.STATUS.word(row.code())))
         : null;
   }
 
   private boolean hasLabel(long job, Map.Entry<String, String> label) {
-    return query(LABEL).text(label.getKey()).text(label.getValue()).number(job).first(Row::number) != null;
+    return query(LABEL).text(label.getKey()).text(label.getValue()).number(job).first(Row::number)
+        != null;
   }
 
   private boolean isInQueue(long job) {
@@ -96,7 +107,8 @@ final class ExecutionMatcher {
 
   private static LastError readError(Row row) {
     Long type = row.numberOrNull();
-    return new LastError(type == null ? null : EnumCodes.ERROR.word(type.intValue()), row.textOrNull());
+    return new LastError(
+        type == null ? null : EnumCodes.ERROR.word(type.intValue()), row.textOrNull());
   }
 
   private SqlStatement query(String sql) {

@@ -1,13 +1,14 @@
 package io.scheduleddb.storage.table;
 
-import java.util.function.BiConsumer;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
-import java.time.Instant;
-import java.util.List;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.api.store.StatisticsStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiConsumer;
+
 /// Computes the statistics of one job from its history.
 public final class JobStatisticsQuery {
   private static final String OUTCOMES =
@@ -30,8 +31,10 @@ public final class JobStatisticsQuery {
 
   /// Implements [StatisticsStore.Reader#addJob].
   public boolean run() {
-    boolean allOutcomes = add(OUTCOMES, (period, row) -> period.add(EnumCodes.OUTCOME.word(row.code())));
-    boolean allAttempts = add(ATTEMPTS, (period, row) -> period.addCall(row.millis(), row.millis(), row.flag()));
+    boolean allOutcomes =
+        add(OUTCOMES, (period, row) -> period.add(EnumCodes.OUTCOME.word(row.code())));
+    boolean allAttempts =
+        add(ATTEMPTS, (period, row) -> period.addCall(row.millis(), row.millis(), row.flag()));
     return allOutcomes && allAttempts;
   }
 
@@ -39,12 +42,16 @@ public final class JobStatisticsQuery {
   /// gives an old execution a recent time.
   private boolean add(String query, BiConsumer<ExecutionTotals, Row> count) {
     List<Instant> times =
-        session.sql(query).number(job).number(StatisticsStore.MAX_ROWS_PER_JOB)
+        session
+            .sql(query)
+            .number(job)
+            .number(StatisticsStore.MAX_ROWS_PER_JOB)
             .all(row -> {
               Instant at = row.instant();
               series.update(at, period -> count.accept(period, row));
               return at;
             });
-    return times.size() < StatisticsStore.MAX_ROWS_PER_JOB || times.getLast().isBefore(series.from());
+    return times.size() < StatisticsStore.MAX_ROWS_PER_JOB
+        || times.getLast().isBefore(series.from());
   }
 }

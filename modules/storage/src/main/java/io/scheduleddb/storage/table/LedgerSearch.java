@@ -7,8 +7,6 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.LedgerEntry.Filter;
 import io.scheduleddb.api.delivery.LedgerEntry.Place;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -17,9 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds finished occurrences across all jobs, most recently recorded first.
@@ -28,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// search merges the index ranges of the requested outcomes. Completed occurrences are found only
 /// through the index `ledger_by_age`, because an index of their own would add a write to every
 /// delivery. Labels, queues and errors are checked row by row, and so is a job with a long history
-/// if completed occurrences are requested. To bound that work, a search stops after examining [#MAX_EXAMINED]
-/// rows even if its page isn't full.
+/// if completed occurrences are requested. To bound that work, a search stops after examining
+/// [#MAX_EXAMINED] rows even if its page isn't full.
 public final class LedgerSearch {
   /// The maximum number of occurrences that one search examines, which takes about 20 ms.
   static final int MAX_EXAMINED = 10_000;
@@ -55,7 +51,8 @@ public final class LedgerSearch {
   private static final String OF_JOB =
       "SELECT recorded_at, job, due, outcome, reason, origin FROM ledger WHERE job = ?"
           + ORDER.replace("recorded_at", "+recorded_at");
-  private static final String HAS_LONG_HISTORY = "SELECT 1 FROM ledger WHERE job = ? LIMIT 1 OFFSET ?";
+  private static final String HAS_LONG_HISTORY =
+      "SELECT 1 FROM ledger WHERE job = ? LIMIT 1 OFFSET ?";
 
   private static final Comparator<Line> NEWEST =
       Comparator.comparing((Line line) -> line.place.recordedAt())
@@ -156,7 +153,7 @@ public final class LedgerSearch {
     List<Line> lines = new ArrayList<>();
     if (filter.outcomes().contains(Outcome.COMPLETED)) {
       SqlStatement query =
- sortsHistory ? session.sql(OF_JOB).number(jobs.iterator().next()) : session.sql(BY_AGE);
+          sortsHistory ? session.sql(OF_JOB).number(jobs.iterator().next()) : session.sql(BY_AGE);
       lines.addAll(linesAfter(query, place));
     } else {
       for (Outcome outcome : filter.outcomes()) {
@@ -194,12 +191,15 @@ public final class LedgerSearch {
   private @Nullable LedgerEntry shown(Line line) {
     Place place = line.place;
     ExecutionMatcher.Owner owner =
-        filter.outcomes().contains(line.outcome) ? matcher.match(place.job(), place.due(), line.reason) : null;
+        filter.outcomes().contains(line.outcome)
+            ? matcher.match(place.job(), place.due(), line.reason)
+            : null;
     if (owner == null) {
       return null;
     }
     Execution execution =
-        new Execution(place.due(), line.outcome, place.recordedAt(), line.reason, List.of(), line.origin);
+        new Execution(
+            place.due(), line.outcome, place.recordedAt(), line.reason, List.of(), line.origin);
     return new LedgerEntry(place.job(), owner.id(), execution);
   }
 }

@@ -59,7 +59,11 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private record Line(Namespace namespace, long number, long nextJob, long nextCreate) {}
 
   public NamespaceTable(
-      Session session, MetaTable meta, StatusCountTable counts, UsageTable usage, HistoryRows history) {
+      Session session,
+      MetaTable meta,
+      StatusCountTable counts,
+      UsageTable usage,
+      HistoryRows history) {
     this.session = session;
     this.meta = meta;
     this.counts = counts;

@@ -1,17 +1,18 @@
 package io.scheduleddb.storage.table;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.time.Instant;
-import java.util.List;
-import io.scheduleddb.api.store.OpenExecutionStore;
-import java.util.Optional;
-import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
-/// Finds the slot entries that match a filter. A search stops after [#MAX_WORK] rows and queries even
-/// if it has found nothing.
+
+/// Finds the slot entries that match a filter. A search stops after [#MAX_WORK] rows and queries
+/// even if it has found nothing.
 public final class OpenExecutionSearch {
   static final int MAX_WORK = 4_000;
 
@@ -42,7 +43,8 @@ public final class OpenExecutionSearch {
 
   /// Implements [OpenExecutionStore#byStart].
   public OpenExecutionStore.Scan byStart(SlotEntry after, Instant until) {
-    return scan(after, last -> startingAfter(last).takeWhile(entry -> !entry.at().isAfter(until)).toList());
+    return scan(
+        after, last -> startingAfter(last).takeWhile(entry -> !entry.at().isAfter(until)).toList());
   }
 
   private Stream<SlotEntry> startingAfter(SlotEntry last) {
@@ -55,7 +57,14 @@ public final class OpenExecutionSearch {
   }
 
   private static Stream<SlotEntry> startingAfter(SlotEntry last, SqlStatement query) {
-    return query.number(last.slot()).instant(last.at()).number(last.job()).instant(last.due()).number(BATCH).all(SlotTable::read).stream();
+    return query
+        .number(last.slot())
+        .instant(last.at())
+        .number(last.job())
+        .instant(last.due())
+        .number(BATCH)
+        .all(SlotTable::read)
+        .stream();
   }
 
   /// Implements [OpenExecutionStore#retries].
@@ -64,7 +73,9 @@ public final class OpenExecutionSearch {
         matcher.jobs().isEmpty()
             ? List.of(matcher.numbers())
             : matcher.jobs().stream().sorted().map(job -> new JobNumbers(job, job)).toList();
-    return scan(after, last -> ranges.stream().flatMap(range -> retriesAfter(last, range)).limit(BATCH).toList());
+    return scan(
+        after,
+        last -> ranges.stream().flatMap(range -> retriesAfter(last, range)).limit(BATCH).toList());
   }
 
   private Stream<SlotEntry> retriesAfter(SlotEntry last, JobNumbers range) {
@@ -77,7 +88,8 @@ public final class OpenExecutionSearch {
     return query.number(range.last()).number(BATCH).all(SlotTable::read).stream();
   }
 
-  private OpenExecutionStore.Scan scan(SlotEntry after, Function<SlotEntry, List<SlotEntry>> nextBatch) {
+  private OpenExecutionStore.Scan scan(
+      SlotEntry after, Function<SlotEntry, List<SlotEntry>> nextBatch) {
     List<OpenExecutionStore.Match> matches = new ArrayList<>();
     SlotEntry last = after;
     int rows = 0;

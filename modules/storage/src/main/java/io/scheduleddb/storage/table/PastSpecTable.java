@@ -1,16 +1,17 @@
 package io.scheduleddb.storage.table;
 
-import java.time.Instant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.schema.JobSpecCodec;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
-import io.scheduleddb.api.store.StoredSize;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /// The replaced specs of jobs. A row applies to the attempts whose fence is below `until_index` and
 /// not below that of the job's previous row. `known_from` is 0 unless earlier rows were dropped to
 /// stay within the limit; attempts with a lower fence used one of those.
@@ -22,7 +23,8 @@ public final class PastSpecTable implements PastSpecStore.Writer {
   private static final String STARTED_AT = "SELECT idx FROM past_spec_start";
   private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.PAST_SPEC.into();
   private static final String FIRST_AFTER =
-      CheckedTables.PAST_SPEC.select() + " WHERE job = ? AND until_index > ? ORDER BY until_index LIMIT 1";
+      CheckedTables.PAST_SPEC.select()
+          + " WHERE job = ? AND until_index > ? ORDER BY until_index LIMIT 1";
   private static final String KEYS =
       "SELECT until_index, replaced_at FROM past_spec WHERE job = ? ORDER BY until_index";
   private static final String DELETE =
@@ -90,14 +92,20 @@ public final class PastSpecTable implements PastSpecStore.Writer {
 
   private boolean mayBeUsed(long job, long since) {
     return Boolean.TRUE.equals(
-        session.sql(MAY_BE_USED).number(job).number(since).number(PastSpecStore.MAX_EXAMINED).first(Row::flag));
+        session
+            .sql(MAY_BE_USED)
+            .number(job)
+            .number(since)
+            .number(PastSpecStore.MAX_EXAMINED)
+            .first(Row::flag));
   }
 
   /// Removes the oldest specs of a job, up to the first that an attempt may have used.
   void removeUnused(long job) {
     for (Key key : keys(job)) {
       Instant latestDue = key.replacedAt.plus(PastSpecStore.CLOCK_MARGIN);
-      SqlStatement isNeeded = session.sql(IS_NEEDED).number(job).instant(latestDue).number(key.untilIndex);
+      SqlStatement isNeeded =
+          session.sql(IS_NEEDED).number(job).instant(latestDue).number(key.untilIndex);
       if (Boolean.TRUE.equals(isNeeded.first(Row::flag))) {
         return;
       }
@@ -118,15 +126,21 @@ public final class PastSpecTable implements PastSpecStore.Writer {
     boolean isTracked = start != null && fence >= start;
     PastSpec past = firstAfter(session, job, fence);
     if (past != null) {
-      return new PastSpecStore.Used(JobSpecCodec.read(past.body), true, isTracked && fence >= past.knownFrom);
+      return new PastSpecStore.Used(
+          JobSpecCodec.read(past.body), true, isTracked && fence >= past.knownFrom);
     }
     Job current = new JobTable(session).job(job);
     return current == null ? null : new PastSpecStore.Used(current.spec(), false, isTracked);
   }
 
   private static @Nullable PastSpec firstAfter(Session session, long job, long index) {
-    return session.sql(FIRST_AFTER).number(job).number(index)
-        .first(row -> new PastSpec(readKey(row.verify(CheckedTables.PAST_SPEC).skip(1)), row.number(), row.bytes()));
+    return session
+        .sql(FIRST_AFTER)
+        .number(job)
+        .number(index)
+        .first(row ->
+            new PastSpec(
+                readKey(row.verify(CheckedTables.PAST_SPEC).skip(1)), row.number(), row.bytes()));
   }
 
   private List<Key> keys(long job) {
@@ -139,13 +153,25 @@ public final class PastSpecTable implements PastSpecStore.Writer {
 
   private void insert(long job, PastSpec spec) {
     mayHaveRows = true;
-    int added = session.sql(INSERT).number(job).number(spec.key.untilIndex).instant(spec.key.replacedAt)
-        .number(spec.knownFrom).bytes(spec.body).checksum(CheckedTables.PAST_SPEC).run();
+    int added =
+        session
+            .sql(INSERT)
+            .number(job)
+            .number(spec.key.untilIndex)
+            .instant(spec.key.replacedAt)
+            .number(spec.knownFrom)
+            .bytes(spec.body)
+            .checksum(CheckedTables.PAST_SPEC)
+            .run();
     usage.addHistory(job, added, added * (StoredSize.JOB + (long) spec.body.length));
   }
 
   private void deleteThrough(long job, long untilIndex) {
-    session.sql(DELETE).number(job).number(untilIndex).all(Row::number)
+    session
+        .sql(DELETE)
+        .number(job)
+        .number(untilIndex)
+        .all(Row::number)
         .forEach(bytes -> usage.addHistory(job, -1, -bytes));
   }
 }

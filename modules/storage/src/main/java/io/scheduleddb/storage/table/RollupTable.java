@@ -1,18 +1,19 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import io.scheduleddb.api.NamespaceName;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
-import io.scheduleddb.api.store.StatisticsStore;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /// The rollups of calls and outcomes. Counts are summed in memory and stored once per transaction,
 /// so the cost doesn't grow with the number of deliveries.
 ///
@@ -92,7 +93,8 @@ public final class RollupTable implements StatisticsStore.Writer {
       add(Key.of(minute.namespace, HOUR_MILLIS, minute.start), get(minute));
       bind(DELETE, minute).run();
     }
-    List<Key> hours = older(HOUR_MILLIS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
+    List<Key> hours =
+        older(HOUR_MILLIS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
     hours.forEach(hour -> bind(DELETE, hour).run());
     return minutes.size() + hours.size();
   }
@@ -120,7 +122,11 @@ public final class RollupTable implements StatisticsStore.Writer {
   }
 
   private List<Key> older(long spanMillis, Instant before, int limit) {
-    return session.sql(OLD).number(spanMillis).instant(before).number(Math.max(0, limit))
+    return session
+        .sql(OLD)
+        .number(spanMillis)
+        .instant(before)
+        .number(Math.max(0, limit))
         .all(row -> new Key(row.number(), row.number(), row.number()));
   }
 

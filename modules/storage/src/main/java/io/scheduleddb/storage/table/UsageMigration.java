@@ -1,6 +1,5 @@
 package io.scheduleddb.storage.table;
 
-import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.codec.ApiKeyCodec;
@@ -8,6 +7,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import org.jspecify.annotations.Nullable;
 

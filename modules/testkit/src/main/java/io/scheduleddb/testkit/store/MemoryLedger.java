@@ -1,12 +1,11 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.Occurrence;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,8 @@ final class MemoryLedger {
   }
 
   /// Returns whether an occurrence meets the conditions of a filter other than outcome and time.
-  static boolean matches(Tables tables, LedgerEntry.Filter filter, Occurrence it, @Nullable String reason) {
+  static boolean matches(
+      Tables tables, LedgerEntry.Filter filter, Occurrence it, @Nullable String reason) {
     Job job = tables.jobs.get(it.job());
     Map.Entry<Tables.Try, Attempt> last = tables.attempts(it.job(), it.due(), it.due()).lastEntry();
     ErrorType type = last == null ? null : last.getValue().result().errorType();

@@ -1,17 +1,20 @@
 package io.scheduleddb.testkit.store;
 
-import java.util.Comparator;
-import java.time.Instant;
-import io.scheduleddb.api.job.Job;
-import java.util.List;
-import java.util.Objects;
-import io.scheduleddb.api.store.OpenExecutionStore;
-import java.util.function.Predicate;
 import io.scheduleddb.api.delivery.SlotEntry;
 /// Searches the slot entries of all jobs.
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.store.OpenExecutionStore;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
 record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore {
   private static final Comparator<SlotEntry> BY_JOB =
-      Comparator.comparingLong(SlotEntry::job).thenComparing(SlotEntry::at).thenComparing(SlotEntry::due);
+      Comparator.comparingLong(SlotEntry::job)
+          .thenComparing(SlotEntry::at)
+          .thenComparing(SlotEntry::due);
 
   @Override
   public Scan byStart(Search search, SlotEntry after, Instant until) {
@@ -23,13 +26,19 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
     return scan(search, entry -> !entry.isFirst(), BY_JOB, after);
   }
 
-  private Scan scan(Search search, Predicate<SlotEntry> which, Comparator<SlotEntry> order, SlotEntry after) {
+  private Scan scan(
+      Search search, Predicate<SlotEntry> which, Comparator<SlotEntry> order, SlotEntry after) {
     List<Match> matches =
         store.committed(tables ->
             tables.entries.values().stream()
                 .filter(entry -> which.test(entry) && order.compare(entry, after) > 0)
                 .filter(entry -> search.filter().includes(entry.due()))
-                .filter(entry -> MemoryLedger.matches(tables, search.filter(), Tables.Occurrence.of(entry), entry.cause().reason()))
+                .filter(entry ->
+                    MemoryLedger.matches(
+                        tables,
+                        search.filter(),
+                        Tables.Occurrence.of(entry),
+                        entry.cause().reason()))
                 .sorted(order)
                 .map(entry -> match(entry, Objects.requireNonNull(tables.jobs.get(entry.job()))))
                 .filter(search.wanted())

@@ -1,15 +1,16 @@
 package io.scheduleddb.testkit.store;
 
-import java.util.ArrayList;
 import io.scheduleddb.api.delivery.Attempt;
-import java.util.Collection;
-import java.time.Instant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.api.store.PastSpecStore;
 /// The replaced specs of jobs.
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 record MemoryPastSpecs(Tables tables, MemoryWriter writer) implements PastSpecStore.Writer {
   /// @param knownFrom the lowest fence for which this spec is known to be the right one
   record PastSpec(long untilIndex, Instant replacedAt, long knownFrom, JobSpec spec) {}
@@ -44,7 +45,8 @@ record MemoryPastSpecs(Tables tables, MemoryWriter writer) implements PastSpecSt
     long since = specs.isEmpty() ? 0 : specs.getLast().untilIndex;
     Collection<Attempt> attempts = tables.attempts(job.number(), Instant.MIN, Instant.MAX).values();
     boolean mayBeUsed =
-        attempts.size() > PastSpecStore.MAX_EXAMINED || attempts.stream().anyMatch(attempt -> attempt.fence() >= since);
+        attempts.size() > PastSpecStore.MAX_EXAMINED
+            || attempts.stream().anyMatch(attempt -> attempt.fence() >= since);
     if (since == index || !(inFlight || mayBeUsed)) {
       return;
     }
@@ -68,7 +70,9 @@ record MemoryPastSpecs(Tables tables, MemoryWriter writer) implements PastSpecSt
 
   private boolean isNeeded(long job, PastSpec spec) {
     Instant latestDue = spec.replacedAt.plus(PastSpecStore.CLOCK_MARGIN);
-    return tables.attempts(job, Instant.MIN, latestDue).values().stream().anyMatch(attempt -> attempt.fence() < spec.untilIndex)
-        || Tables.of(job, tables.pending).keySet().stream().anyMatch(open -> !open.due().isAfter(latestDue));
+    return tables.attempts(job, Instant.MIN, latestDue).values().stream()
+            .anyMatch(attempt -> attempt.fence() < spec.untilIndex)
+        || Tables.of(job, tables.pending).keySet().stream()
+            .anyMatch(open -> !open.due().isAfter(latestDue));
   }
 }

@@ -1,8 +1,5 @@
 package io.scheduleddb.testkit.store;
 
-import io.scheduleddb.api.store.OpenExecutionStore;
-import io.scheduleddb.api.store.PastSpecStore;
-import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
@@ -26,8 +23,11 @@ import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.SecretStore;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.Occurrence;
 import java.time.Instant;

@@ -1,31 +1,34 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
-import java.util.function.BiConsumer;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
-import java.util.function.Consumer;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
-import java.util.function.Function;
-import java.time.Instant;
-import io.scheduleddb.api.job.Job;
-import java.util.List;
-import io.scheduleddb.api.NamespaceName;
-import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.StatisticsStore;
 /// The rollups of calls and outcomes. Like SQLite, it also keeps the sum of all team namespaces, so
 /// that a purge counts the same number of rows.
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 record MemoryStatistics(Tables tables, MemoryWriter writer) implements StatisticsStore.Writer {
   private static final long TEAMS = -1;
 
   /// Identifies a rollup. Minutes sort before hours.
   record RollupKey(ChronoUnit unit, Instant start, long namespace) {
     static final Comparator<RollupKey> ORDER =
-        Comparator.comparing(RollupKey::unit).thenComparing(RollupKey::start).thenComparingLong(RollupKey::namespace);
+        Comparator.comparing(RollupKey::unit)
+            .thenComparing(RollupKey::start)
+            .thenComparingLong(RollupKey::namespace);
 
     RollupKey {
       start = start.truncatedTo(unit);
@@ -36,14 +39,15 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
   record Committed(MemoryJobStore store) implements StatisticsStore.Reader {
     @Override
     public void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series) {
-      var _ = store.committed(tables -> {
-        tables.rollups.forEach((period, totals) -> {
-          if (namespace == null ? period.namespace != TEAMS : isOf(tables, namespace, period)) {
-            series.update(period.start, each -> each.addAll(totals));
-          }
-        });
-        return series;
-      });
+      var _ =
+          store.committed(tables -> {
+            tables.rollups.forEach((period, totals) -> {
+              if (namespace == null ? period.namespace != TEAMS : isOf(tables, namespace, period)) {
+                series.update(period.start, each -> each.addAll(totals));
+              }
+            });
+            return series;
+          });
     }
 
     private static boolean isOf(Tables tables, NamespaceName namespace, RollupKey period) {
@@ -55,17 +59,31 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
     public boolean addJob(Job job, ExecutionSeries series) {
       return store.committed(tables -> {
         boolean allOutcomes =
-            add(Tables.of(job.number(), tables.ledger), Tables.Ending::recordedAt, (period, ending) -> period.add(ending.outcome()), series);
+            add(
+                Tables.of(job.number(), tables.ledger),
+                Tables.Ending::recordedAt,
+                (period, ending) -> period.add(ending.outcome()),
+                series);
         boolean allAttempts =
-            add(tables.attempts(job.number(), Instant.MIN, Instant.MAX), attempt -> attempt.result().endedAt(), ExecutionTotals::add, series);
+            add(
+                tables.attempts(job.number(), Instant.MIN, Instant.MAX),
+                attempt -> attempt.result().endedAt(),
+                ExecutionTotals::add,
+                series);
         return allOutcomes && allAttempts;
       });
     }
 
-    private static <V> boolean add(NavigableMap<?, V> rows, Function<V, Instant> time, BiConsumer<ExecutionTotals, V> count, ExecutionSeries series) {
-      List<V> newest = rows.descendingMap().values().stream().limit(StatisticsStore.MAX_ROWS_PER_JOB).toList();
+    private static <V> boolean add(
+        NavigableMap<?, V> rows,
+        Function<V, Instant> time,
+        BiConsumer<ExecutionTotals, V> count,
+        ExecutionSeries series) {
+      List<V> newest =
+          rows.descendingMap().values().stream().limit(StatisticsStore.MAX_ROWS_PER_JOB).toList();
       newest.forEach(row -> series.update(time.apply(row), period -> count.accept(period, row)));
-      return newest.size() < StatisticsStore.MAX_ROWS_PER_JOB || time.apply(newest.getLast()).isBefore(series.from());
+      return newest.size() < StatisticsStore.MAX_ROWS_PER_JOB
+          || time.apply(newest.getLast()).isBefore(series.from());
     }
   }
 
@@ -97,13 +115,17 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
 
   @Override
   public int compact(Instant now, int limit) {
-    List<RollupKey> minutes = older(ChronoUnit.MINUTES, now.minus(StatisticsStore.MINUTES_KEPT), limit);
+    List<RollupKey> minutes =
+        older(ChronoUnit.MINUTES, now.minus(StatisticsStore.MINUTES_KEPT), limit);
     for (RollupKey minute : minutes) {
       ExecutionTotals totals = Objects.requireNonNull(tables.rollups.get(minute));
-      change(new RollupKey(ChronoUnit.HOURS, minute.start, minute.namespace), hour -> hour.addAll(totals));
+      change(
+          new RollupKey(ChronoUnit.HOURS, minute.start, minute.namespace),
+          hour -> hour.addAll(totals));
       writer.set(tables.rollups, minute, null);
     }
-    List<RollupKey> hours = older(ChronoUnit.HOURS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
+    List<RollupKey> hours =
+        older(ChronoUnit.HOURS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
     hours.forEach(hour -> writer.set(tables.rollups, hour, null));
     return minutes.size() + hours.size();
   }

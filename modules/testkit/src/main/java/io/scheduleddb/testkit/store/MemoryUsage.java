@@ -55,12 +55,13 @@ record MemoryUsage(Tables tables) {
       case JOBS -> sizes(tables.jobs, owned, job -> tables.size(job.spec()));
       case HISTORY ->
           Stream.of(
-              pastSpecSizes(owned),
-              sizes(
-                  tables.ledger,
-                  it -> owned.test(it.job()),
-                  end -> StoredSize.ofOutcome(end.reason())),
-              sizes(tables.attempts, it -> owned.test(it.occurrence().job()), StoredSize::of)).flatMap(sizes -> sizes);
+                  pastSpecSizes(owned),
+                  sizes(
+                      tables.ledger,
+                      it -> owned.test(it.job()),
+                      end -> StoredSize.ofOutcome(end.reason())),
+                  sizes(tables.attempts, it -> owned.test(it.occurrence().job()), StoredSize::of))
+              .flatMap(sizes -> sizes);
       case CALENDARS -> sizes(tables.calendars, name::has, StoredSize::of);
       case SECRETS -> sizes(tables.secrets, name::has, StoredSize::of);
       case QUEUES -> sizes(tables.queues, name::has, StoredSize::of);

@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.store;
 
-import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
@@ -21,6 +20,7 @@ import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
+import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.Occurrence;
 import io.scheduleddb.testkit.store.Tables.Try;

@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.store;
 
-import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
@@ -21,6 +20,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.StoredSize;
 import java.time.Instant;
@@ -66,7 +66,8 @@ final class Tables {
   final NavigableMap<String, JobNotices> noticeDefaults = new TreeMap<>();
   final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
-  final NavigableMap<MemoryStatistics.RollupKey, ExecutionTotals> rollups = new TreeMap<>(MemoryStatistics.RollupKey.ORDER);
+  final NavigableMap<MemoryStatistics.RollupKey, ExecutionTotals> rollups =
+      new TreeMap<>(MemoryStatistics.RollupKey.ORDER);
   final NavigableMap<Long, List<MemoryPastSpecs.PastSpec>> pastSpecs = new TreeMap<>();
   final NavigableMap<String, Long> pastSpecStart = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();

@@ -1,4 +1,4 @@
-package io.scheduleddb.delivery;
+package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.LenientJsonScanner;
@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /// Builds a request body: the payload, with or without its envelope.
-final class RequestBody {
+public final class RequestBody {
   private static final Set<String> BARE = Set.of("GET", "HEAD", "DELETE");
 
   private static final Set<String> JSON =
@@ -23,7 +23,7 @@ final class RequestBody {
   private RequestBody() {}
 
   /// Returns the body for `delivery`, to be sent at `now`, or an empty array if there is none.
-  static byte[] of(Delivery delivery, String method, Instant now) {
+  public static byte[] of(Delivery delivery, String method, Instant now) {
     String payload = delivery.target().payload();
     if (method.equals("HEAD") || (payload == null && isBare(method))) {
       return NO_BODY;
@@ -73,7 +73,7 @@ final class RequestBody {
   }
 
   /// Returns whether `method` has a body only if the job has a payload.
-  static boolean isBare(String method) {
+  public static boolean isBare(String method) {
     return BARE.contains(method);
   }
 }

@@ -1,4 +1,4 @@
-package io.scheduleddb.delivery;
+package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.delivery.Courier.Delivery;
@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the request headers: the job's own, and those that identify the occurrence and the trace.
 /// If a job sets one of those identifying headers, or a framing header such as `Content-Length`,
 /// the job's value is ignored.
-final class RequestHeaders {
+public final class RequestHeaders {
   /// The headers that control framing and routing, which only the HTTP client sets.
   private static final Set<String> FRAMING =
       Set.of(
@@ -37,10 +38,17 @@ final class RequestHeaders {
 
   private RequestHeaders() {}
 
-  /// Returns all headers except the framing headers.
-  static List<Header> of(
-      Delivery delivery, byte[] body, Instant now, String userAgent, SigningOptions signing) {
-    List<Header> headers = new ArrayList<>(OidcTokenIssuer.authorization(delivery, now, signing));
+  /// Returns all headers except the framing headers and the signature.
+  ///
+  /// @param userAgent the default `User-Agent`, or null for none
+  /// @param authorization the header with a token that replaces the job's `Authorization`, if any
+  public static List<Header> of(
+      Delivery delivery,
+      byte[] body,
+      Instant now,
+      @Nullable String userAgent,
+      List<Header> authorization) {
+    List<Header> headers = new ArrayList<>(authorization);
     boolean token = !headers.isEmpty();
     for (Header header : delivery.target().headers()) {
       boolean replaced = token && header.name().equalsIgnoreCase("Authorization");
@@ -51,7 +59,9 @@ final class RequestHeaders {
     if (body.length > 0) {
       addIfAbsent(headers, CONTENT_TYPE, contentType(delivery.target()));
     }
-    addIfAbsent(headers, "User-Agent", userAgent);
+    if (userAgent != null) {
+      addIfAbsent(headers, "User-Agent", userAgent);
+    }
     addIfAbsent(headers, "Idempotency-Key", '"' + delivery.webhookId() + '"');
     if (delivery.trace() != null) {
       headers.add(new Header("traceparent", delivery.trace().traceparent()));
@@ -60,12 +70,11 @@ final class RequestHeaders {
     headers.add(new Header("Scheduled-Attempt", Integer.toString(delivery.attempt())));
     headers.add(new Header("Scheduled-Fence", Long.toString(delivery.fence())));
     headers.addAll(webhook(delivery, now));
-    headers.addAll(WebhookSigner.signature(delivery, body, now, signing.keys().get()));
     return headers;
   }
 
   /// Returns the content type of the body.
-  static String contentType(Target.Http target) {
+  public static String contentType(Target.Http target) {
     for (Header header : target.headers()) {
       if (header.name().equalsIgnoreCase(CONTENT_TYPE)) {
         return header.value();
@@ -82,7 +91,7 @@ final class RequestHeaders {
   }
 
   /// Returns whether `text` is a valid header name or method (RFC 9110 §5.6.2).
-  static boolean isToken(String text) {
+  public static boolean isToken(String text) {
     return TOKEN.matcher(text).matches();
   }
 
