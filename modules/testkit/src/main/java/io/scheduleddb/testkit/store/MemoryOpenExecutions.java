@@ -1,7 +1,6 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.SlotEntry;
-/// Searches the slot entries of all jobs.
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
+/// Searches the slot entries of all jobs.
 record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore {
   private static final Comparator<SlotEntry> BY_JOB =
       Comparator.comparingLong(SlotEntry::job)

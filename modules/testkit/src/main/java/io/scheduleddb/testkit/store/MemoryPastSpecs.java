@@ -4,13 +4,13 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.store.PastSpecStore;
-/// The replaced specs of jobs.
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The replaced specs of jobs.
 record MemoryPastSpecs(Tables tables, MemoryWriter writer) implements PastSpecStore.Writer {
   /// @param knownFrom the lowest fence for which this spec is known to be the right one
   record PastSpec(long untilIndex, Instant replacedAt, long knownFrom, JobSpec spec) {}

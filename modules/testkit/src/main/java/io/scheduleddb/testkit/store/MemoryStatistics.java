@@ -7,8 +7,6 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.StatisticsStore;
-/// The rollups of calls and outcomes. Like SQLite, it also keeps the sum of all team namespaces, so
-/// that a purge counts the same number of rows.
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -20,6 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
+/// The rollups of calls and outcomes. Like SQLite, it also keeps the sum of all team namespaces, so
+/// that a purge counts the same number of rows.
 record MemoryStatistics(Tables tables, MemoryWriter writer) implements StatisticsStore.Writer {
   private static final long TEAMS = -1;
 
