@@ -29,7 +29,7 @@ public final class ExecutionWaiters {
           all.add(change);
           return all;
         });
-    var _ = change.whenComplete((_, _) -> forget(key, change));
+    var _ = change.whenComplete((_, _) -> forgetDone(key));
     return change;
   }
 
@@ -54,11 +54,11 @@ public final class ExecutionWaiters {
     waiting.getOrDefault(key, Set.of()).forEach(change -> change.complete(null));
   }
 
-  private void forget(Key key, CompletableFuture<Void> change) {
+  private void forgetDone(Key key) {
     waiting.computeIfPresent(
         key,
         (_, all) -> {
-          all.remove(change);
+          all.removeIf(CompletableFuture::isDone);
           return all.isEmpty() ? null : all;
         });
   }
