@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.Capacity;
@@ -55,6 +56,7 @@ import io.scheduleddb.scheduler.service.ReplicatedApiKeyService;
 import io.scheduleddb.scheduler.service.ReplicatedAuditService;
 import io.scheduleddb.scheduler.service.ReplicatedCalendarService;
 import io.scheduleddb.scheduler.service.ReplicatedDeliveryService;
+import io.scheduleddb.scheduler.service.ReplicatedExecutionService;
 import io.scheduleddb.scheduler.service.ReplicatedInsightService;
 import io.scheduleddb.scheduler.service.ReplicatedJobService;
 import io.scheduleddb.scheduler.service.ReplicatedNamespaceService;
@@ -64,6 +66,7 @@ import io.scheduleddb.scheduler.service.ReplicatedPauseService;
 import io.scheduleddb.scheduler.service.ReplicatedQueueService;
 import io.scheduleddb.scheduler.service.ReplicatedRedeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedSecretService;
+import io.scheduleddb.scheduler.service.TestCallSender;
 import io.scheduleddb.scheduler.service.ZoneRescheduler;
 import io.scheduleddb.scheduler.sharing.CallSharing;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
@@ -193,7 +196,8 @@ public final class Scheduler {
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
             new ReplicatedDeliveryService(commandClient),
-            notices(commandClient, withCredentials(calls, cipher)));
+            notices(commandClient, withCredentials(calls, cipher)),
+            executions(commandClient, withCredentials(calls, cipher)));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
     return new Running(dispatcher, purger, services, fence, inbox, sharing, searches);
   }
@@ -202,6 +206,12 @@ public final class Scheduler {
     String signingSecret = options.defaults().signingSecret();
     return new SecretCourier(
         new RoutingKeyCourier(calls), store.reader(), cipher, signingSecret, clock);
+  }
+
+  private ExecutionService executions(CommandClient commandClient, Courier local) {
+    TestCallSender testCalls = new TestCallSender(store.reader(), local, clock);
+    return new ReplicatedExecutionService(
+        commandClient, options.slots(), jobLocks, stateMachine.waiters(), testCalls, clock);
   }
 
   private ReplicatedNoticeService notices(CommandClient commandClient, Courier local) {

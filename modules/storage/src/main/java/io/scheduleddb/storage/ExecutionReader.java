@@ -4,14 +4,18 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.table.JobStatisticsQuery;
+import io.scheduleddb.storage.table.NamespaceSlots;
 import io.scheduleddb.storage.table.OpenExecutionSearch;
 import io.scheduleddb.storage.table.PastSpecTable;
 import io.scheduleddb.storage.table.RollupTable;
+import io.scheduleddb.storage.table.SlotTable;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads open executions, statistics and past specs through the reader pool.
@@ -55,5 +59,17 @@ record ExecutionReader(SqliteJobStore store)
         open.readers()
             .<PastSpecStore.@Nullable Used>read(
                 session -> PastSpecTable.usedBy(session, job, fence)));
+  }
+
+  @Override
+  public @Nullable SlotEntry entry(long job, Instant due) {
+    return store.<@Nullable SlotEntry>read(open ->
+        open.readers().<@Nullable SlotEntry>ask(session -> new SlotTable(session).entry(job, due)));
+  }
+
+  @Override
+  public List<JobStore.SlotLoad> slots(NamespaceName namespace, long from, long to, int limit) {
+    return store.search(
+        namespace, session -> NamespaceSlots.loads(session, namespace, from, to, limit));
   }
 }

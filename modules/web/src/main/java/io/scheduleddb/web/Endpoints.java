@@ -10,12 +10,15 @@ import io.scheduleddb.web.endpoint.CalendarEndpoints;
 import io.scheduleddb.web.endpoint.ClusterEndpoints;
 import io.scheduleddb.web.endpoint.DashboardEndpoints;
 import io.scheduleddb.web.endpoint.DeliveryEndpoints;
+import io.scheduleddb.web.endpoint.ExecutionEndpoints;
+import io.scheduleddb.web.endpoint.ExecutionListEndpoints;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
 import io.scheduleddb.web.endpoint.InsightEndpoints;
 import io.scheduleddb.web.endpoint.JobControlEndpoints;
 import io.scheduleddb.web.endpoint.JobListEndpoints;
 import io.scheduleddb.web.endpoint.JobReadEndpoints;
 import io.scheduleddb.web.endpoint.JobReplaceEndpoints;
+import io.scheduleddb.web.endpoint.JobSchemaEndpoint;
 import io.scheduleddb.web.endpoint.JobWriteEndpoints;
 import io.scheduleddb.web.endpoint.KeyEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
@@ -28,6 +31,8 @@ import io.scheduleddb.web.endpoint.RedeliveryEndpoints;
 import io.scheduleddb.web.endpoint.SecretEndpoints;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
+import io.scheduleddb.web.endpoint.StatisticsEndpoints;
+import io.scheduleddb.web.endpoint.TestCallEndpoints;
 import io.scheduleddb.web.endpoint.ZoneEndpoints;
 import io.scheduleddb.web.http.Endpoint;
 import io.scheduleddb.web.http.QueryParameters;
@@ -49,6 +54,7 @@ final class Endpoints {
         Endpoint.post("/jobs", Set.of("dry_run"), JobWriteEndpoints::create),
         Endpoint.post(
             "/jobs/batch", Set.of("atomic", "dry_run", "separate"), BatchEndpoints::create),
+        Endpoint.post("/jobs/test", Set.of(), TestCallEndpoints::test),
         Endpoint.post("/jobs/bulk", BulkEndpoints.QUERY, BulkEndpoints::run),
         Endpoint.get("/jobs", JobListEndpoints.QUERY, JobListEndpoints::list),
         Endpoint.get("/jobs/{id}", consistency, JobReadEndpoints::job),
@@ -69,7 +75,20 @@ final class Endpoints {
                 Set.of(),
                 RedeliveryEndpoints::redeliver)
             .needing(Permission.TRIGGER),
-        Endpoint.get("/executions", RedeliveryEndpoints.QUERY, RedeliveryEndpoints::list),
+        Endpoint.get(
+            "/jobs/{id}/executions/{occurrence}",
+            ExecutionEndpoints.QUERY,
+            ExecutionEndpoints::get),
+        Endpoint.get("/jobs/{id}/stats", StatisticsEndpoints.QUERY, StatisticsEndpoints::job),
+        Endpoint.get("/executions", ExecutionListEndpoints.QUERY, ExecutionListEndpoints::list),
+        Endpoint.get(
+            "/executions/stats", StatisticsEndpoints.QUERY, StatisticsEndpoints::namespace),
+        Endpoint.get(
+            "/executions/timeline",
+            Set.of("from", "to", "parts", QueryParameters.CONSISTENCY),
+            OverviewEndpoints::namespaceTimeline),
+        Endpoint.get("/job-schema", Set.of(), JobSchemaEndpoint::respond)
+            .needing(Permission.NAMESPACES),
         Endpoint.post(
                 "/executions/redeliver",
                 RedeliveryEndpoints.FILTER,
@@ -152,8 +171,7 @@ final class Endpoints {
         Endpoint.free("/health/ready", probes::ready),
         Endpoint.free("/health/started", probes::started),
         Endpoint.free("/metrics", metrics::respond).needing(Permission.METRICS),
-        Endpoint.get("/debug/cluster", Set.of(), HealthEndpoints::cluster)
-            .needing(Permission.OVERVIEW),
+        Endpoint.get("/debug/cluster", Set.of(), probes::cluster).needing(Permission.OVERVIEW),
         Endpoint.free("/cluster/self", ClusterEndpoints::self),
         Endpoint.cluster("POST", "/join", ClusterEndpoints::join).needing(Permission.NODE),
         Endpoint.cluster("DELETE", "/cluster/nodes/{id}", ClusterEndpoints::remove),

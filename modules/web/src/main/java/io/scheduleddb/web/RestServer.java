@@ -37,9 +37,14 @@ import io.scheduleddb.web.observe.Meters;
 import io.scheduleddb.web.observe.NodeChecks;
 import io.scheduleddb.web.observe.NodeLifecycle;
 import io.scheduleddb.web.observe.ProcessMeters;
+import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The node's HTTP server.
 ///
@@ -68,18 +73,20 @@ public final class RestServer implements AutoCloseable {
     telemetry = Meters.in(meterFactory);
     ProcessMeters.register(meterFactory);
     WebOptions.Tls tls = options.tls();
+    Map<String, Supplier<@Nullable X509Certificate>> certificates = new LinkedHashMap<>();
     for (CertificateRole role : CertificateRole.values()) {
-      CertificateMeters.register(
-          meterFactory,
+      certificates.put(
           role.name().toLowerCase(Locale.ROOT),
           () -> tls == null ? null : tls.certificates().apply(role));
     }
+    certificates.forEach(
+        (role, current) -> CertificateMeters.register(meterFactory, role, current));
     checks = new NodeChecks(lifecycle, options.limits().readyLag());
     Gauges gauges = new Gauges(meterFactory, lifecycle, checks, options.version());
     AccessControl control = control(options, meterFactory);
     List<Endpoint> endpoints =
         Endpoints.all(
-            new HealthEndpoints(options.node(), options.version(), checks),
+            new HealthEndpoints(options.node(), options.version(), checks, certificates),
             metrics.after(gauges::read),
             new SigningKeyEndpoints(options.signingKeys(), options.publicUrl()),
             new SessionEndpoints(

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -35,7 +36,14 @@ public interface OverviewService {
   Activity activity();
 
   /// Returns the number of occurrences from `from` to `to`, in buckets of length `step`.
-  Timeline timeline(Instant from, Instant to, Duration step, Consistency consistency);
+  ///
+  /// @param namespace null for all namespaces
+  Timeline timeline(
+      @Nullable NamespaceName namespace,
+      Instant from,
+      Instant to,
+      Duration step,
+      Consistency consistency);
 
   /// Returns the days of a year that a calendar excludes. A day counts as excluded if its noon is
   /// excluded.
@@ -43,7 +51,8 @@ public interface OverviewService {
 
   /// Statistics for the calls that this node has observed.
   ///
-  /// @param since the start of the period: an hour ago, or later if the node started since then
+  /// @param since the start of the period: an hour ago, or later if no rollups are stored and the
+  ///   node started since then
   /// @param minutes the minutes that had calls, in order
   /// @param hosts the receivers, busiest first
   record Activity(Instant since, List<Minute> minutes, List<Host> hosts) {

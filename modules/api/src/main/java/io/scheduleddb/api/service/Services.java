@@ -14,4 +14,5 @@ public record Services(
     OverviewService overview,
     NamespaceService namespaces,
     DeliveryService deliveries,
-    NoticeService notices) {}
+    NoticeService notices,
+    ExecutionService executions) {}

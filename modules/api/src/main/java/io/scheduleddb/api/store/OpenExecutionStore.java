@@ -1,5 +1,6 @@
 package io.scheduleddb.api.store;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Searches the slot entries of all jobs. Each call does a bounded amount of work. A filter's time
-/// range applies to the scheduled time, and its outcomes are ignored. Thread-safe.
+/// Searches the slot entries of all jobs. Each search does a bounded amount of work. A filter's
+/// time range applies to the scheduled time, and its outcomes are ignored. Thread-safe.
 public interface OpenExecutionStore {
   /// Returns the matching entries after `after` that start at or before `until`, in the order of
   /// their start times.
@@ -18,6 +19,13 @@ public interface OpenExecutionStore {
 
   /// Returns the matching retries after `after`, ordered by job, start time and scheduled time.
   Scan retries(Search search, SlotEntry after);
+
+  /// Returns the entry of one occurrence, or null if the occurrence isn't open.
+  @Nullable SlotEntry entry(long job, Instant due);
+
+  /// Like [JobStore.Reader#slots], for the jobs of one namespace. Takes time proportional to the
+  /// number of entries.
+  List<JobStore.SlotLoad> slots(NamespaceName namespace, long from, long to, int limit);
 
   /// @param wanted an additional condition; it must not block
   /// @param limit the maximum number of results

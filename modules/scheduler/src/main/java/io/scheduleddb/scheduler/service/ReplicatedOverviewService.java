@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
@@ -11,6 +12,8 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.service.OverviewService;
+import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
@@ -106,13 +109,37 @@ public final class ReplicatedOverviewService implements OverviewService {
 
   @Override
   public Activity activity() {
-    return deliveries.since(started, clock.instant());
+    Instant now = clock.instant();
+    Activity observed = deliveries.since(started, now);
+    ExecutionSeries stored = ExecutionSeries.endingAt(now, Duration.ofMinutes(1), 60);
+    commandClient.reader().statistics().addNamespace(null, stored);
+    List<Minute> minutes = new ArrayList<>();
+    for (int i = 0; i < stored.periods().size(); i++) {
+      ExecutionTotals totals = stored.periods().get(i);
+      if (totals.calls() > 0) {
+        minutes.add(
+            new Minute(
+                stored.start(i),
+                (int) totals.calls(),
+                (int) totals.failedCalls(),
+                totals.lateness(0.5),
+                totals.lateness(0.99)));
+      }
+    }
+    // No rollups are stored until a rolling upgrade from release 1.0 is complete.
+    return minutes.isEmpty() ? observed : new Activity(stored.from(), minutes, observed.hosts());
   }
 
   @Override
-  public Timeline timeline(Instant from, Instant to, Duration step, Consistency consistency) {
+  public Timeline timeline(
+      @Nullable NamespaceName namespace,
+      Instant from,
+      Instant to,
+      Duration step,
+      Consistency consistency) {
     commandClient.catchUp(consistency);
-    return new TimelineReader(commandClient.reader(), slots, dueTimes, from, to, step).read();
+    return new TimelineReader(commandClient.reader(), slots, dueTimes, from, to, step)
+        .read(namespace);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobSpec;
@@ -23,12 +24,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// Counts future occurrences. The next occurrence of each job is read from the slots. Later
 /// occurrences are computed, and jobs that share a schedule share the result.
 final class TimelineReader {
-  private static final JobFilter RECURRING =
-      new JobFilter(Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS), true, Map.of());
+  private static final Set<JobStatus> ACTIVE = Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS);
 
   /// These limits keep a request to about 200 ms. Jobs and instants beyond them are omitted.
   private static final int MAX_JOBS = 20_000;
@@ -67,20 +68,27 @@ final class TimelineReader {
     this.frequent = new long[runs.length];
   }
 
-  Timeline read() {
-    reader
-        .slots(slots.of(from), slots.of(to.minusMillis(1)), MAX_SLOTS)
-        .forEach(load -> add(runs, slots.start(load.slot()), load.entries()));
+  /// Reads the timeline of a namespace, or of all namespaces if it is null.
+  Timeline read(@Nullable NamespaceName namespace) {
+    JobFilter recurring =
+        new JobFilter(ACTIVE, true, Map.of(), Set.of(), null, Set.of(), false, namespace);
+    long first = slots.of(from);
+    long last = slots.of(to.minusMillis(1));
+    List<JobStore.SlotLoad> loads =
+        namespace == null
+            ? reader.slots(first, last, MAX_SLOTS)
+            : reader.openExecutions().slots(namespace, first, last, MAX_SLOTS);
+    loads.forEach(load -> add(runs, slots.start(load.slot()), load.entries()));
     long after = 0;
     int jobs = 0;
-    List<Job> page = reader.jobs(RECURRING, after, PAGE, PageBuilder.FIRST_READ_BYTES).items();
+    List<Job> page = reader.jobs(recurring, after, PAGE, PageBuilder.FIRST_READ_BYTES).items();
     while (!page.isEmpty() && jobs < MAX_JOBS && computed < MAX_INSTANTS) {
       if (!add(page)) {
         break;
       }
       jobs += page.size();
       after = page.getLast().number();
-      page = reader.jobs(RECURRING, after, PAGE, PageBuilder.FIRST_READ_BYTES).items();
+      page = reader.jobs(recurring, after, PAGE, PageBuilder.FIRST_READ_BYTES).items();
     }
     return new Timeline(
         from, Duration.ofMillis(step), boxed(runs), boxed(frequent), page.isEmpty());

@@ -61,7 +61,7 @@ final class ReplacementTransitions {
 
   /// Keeps the job's spec if the replacement changes its request, so that the history can still
   /// show what was sent.
-  private static void keepSpec(Job job, Command.ReplaceJob replace, ApplyContext context) {
+  private static void keepSpec(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     JobSpec spec = replace.job().spec();
     boolean sameRequest =
         spec.target().equals(job.spec().target())

@@ -1,13 +1,19 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Searches the slot entries of all jobs.
 record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore {
@@ -24,6 +30,30 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
   @Override
   public Scan retries(Search search, SlotEntry after) {
     return scan(search, entry -> !entry.isFirst(), BY_JOB, after);
+  }
+
+  @Override
+  public @Nullable SlotEntry entry(long job, Instant due) {
+    return store.<@Nullable SlotEntry>committed(
+        tables -> tables.pending.get(new Tables.Occurrence(job, due)));
+  }
+
+  @Override
+  public List<JobStore.SlotLoad> slots(NamespaceName namespace, long from, long to, int limit) {
+    Map<Long, Long> loads =
+        store.committed(tables ->
+            tables.slots(from, to).values().stream()
+                .filter(entry ->
+                    Objects.requireNonNull(tables.jobs.get(entry.job()))
+                        .id()
+                        .namespace()
+                        .equals(namespace))
+                .collect(
+                    Collectors.groupingBy(SlotEntry::slot, TreeMap::new, Collectors.counting())));
+    return loads.entrySet().stream()
+        .limit(limit)
+        .map(load -> new JobStore.SlotLoad(load.getKey(), load.getValue()))
+        .toList();
   }
 
   private Scan scan(

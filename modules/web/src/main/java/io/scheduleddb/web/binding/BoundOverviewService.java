@@ -1,5 +1,6 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -40,9 +41,14 @@ record BoundOverviewService(BoundJobs jobs, OverviewService all) implements Over
   }
 
   @Override
-  public Timeline timeline(Instant from, Instant to, Duration step, Consistency consistency) {
+  public Timeline timeline(
+      @Nullable NamespaceName namespace,
+      Instant from,
+      Instant to,
+      Duration step,
+      Consistency consistency) {
     jobs.requireAll();
-    return all.timeline(from, to, step, consistency);
+    return all.timeline(namespace, from, to, step, consistency);
   }
 
   @Override

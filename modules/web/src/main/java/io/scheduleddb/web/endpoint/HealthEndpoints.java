@@ -13,15 +13,23 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.observe.NodeChecks;
+import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// `/health` and the liveness, startup and readiness probes. They respond as soon as the server is
 /// listening, and never wait for the cluster.
 ///
 /// @param nodeId this node's ID
 /// @param version the program version
-public record HealthEndpoints(String nodeId, String version, NodeChecks checks) {
+/// @param certificates supplies the current certificate of each role, or null if there is none
+public record HealthEndpoints(
+    String nodeId,
+    String version,
+    NodeChecks checks,
+    Map<String, Supplier<@Nullable X509Certificate>> certificates) {
 
   /// Reports whether the process is functioning.
   public ApiResponse live(ApiRequest exchange) {
@@ -94,7 +102,7 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
   }
 
   /// `GET /debug/cluster`.
-  public static ApiResponse cluster(ApiRequest exchange) {
+  public ApiResponse cluster(ApiRequest exchange) {
     ClusterView view = exchange.parts().replicator().view();
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("node_id").text(view.node()).name("peer_id").text(view.peer());
@@ -110,11 +118,41 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     long jobs = exchange.parts().scheduling().counts().values().stream().mapToLong(n -> n).sum();
     out.close(']').name("job_count").number(jobs);
     out.name("zone_data").text(ZoneData.VERSION);
+    write(exchange.parts().storage().get(), out);
+    writeCertificates(out);
     if (view.content() != null) {
       out.name("content").open('{').name("index").number(view.content().index());
       out.name("hash").text(view.content().hash()).close('}');
     }
     return ApiResponse.ok(out.close('}'));
+  }
+
+  private static void write(NodeServices.Storage storage, JsonBuffer out) {
+    out.name("storage")
+        .open('{')
+        .name("bytes")
+        .number(storage.bytes())
+        .name("wal_bytes")
+        .number(storage.walBytes());
+    out.name("disk_used").number(storage.diskUsed()).name("disk_limit").number(storage.diskLimit());
+    out.name("full").bool(storage.full()).close('}');
+  }
+
+  private void writeCertificates(JsonBuffer out) {
+    out.name("certificates").open('[');
+    certificates.forEach((role, current) -> {
+      X509Certificate certificate = current.get();
+      if (certificate != null) {
+        out.open('{')
+            .name("role")
+            .text(role)
+            .name("subject")
+            .text(certificate.getSubjectX500Principal().getName());
+        out.name("not_before").instant(certificate.getNotBefore().toInstant());
+        out.name("not_after").instant(certificate.getNotAfter().toInstant()).close('}');
+      }
+    });
+    out.close(']');
   }
 
   private static void write(ClusterView.Member member, JsonBuffer out) {

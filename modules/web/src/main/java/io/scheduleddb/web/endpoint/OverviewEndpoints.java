@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.service.OverviewService.Activity;
 import io.scheduleddb.api.service.OverviewService.Host;
@@ -11,6 +12,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The endpoints that summarize the last hour's calls and the upcoming load.
 public final class OverviewEndpoints {
@@ -52,6 +54,15 @@ public final class OverviewEndpoints {
 
   /// `GET /timeline`.
   public static ApiResponse timeline(ApiRequest exchange) {
+    return timeline(exchange, null);
+  }
+
+  /// `GET /executions/timeline`.
+  public static ApiResponse namespaceTimeline(ApiRequest exchange) {
+    return timeline(exchange, exchange.in());
+  }
+
+  private static ApiResponse timeline(ApiRequest exchange, @Nullable NamespaceName namespace) {
     QueryParameters query = exchange.query();
     Instant from = query.instant("from");
     Instant to = query.instant("to");
@@ -67,7 +78,7 @@ public final class OverviewEndpoints {
             .parts()
             .services()
             .overview()
-            .timeline(from, to, step, exchange.awaitConsistency());
+            .timeline(namespace, from, to, step, exchange.awaitConsistency());
     JsonBuffer out = new JsonBuffer().open('{').name("from").instant(timeline.from());
     out.name("step_ms").number(timeline.step().toMillis()).name("runs").open('[');
     timeline.runs().forEach(out::number);

@@ -4,12 +4,10 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.RedeliveryService;
@@ -18,28 +16,28 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
-import io.scheduleddb.web.job.ExecutionWriter;
-import io.scheduleddb.web.json.InvalidFieldException;
-import io.scheduleddb.web.json.TimeParser;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/// The endpoints that list finished executions across jobs and redeliver them.
+/// The endpoints that redeliver finished executions.
 public final class RedeliveryEndpoints {
   /// The query parameters of a bulk redelivery.
   public static final Set<String> FILTER =
-      Set.of("status", "job", "label", "from", "to", "cursor", "limit", "dry_run");
-
-  public static final Set<String> QUERY =
       Set.of(
-          "status", "job", "label", "from", "to", "cursor", "limit", QueryParameters.CONSISTENCY);
-
-  /// The default filter: executions whose delivery failed.
-  private static final Set<Outcome> UNDELIVERED = Set.of(Outcome.FAILED, Outcome.TIMEOUT);
+          "status",
+          "job",
+          "label",
+          "queue",
+          "error_type",
+          "error",
+          "from",
+          "to",
+          "cursor",
+          "limit",
+          "dry_run");
 
   private RedeliveryEndpoints() {}
 
@@ -48,53 +46,13 @@ public final class RedeliveryEndpoints {
     ControlForm form = ControlForm.read(body, "reason");
     JobId id = exchange.id();
     JobService scheduling = exchange.parts().scheduling();
-    Instant due = occurrence(exchange.names().get(1), id, scheduling);
+    Instant due = ExecutionEndpoints.scheduledTime(exchange);
     return JobControlEndpoints.placed(
         exchange
             .parts()
             .redeliveries()
             .redeliver(id, due, form.reason, exchange.key(body), exchange.ifMatch()),
         scheduling);
-  }
-
-  /// Returns the scheduled time of the execution that `name` identifies. `name` is either a
-  /// scheduled time or a `webhook-id`.
-  private static Instant occurrence(String name, JobId id, JobService scheduling) {
-    try {
-      String millis = name.substring(name.lastIndexOf('@') + 1);
-      if (millis.length() == name.length()) {
-        return TimeParser.instant(name);
-      }
-      Instant due = Instant.ofEpochMilli(Long.parseLong(millis));
-      if (scheduling.webhookId(id, due).equals(name)) {
-        return due;
-      }
-    } catch (InvalidFieldException | NumberFormatException e) {
-      // Reported below.
-    }
-    throw new ProblemException(
-        Problem.Kind.NOT_FOUND,
-        "an execution of job \""
-            + id
-            + "\" must be identified by its scheduled_at or its webhook_id");
-  }
-
-  public static ApiResponse list(ApiRequest exchange) {
-    QueryParameters query = exchange.query();
-    int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
-    JobService scheduling = exchange.parts().scheduling();
-    return new ListResponse<LedgerEntry, LedgerEntry.Place>(
-            out -> out.name("executions"),
-            (it, out) ->
-                ExecutionWriter.write(it, scheduling.webhookId(it.id(), it.execution().due()), out),
-            Cursor::of)
-        .respond(
-            exchange,
-            exchange
-                .parts()
-                .redeliveries()
-                .settled(
-                    filter(exchange), Cursor.place(query), limit, exchange.awaitConsistency()));
   }
 
   public static ApiResponse redeliverAll(ApiRequest exchange) {
@@ -108,7 +66,7 @@ public final class RedeliveryEndpoints {
         exchange
             .parts()
             .redeliveries()
-            .redeliver(filter(exchange), Cursor.place(query), limit, reason);
+            .redeliver(ExecutionQuery.readFinished(exchange), Cursor.place(query), limit, reason);
     BulkLog.write(exchange, "redeliver", redelivered.taken(), redelivered.left(), reason);
     return ApiResponse.json(Status.ACCEPTED_202, counts(redelivered).close('}'));
   }
@@ -131,7 +89,7 @@ public final class RedeliveryEndpoints {
             .parts()
             .redeliveries()
             .settled(
-                filter(exchange),
+                ExecutionQuery.readFinished(exchange),
                 Cursor.place(exchange.query()),
                 limit,
                 exchange.awaitConsistency());
@@ -161,29 +119,5 @@ public final class RedeliveryEndpoints {
       }
       throw refusal;
     }
-  }
-
-  private static LedgerEntry.Filter filter(ApiRequest exchange) {
-    QueryParameters query = exchange.query();
-    String job = query.one("job");
-    if (job != null && !ResourceName.isValid(job)) {
-      throw QueryParameters.bad("job", "is not a valid job ID");
-    }
-    Instant from = query.maybeInstant("from");
-    Instant to = query.maybeInstant("to");
-    if (from != null && to != null && !from.isBefore(to)) {
-      throw QueryParameters.bad("to", "must be later than \"from\"");
-    }
-    Set<Outcome> outcomes = query.some("status", Outcome.class, Outcome::text);
-    return new LedgerEntry.Filter(
-        outcomes.isEmpty() ? UNDELIVERED : outcomes,
-        job == null
-            ? Set.of()
-            : exchange.qualified(job).stream().map(JobId::new).collect(Collectors.toSet()),
-        JobListEndpoints.labels(query),
-        Set.of(),
-        from,
-        to,
-        exchange.in());
   }
 }

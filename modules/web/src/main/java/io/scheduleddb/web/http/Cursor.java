@@ -2,6 +2,8 @@ package io.scheduleddb.web.http;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.service.ExecutionService;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,35 @@ public final class Cursor {
 
   public static String of(LedgerEntry.Place place) {
     return of(place.recordedAt().toEpochMilli(), place.job(), place.due().toEpochMilli());
+  }
+
+  public static String of(ExecutionService.OpenPlace place) {
+    SlotEntry entry = place.after();
+    return of(
+        place.section().ordinal(),
+        entry.slot(),
+        entry.at().toEpochMilli(),
+        entry.job(),
+        entry.due().toEpochMilli());
+  }
+
+  /// Decodes the `cursor` parameter as a position among open executions. Returns null if the
+  /// parameter is absent or has the length of another kind of cursor.
+  public static ExecutionService.@Nullable OpenPlace openPlace(QueryParameters query) {
+    String text = query.one("cursor");
+    long[] value =
+        text == null || text.length() != of(new long[5]).length() ? null : values(query, 5);
+    if (value == null) {
+      return null;
+    }
+    ExecutionService.Section[] sections = ExecutionService.Section.values();
+    if (value[0] >= sections.length) {
+      throw invalidCursor();
+    }
+    return new ExecutionService.OpenPlace(
+        sections[(int) value[0]],
+        new SlotEntry(
+            value[1], Instant.ofEpochMilli(value[2]), value[3], Instant.ofEpochMilli(value[4]), 0));
   }
 
   public static String of(String name) {

@@ -3,8 +3,10 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.ExecutionProgress;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.web.http.LocalNames;
+import java.time.Instant;
 
 /// Writes executions as JSON.
 public final class ExecutionWriter {
@@ -16,11 +18,32 @@ public final class ExecutionWriter {
     out.close('}');
   }
 
-  /// Writes an execution with its job's ID.
-  public static void write(LedgerEntry settled, String webhookId, JsonBuffer out) {
-    LocalNames.write("job_id", settled.id().value(), out.open('{'));
-    writeMembers(settled.execution(), webhookId, out);
-    out.close('}');
+  /// Writes an execution with its job's ID and its state, as an unclosed object.
+  public static JsonBuffer open(
+      ExecutionService.Snapshot snapshot, String webhookId, JsonBuffer out) {
+    LocalNames.write("job_id", snapshot.id().value(), out.open('{'));
+    writeMembers(snapshot.execution(), webhookId, out);
+    if (snapshot.execution().outcome() != null) {
+      out.name("state").text(snapshot.execution().outcome().text());
+    }
+    ExecutionService.Open open = snapshot.open();
+    if (open != null) {
+      write(open.progress(), out);
+      if (open.attemptsLimit() > 0) {
+        out.name("attempts_limit").number(open.attemptsLimit());
+      }
+    }
+    return out;
+  }
+
+  private static void write(ExecutionProgress progress, JsonBuffer out) {
+    out.name("state").text(progress.kind().text());
+    switch (progress) {
+      case ExecutionProgress.NotDue(Instant at) -> out.name("next_attempt_at").instant(at);
+      case ExecutionProgress.Retrying(Instant at) -> out.name("next_attempt_at").instant(at);
+      case ExecutionProgress.Waiting(var obstacle) -> out.name("waiting_for").text(obstacle.text());
+      case ExecutionProgress.Running _ -> {}
+    }
   }
 
   private static void writeMembers(Execution execution, String webhookId, JsonBuffer out) {
@@ -53,6 +76,12 @@ public final class ExecutionWriter {
     if (!attempt.waited().isZero()) {
       out.name("queued_ms").number(attempt.waited().toMillis());
     }
+    writeResult(result, out);
+    out.close('}');
+  }
+
+  /// Writes the members that describe the response or the error of a call.
+  public static void writeResult(Attempt.Result result, JsonBuffer out) {
     if (result.httpStatus() != 0) {
       out.name("http_status").number(result.httpStatus());
     }
@@ -69,6 +98,5 @@ public final class ExecutionWriter {
     if (result.errorMessage() != null) {
       out.name("error_message").text(result.errorMessage());
     }
-    out.close('}');
   }
 }

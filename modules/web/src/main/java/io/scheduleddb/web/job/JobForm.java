@@ -15,6 +15,7 @@ import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.json.TimeValue;
 import jakarta.json.stream.JsonParser.Event;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -160,5 +161,16 @@ public final class JobForm {
       values.set(JobSchema.CRON_EXPRESSION, null);
       times.remove(JobSchema.LAST_DATE);
     }
+  }
+
+  /// Reads the job of a test call, which needs no schedule.
+  public static JobDraft readForTest(String json) {
+    JobForm form = new JobForm();
+    FieldErrors errors = new FieldErrors();
+    JobFields.READER_IGNORING_READ_ONLY.readBody(json, form, errors);
+    if (JobSchema.SCHEDULES.stream().noneMatch(form::isSet)) {
+      form.values.set(JobSchema.DELAY, Duration.ZERO);
+    }
+    return form.draft(json, null, errors);
   }
 }

@@ -1,0 +1,58 @@
+package io.scheduleddb.api.delivery;
+
+import java.time.Instant;
+import java.util.Locale;
+
+/// What an open execution is doing, as users see it.
+public sealed interface ExecutionProgress {
+  /// The states by which open executions can be listed.
+  enum Kind {
+    SCHEDULED,
+    RUNNING,
+    RETRYING,
+    WAITING;
+
+    /// Returns the name used in the API.
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// What a waiting execution is waiting for.
+  enum Obstacle {
+    /// Its queue or concurrency key.
+    QUEUE,
+    /// The end of another execution of its job.
+    EARLIER_EXECUTION,
+    JOB_PAUSED,
+    DELIVERIES_PAUSED,
+    /// A limit on the calls of the node, the namespace or the receiver.
+    CAPACITY;
+
+    /// Returns the name used in the API.
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// The first attempt starts at a future time.
+  record NotDue(Instant startsAt) implements ExecutionProgress {}
+
+  /// An attempt is in flight.
+  record Running() implements ExecutionProgress {}
+
+  /// An attempt has failed, and the next one starts at a future time.
+  record Retrying(Instant startsAt) implements ExecutionProgress {}
+
+  /// The next attempt is due but can't start yet.
+  record Waiting(Obstacle obstacle) implements ExecutionProgress {}
+
+  default Kind kind() {
+    return switch (this) {
+      case NotDue _ -> Kind.SCHEDULED;
+      case Running _ -> Kind.RUNNING;
+      case Retrying _ -> Kind.RETRYING;
+      case Waiting _ -> Kind.WAITING;
+    };
+  }
+}

@@ -1,0 +1,105 @@
+package io.scheduleddb.api.service;
+
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.CallPreview;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionProgress;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.store.ExecutionSeries;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Port for open executions, single executions and their statistics. Blocks and reports errors like
+/// [JobService].
+public interface ExecutionService {
+  /// Returns the open executions that match a filter and are in one of the given states. A page can
+  /// have fewer than `limit` items even if more follow.
+  ///
+  /// @param after the cursor from the previous page; null for the first page
+  OpenPage open(
+      LedgerEntry.Filter filter,
+      Set<ExecutionProgress.Kind> states,
+      @Nullable OpenPlace after,
+      int limit,
+      Consistency consistency);
+
+  /// Returns an execution that is open or in the history.
+  Snapshot execution(JobId id, Instant due, Consistency consistency);
+
+  /// Returns the request of an attempt, or null if there is no such attempt or it made no call.
+  ///
+  /// @param attempt the attempt's number; 0 for the last recorded attempt, or else the next one
+  @Nullable AttemptRequest request(Snapshot execution, int attempt);
+
+  /// Returns a future that completes when the execution may have changed on this node. The caller
+  /// must cancel it if it stops waiting.
+  CompletableFuture<Void> nextChange(Snapshot execution);
+
+  /// Returns the calls and outcomes of a namespace, or of all namespaces if it is null, for the
+  /// latest `periods` periods.
+  Statistics statistics(
+      @Nullable NamespaceName namespace, Duration step, int periods, Consistency consistency);
+
+  /// Like [#statistics], for the history of one job.
+  Statistics jobStatistics(JobId id, Duration step, int periods, Consistency consistency);
+
+  /// Makes the call of an admitted job once, without storing anything, and waits for its result.
+  TestCall test(JobSpec spec);
+
+  /// An execution at one moment.
+  ///
+  /// @param job the job's number
+  /// @param open null if the execution has finished
+  record Snapshot(long job, JobId id, Execution execution, @Nullable Open open) {
+    /// Returns a copy with the given execution.
+    public Snapshot with(Execution other) {
+      return new Snapshot(job, id, other, open);
+    }
+  }
+
+  /// The state of an open execution.
+  ///
+  /// @param attemptsLimit the number of its last possible attempt; 0 in lists
+  record Open(SlotEntry entry, ExecutionProgress progress, int attemptsLimit) {}
+
+  /// @param items the executions, which are loaded lazily
+  /// @param size the maximum number of items
+  /// @param next the cursor for the next page; null at the end
+  record OpenPage(Iterator<Snapshot> items, int size, @Nullable OpenPlace next) {}
+
+  /// The parts of the list of open executions, in their order.
+  enum Section {
+    /// The start time has come.
+    DUE,
+    /// A retry starts in the future.
+    BACKOFF,
+    /// There is no start time.
+    UNTIMED
+  }
+
+  /// A cursor into the list of open executions. Only the key of `after` matters.
+  record OpenPlace(Section section, SlotEntry after) {}
+
+  /// The request of an attempt.
+  ///
+  /// @param recorded false if the attempt is in flight or yet to start
+  /// @param jobChanged whether the job's request was edited after the attempt
+  /// @param certain false if edits after the attempt may be unknown
+  record AttemptRequest(
+      int attempt, boolean recorded, CallPreview call, boolean jobChanged, boolean certain) {}
+
+  /// @param complete false if the history was too long to be counted completely
+  record Statistics(ExecutionSeries series, boolean complete) {}
+
+  /// The result of a test call.
+  record TestCall(String webhookId, CallPreview call, Attempt.Result result) {}
+}

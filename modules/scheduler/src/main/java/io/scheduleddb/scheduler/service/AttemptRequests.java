@@ -1,0 +1,82 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.CallPreview;
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.service.ExecutionService.AttemptRequest;
+import io.scheduleddb.api.service.ExecutionService.Snapshot;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.scheduler.coordination.WebhookIds;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Rebuilds the request of an attempt from the spec that its job had at the time.
+record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
+  private static final long NO_FENCE = -1;
+
+  /// Implements [io.scheduleddb.api.service.ExecutionService#request].
+  @Nullable AttemptRequest of(Snapshot snapshot, int number) {
+    for (Attempt attempt : snapshot.execution().attempts().reversed()) {
+      if (number == 0 || attempt.number() == number) {
+        return recorded(snapshot, attempt);
+      }
+    }
+    SlotEntry next = snapshot.open() == null ? null : snapshot.open().entry();
+    return next != null && (number == 0 || next.attempt() == number) ? upcoming(next) : null;
+  }
+
+  private @Nullable AttemptRequest recorded(Snapshot snapshot, Attempt attempt) {
+    PastSpecStore.Used used = reader.pastSpecs().usedBy(snapshot.job(), attempt.fence());
+    if (used == null || !(shown(used.spec()) instanceof Target.Http target)) {
+      return null;
+    }
+    Courier.Delivery delivery =
+        delivery(
+            used.spec(), target, snapshot.execution().due(), attempt.number(), attempt.fence());
+    CallPreview call = CallPreview.of(delivery, attempt.result().startedAt());
+    return new AttemptRequest(attempt.number(), true, call, used.replaced(), used.certain());
+  }
+
+  private @Nullable AttemptRequest upcoming(SlotEntry entry) {
+    Job job = reader.job(entry.job());
+    if (job == null || !(shown(job.spec()) instanceof Target.Http target)) {
+      return null;
+    }
+    Instant start =
+        entry.state() instanceof OccurrenceState.Timed(Instant at) ? at : clock.instant();
+    CallPreview call =
+        CallPreview.of(delivery(job.spec(), target, entry.due(), entry.attempt(), NO_FENCE), start);
+    return new AttemptRequest(entry.attempt(), false, call, false, true);
+  }
+
+  /// Returns the target without the credentials of a notification.
+  private static Target shown(JobSpec spec) {
+    return NoticeMask.of(spec).target();
+  }
+
+  static Courier.Delivery delivery(
+      JobSpec spec, Target.Http target, Instant due, int attempt, long fence) {
+    return new Courier.Delivery(
+        spec.id(),
+        spec.schedule().recurring(),
+        target,
+        due,
+        attempt,
+        WebhookIds.of(spec.id(), due),
+        fence,
+        null,
+        spec.placement().queue(),
+        List.of(),
+        List.of(),
+        false);
+  }
+}

@@ -1,0 +1,37 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.delivery.ExecutionProgress;
+import io.scheduleddb.api.delivery.ExecutionProgress.Obstacle;
+import io.scheduleddb.api.delivery.ExecutionProgress.Waiting;
+import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.scheduler.coordination.JobLocks;
+import java.time.Instant;
+
+/// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't
+/// replicated, so only the leader can tell a call in flight from one that waits for a limit. Other
+/// nodes report both as running.
+///
+/// @param leads whether this node is the leader
+record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLocks jobLocks) {
+  ExecutionProgress of(SlotEntry entry, JobId id, JobStatus status) {
+    return switch (entry.state()) {
+      case OccurrenceState.Timed(Instant at) when at.isAfter(now) ->
+          entry.isFirst() ? new ExecutionProgress.NotDue(at) : new ExecutionProgress.Retrying(at);
+      case OccurrenceState.Timed _ -> due(entry, id);
+      case OccurrenceState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
+      case OccurrenceState.Untimed.PARKED ->
+          new Waiting(
+              status == JobStatus.PAUSED ? Obstacle.JOB_PAUSED : Obstacle.EARLIER_EXECUTION);
+    };
+  }
+
+  private ExecutionProgress due(SlotEntry entry, JobId id) {
+    boolean isRunning = leads ? jobLocks.isInFlight(id, entry.due()) : !deliveriesPaused;
+    return isRunning
+        ? new ExecutionProgress.Running()
+        : new Waiting(deliveriesPaused ? Obstacle.DELIVERIES_PAUSED : Obstacle.CAPACITY);
+  }
+}

@@ -1,0 +1,130 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionProgress;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
+import io.scheduleddb.scheduler.coordination.JobLocks;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Serves open executions, single executions, statistics and test calls.
+public record ReplicatedExecutionService(
+    CommandClient commandClient,
+    Slots slots,
+    JobLocks jobLocks,
+    ExecutionWaiters waiters,
+    TestCallSender testCalls,
+    InstantSource clock)
+    implements ExecutionService {
+  @Override
+  public OpenPage open(
+      LedgerEntry.Filter filter,
+      Set<ExecutionProgress.Kind> states,
+      @Nullable OpenPlace after,
+      int limit,
+      Consistency consistency) {
+    commandClient.catchUp(consistency);
+    if (!filter.jobs().isEmpty()
+        && filter.jobs().stream().allMatch(job -> reader().job(job) == null)) {
+      throw CommandClient.noJob(filter.jobs().iterator().next().name());
+    }
+    return new OpenExecutionLister(reader(), slots, rules(), filter, states).page(after, limit);
+  }
+
+  @Override
+  public Snapshot execution(JobId id, Instant due, Consistency consistency) {
+    commandClient.catchUp(consistency);
+    Job job = commandClient.job(id);
+    while (true) {
+      // The reads are separate transactions, so repeat them if the execution changed in between.
+      SlotEntry entry = reader().openExecutions().entry(job.number(), due);
+      Execution recorded = reader().execution(job.number(), due);
+      if (recorded != null && recorded.outcome() != null) {
+        return new Snapshot(job.number(), id, recorded, null);
+      }
+      if (Objects.equals(entry, reader().openExecutions().entry(job.number(), due))) {
+        return open(job, due, entry, recorded == null ? List.of() : recorded.attempts());
+      }
+    }
+  }
+
+  private Snapshot open(Job job, Instant due, @Nullable SlotEntry entry, List<Attempt> attempts) {
+    if (entry == null) {
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND, "job \"" + job.id() + "\" has no execution scheduled at " + due);
+    }
+    int limit =
+        Math.max(entry.cause().before() + job.spec().retry().maxAttempts(), entry.attempt());
+    Open open = new Open(entry, rules().of(entry, job.id(), job.status()), limit);
+    return OpenExecutionLister.snapshot(job.id(), open, attempts);
+  }
+
+  @Override
+  public @Nullable AttemptRequest request(Snapshot execution, int attempt) {
+    return new AttemptRequests(reader(), clock).of(execution, attempt);
+  }
+
+  @Override
+  public CompletableFuture<Void> nextChange(Snapshot execution) {
+    Instant due = execution.execution().due();
+    CompletableFuture<Void> change = waiters.nextChange(execution.job(), due);
+    SlotEntry known = execution.open() == null ? null : execution.open().entry();
+    if (!Objects.equals(known, reader().openExecutions().entry(execution.job(), due))) {
+      change.complete(null);
+    }
+    return change;
+  }
+
+  @Override
+  public Statistics statistics(
+      @Nullable NamespaceName namespace, Duration step, int periods, Consistency consistency) {
+    commandClient.catchUp(consistency);
+    ExecutionSeries series = ExecutionSeries.endingAt(clock.instant(), step, periods);
+    reader().statistics().addNamespace(namespace, series);
+    return new Statistics(series, true);
+  }
+
+  @Override
+  public Statistics jobStatistics(JobId id, Duration step, int periods, Consistency consistency) {
+    commandClient.catchUp(consistency);
+    ExecutionSeries series = ExecutionSeries.endingAt(clock.instant(), step, periods);
+    return new Statistics(series, reader().statistics().addJob(commandClient.job(id), series));
+  }
+
+  @Override
+  public TestCall test(JobSpec spec) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    return testCalls.send(spec);
+  }
+
+  private ProgressRules rules() {
+    boolean paused = reader().deliveryState() instanceof DeliveryState.Paused;
+    return new ProgressRules(
+        clock.instant(), paused, commandClient.replicator().view().leads(), jobLocks);
+  }
+
+  private JobStore.Reader reader() {
+    return commandClient.reader();
+  }
+}

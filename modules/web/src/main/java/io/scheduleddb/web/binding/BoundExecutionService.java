@@ -1,0 +1,80 @@
+package io.scheduleddb.web.binding;
+
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.delivery.ExecutionProgress;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.service.ExecutionService;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// An [ExecutionService] for a key that is restricted to some jobs or must not see credentials. The
+/// methods that take a [Snapshot] or a spec need no check, because the caller got it from a
+/// restricted service.
+record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements ExecutionService {
+  @Override
+  public OpenPage open(
+      LedgerEntry.Filter filter,
+      Set<ExecutionProgress.Kind> states,
+      @Nullable OpenPlace after,
+      int limit,
+      Consistency consistency) {
+    LedgerEntry.Filter within = jobs.within(filter);
+    if (within == null) {
+      return new OpenPage(List.<Snapshot>of().iterator(), 0, null);
+    }
+    OpenPage page = all.open(within, states, after, limit, consistency);
+    Iterator<Snapshot> items =
+        jobs.shown(new ResultPage<>(page.items(), false, page.next()), this::shown).items();
+    return new OpenPage(items, page.size(), page.next());
+  }
+
+  @Override
+  public Snapshot execution(JobId id, Instant due, Consistency consistency) {
+    Job job = jobs.job(id, consistency);
+    Snapshot snapshot = all.execution(id, due, consistency);
+    // Check again if another job has taken over the ID in between.
+    return snapshot.job() == job.number() ? shown(snapshot) : execution(id, due, consistency);
+  }
+
+  private Snapshot shown(Snapshot snapshot) {
+    return snapshot.with(jobs.shown(snapshot.id(), snapshot.execution()));
+  }
+
+  @Override
+  public @Nullable AttemptRequest request(Snapshot execution, int attempt) {
+    return all.request(execution, attempt);
+  }
+
+  @Override
+  public CompletableFuture<Void> nextChange(Snapshot execution) {
+    return all.nextChange(execution);
+  }
+
+  @Override
+  public Statistics statistics(
+      @Nullable NamespaceName namespace, Duration step, int periods, Consistency consistency) {
+    jobs.requireAll();
+    return all.statistics(namespace, step, periods, consistency);
+  }
+
+  @Override
+  public Statistics jobStatistics(JobId id, Duration step, int periods, Consistency consistency) {
+    var _ = jobs.job(id, consistency);
+    return all.jobStatistics(id, step, periods, consistency);
+  }
+
+  @Override
+  public TestCall test(JobSpec spec) {
+    return all.test(spec);
+  }
+}

@@ -1,0 +1,74 @@
+package io.scheduleddb.web.endpoint;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.ExecutionService.Snapshot;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.job.AttemptRequestWriter;
+import io.scheduleddb.web.job.ExecutionWriter;
+import io.scheduleddb.web.json.InvalidFieldException;
+import io.scheduleddb.web.json.TimeParser;
+import java.time.Instant;
+import java.util.Set;
+
+/// The endpoints of a single execution.
+public final class ExecutionEndpoints {
+  public static final Set<String> QUERY = Set.of("attempt", QueryParameters.CONSISTENCY);
+
+  private static final int MAX_ATTEMPT = 9_999_999;
+
+  private ExecutionEndpoints() {}
+
+  public static ApiResponse get(ApiRequest exchange) {
+    int attempt = exchange.query().count("attempt", 0, MAX_ATTEMPT);
+    ExecutionService executions = exchange.parts().services().executions();
+    Snapshot snapshot =
+        executions.execution(exchange.id(), scheduledTime(exchange), exchange.awaitConsistency());
+    ExecutionService.AttemptRequest request = executions.request(snapshot, attempt);
+    if (request == null
+        && attempt != 0
+        && snapshot.execution().attempts().stream().noneMatch(it -> it.number() == attempt)) {
+      throw new ProblemException(Problem.Kind.NOT_FOUND, "the execution has no attempt " + attempt);
+    }
+    JsonBuffer out = open(exchange, snapshot);
+    if (request != null) {
+      AttemptRequestWriter.write(request, out);
+    }
+    return ApiResponse.ok(out.close('}'));
+  }
+
+  private static JsonBuffer open(ApiRequest exchange, Snapshot snapshot) {
+    String webhookId =
+        exchange.parts().scheduling().webhookId(snapshot.id(), snapshot.execution().due());
+    return ExecutionWriter.open(snapshot, webhookId, new JsonBuffer());
+  }
+
+  /// Returns the scheduled time of the execution in the path, which has either that time or the
+  /// `webhook-id`.
+  static Instant scheduledTime(ApiRequest exchange) {
+    JobId id = exchange.id();
+    String name = exchange.names().get(1);
+    try {
+      String millis = name.substring(name.lastIndexOf('@') + 1);
+      if (millis.length() == name.length()) {
+        return TimeParser.instant(name);
+      }
+      Instant due = Instant.ofEpochMilli(Long.parseLong(millis));
+      if (exchange.parts().scheduling().webhookId(id, due).equals(name)) {
+        return due;
+      }
+    } catch (InvalidFieldException | NumberFormatException e) {
+      // Reported below.
+    }
+    throw new ProblemException(
+        Problem.Kind.NOT_FOUND,
+        "an execution of job \""
+            + id
+            + "\" must be identified by its scheduled_at or its webhook_id");
+  }
+}

@@ -1,0 +1,105 @@
+package io.scheduleddb.web.endpoint;
+
+import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.delivery.ErrorFilter;
+import io.scheduleddb.api.delivery.ExecutionProgress.Kind;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.QueryParameters;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The filter parameters of the endpoints that span the executions of many jobs.
+///
+/// @param filter its outcomes are empty if only open executions are requested
+/// @param states the requested states of open executions
+record ExecutionQuery(LedgerEntry.Filter filter, Set<Kind> states) {
+  /// The default filter: executions whose delivery failed.
+  private static final Set<Outcome> UNDELIVERED = Set.of(Outcome.FAILED, Outcome.TIMEOUT);
+
+  private static final Set<Kind> OPEN = EnumSet.of(Kind.RUNNING, Kind.RETRYING, Kind.WAITING);
+  private static final int MAX_ERROR_LENGTH = 500;
+
+  /// Reads a query that may ask for open executions.
+  static ExecutionQuery read(ApiRequest exchange) {
+    Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
+    Set<Kind> states = EnumSet.noneOf(Kind.class);
+    Map<String, Runnable> words = new LinkedHashMap<>();
+    EnumSet.allOf(Outcome.class)
+        .forEach(outcome -> words.put(outcome.text(), () -> outcomes.add(outcome)));
+    OPEN.forEach(state -> words.put(state.text(), () -> states.add(state)));
+    words.put("open", () -> states.addAll(OPEN));
+    words.put(
+        "all",
+        () -> {
+          states.addAll(OPEN);
+          outcomes.addAll(EnumSet.allOf(Outcome.class));
+        });
+    for (String word : values(exchange.query(), "status")) {
+      Runnable select = words.get(word);
+      if (select == null) {
+        throw QueryParameters.bad(
+            "status", "must be one or more of " + String.join(", ", words.keySet()));
+      }
+      select.run();
+    }
+    return new ExecutionQuery(
+        filter(exchange, outcomes.isEmpty() && states.isEmpty() ? UNDELIVERED : outcomes), states);
+  }
+
+  /// Reads a query for finished executions only.
+  static LedgerEntry.Filter readFinished(ApiRequest exchange) {
+    Set<Outcome> outcomes = exchange.query().some("status", Outcome.class, Outcome::text);
+    return filter(exchange, outcomes.isEmpty() ? UNDELIVERED : outcomes);
+  }
+
+  private static LedgerEntry.Filter filter(ApiRequest exchange, Set<Outcome> outcomes) {
+    QueryParameters query = exchange.query();
+    String job = query.one("job");
+    if (job != null && !ResourceName.isValid(job)) {
+      throw QueryParameters.bad("job", "is not a valid job ID");
+    }
+    String queue = query.one("queue");
+    if (queue != null && !ResourceName.isValid(queue)) {
+      throw QueryParameters.bad("queue", "is not a valid queue name");
+    }
+    Instant from = query.maybeInstant("from");
+    Instant to = query.maybeInstant("to");
+    if (from != null && to != null && !from.isBefore(to)) {
+      throw QueryParameters.bad("to", "must be later than \"from\"");
+    }
+    return new LedgerEntry.Filter(
+        outcomes,
+        job == null
+            ? Set.of()
+            : exchange.qualified(job).stream().map(JobId::new).collect(Collectors.toSet()),
+        JobListEndpoints.labels(query),
+        queue == null ? Set.of() : exchange.qualified(queue),
+        from,
+        to,
+        exchange.in(),
+        errors(query));
+  }
+
+  private static ErrorFilter errors(QueryParameters query) {
+    String text = query.one("error");
+    if (text != null && text.length() > MAX_ERROR_LENGTH) {
+      throw QueryParameters.bad(
+          "error", "must be at most " + MAX_ERROR_LENGTH + " characters long");
+    }
+    return new ErrorFilter(query.some("error_type", ErrorType.class, ErrorType::text), text);
+  }
+
+  private static List<String> values(QueryParameters query, String name) {
+    return query.all(name).stream().flatMap(list -> Arrays.stream(list.split(",", -1))).toList();
+  }
+}
