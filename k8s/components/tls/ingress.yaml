@@ -23,6 +23,9 @@ spec:
                 name: scheduled-db-api
                 port:
                   name: http
+          - path: /job-schema
+            pathType: Exact
+            backend: *api
           - path: /executions
             pathType: Prefix
             backend: *api

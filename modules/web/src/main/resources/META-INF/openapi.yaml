@@ -279,6 +279,50 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /jobs/test:
+    post:
+      tags: [jobs]
+      operationId: testJob
+      summary: Make a job's call once, without storing the job
+      description: |
+        Validates the job like `POST /jobs`, except that the schedule is optional, and makes one real call from this
+        node, with a timeout of at most 30 seconds. Responds with 200 even if the call fails, and with 409 while
+        deliveries are paused.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JobRequest'}
+      responses:
+        '200':
+          description: The result of the call
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TestCall'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /job-schema:
+    get:
+      tags: [jobs]
+      operationId: getJobSchema
+      summary: Describe the fields of a job
+      description: Lists the type, limits, default and description of each field, for programs that build forms.
+      responses:
+        '200':
+          description: The fields
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobSchema'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /jobs/bulk:
     post:
       tags: [jobs]
@@ -655,14 +699,60 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /jobs/{id}/executions/{occurrence}:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+      - {$ref: '#/components/parameters/occurrence'}
+    get:
+      tags: [executions]
+      operationId: getExecution
+      summary: Get an execution, with its attempts and its request
+      description: |
+        Returns an execution that is open or in the history. `request` shows what was sent, even if the job was edited
+        since.
+      parameters:
+        - name: attempt
+          in: query
+          description: The attempt whose request is returned. The default is the last recorded attempt, or else the next one
+          schema: {type: integer, format: int32, minimum: 1}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The execution
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionDetails'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /jobs/{id}/stats:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+    get:
+      tags: [executions]
+      operationId: getJobStatistics
+      summary: Count a job's calls and outcomes over time
+      description: Counts the job's history, up to its newest 10,000 executions and attempts.
+      parameters:
+        - {$ref: '#/components/parameters/range'}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The statistics
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Statistics'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /jobs/{id}/executions/{occurrence}/redeliver:
     parameters:
       - {$ref: '#/components/parameters/id'}
-      - name: occurrence
-        in: path
-        required: true
-        description: The execution's `scheduled_at` or `webhook_id`
-        schema: {type: string}
+      - {$ref: '#/components/parameters/occurrence'}
     post:
       tags: [executions]
       operationId: redeliverExecution
@@ -697,14 +787,23 @@ paths:
     get:
       tags: [executions]
       operationId: listAllExecutions
-      summary: List finished executions of all jobs
+      summary: List the executions of all jobs
       description: |
-        Lists failed and timed-out executions unless other outcomes are requested, most recently recorded first. `from`
-        and `to` refer to `recorded_at`. A page can be short or empty; the list ends when there is no `next_cursor`.
+        Lists failed and timed-out executions unless other states are requested. Open executions come first, followed by
+        finished ones, most recently recorded first. `from` and `to` refer to `recorded_at`, or to `scheduled_at` if the
+        execution is open. A page can be short or empty; the list ends when there is no `next_cursor`.
       parameters:
-        - {$ref: '#/components/parameters/outcomes'}
+        - name: status
+          in: query
+          description: |
+            Only executions in one of these states. `open` stands for `running`, `retrying` and `waiting`, and `all` for
+            those and every outcome. Repeat the parameter, or separate values with commas. Default: `failed,timeout`
+          schema: {type: array, items: {$ref: '#/components/schemas/ExecutionStatus'}}
         - {$ref: '#/components/parameters/ofJob'}
         - {$ref: '#/components/parameters/ofLabel'}
+        - {$ref: '#/components/parameters/ofQueue'}
+        - {$ref: '#/components/parameters/ofErrorType'}
+        - {$ref: '#/components/parameters/ofError'}
         - {$ref: '#/components/parameters/recordedFrom'}
         - {$ref: '#/components/parameters/recordedTo'}
         - {$ref: '#/components/parameters/cursor'}
@@ -724,13 +823,57 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/stats:
+    get:
+      tags: [executions]
+      operationId: getStatistics
+      summary: Count the calls and outcomes of a namespace over time
+      description: |
+        The counts are replicated and kept for 31 days, regardless of the history's retention. A key that is restricted
+        to some jobs gets 403.
+      parameters:
+        - {$ref: '#/components/parameters/range'}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The statistics
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Statistics'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/timeline:
+    get:
+      tags: [executions]
+      operationId: getNamespaceTimeline
+      summary: Count the upcoming executions of a namespace over time
+      description: A key that is restricted to some jobs gets 403.
+      parameters:
+        - {name: from, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: to, in: query, required: true, description: 'The end of the time range, at most 62 days after `from`', schema: {type: string, format: date-time}}
+        - {name: parts, in: query, description: The number of equal intervals to divide the time range into, schema: {type: integer, format: int32, minimum: 1, maximum: 500, default: 96}}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The number of executions in each interval
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Timeline'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /executions/redeliver:
     post:
       tags: [executions]
       operationId: redeliverAllExecutions
       summary: Redeliver one page of finished executions
       description: |
-        Takes the filters of `GET /executions`, and redelivers each execution independently. Continuing with
+        Takes the filters of `GET /executions` for finished executions, and redelivers each independently. Continuing with
         `next_cursor` skips executions that have failed again in the meantime. Repeating a request is safe, because open
         executions aren't redelivered twice. The node logs a `bulk-action` event.
       parameters:
@@ -743,6 +886,9 @@ paths:
         - {$ref: '#/components/parameters/outcomes'}
         - {$ref: '#/components/parameters/ofJob'}
         - {$ref: '#/components/parameters/ofLabel'}
+        - {$ref: '#/components/parameters/ofQueue'}
+        - {$ref: '#/components/parameters/ofErrorType'}
+        - {$ref: '#/components/parameters/ofError'}
         - {$ref: '#/components/parameters/recordedFrom'}
         - {$ref: '#/components/parameters/recordedTo'}
         - {$ref: '#/components/parameters/cursor'}
@@ -1535,7 +1681,7 @@ paths:
       summary: Get the cluster's call statistics for the last hour
       responses:
         '200':
-          description: The statistics, as observed by this node
+          description: The statistics. `hosts` covers only the calls since this node started
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Activity'}
@@ -2040,6 +2186,34 @@ components:
         Only executions with one of these outcomes. Repeat the parameter, or separate values with commas. Default:
         `failed,timeout`
       schema: {type: array, items: {$ref: '#/components/schemas/Outcome'}}
+    occurrence:
+      name: occurrence
+      in: path
+      required: true
+      description: The execution's `scheduled_at` or `webhook_id`
+      schema: {type: string}
+    range:
+      name: range
+      in: query
+      description: |
+        The period to cover, up to now. It is divided into intervals of 1 minute (`1h`), 5 minutes (`6h`), 15 minutes
+        (`24h`), 2 hours (`7d`) or 6 hours (`30d`)
+      schema: {type: string, enum: [1h, 6h, 24h, 7d, 30d], default: 1h}
+    ofQueue:
+      name: queue
+      in: query
+      description: Only executions of the jobs that are now in this queue
+      schema: {type: string}
+    ofErrorType:
+      name: error_type
+      in: query
+      description: Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with commas
+      schema: {type: array, items: {type: string}}
+    ofError:
+      name: error
+      in: query
+      description: Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case
+      schema: {type: string, maxLength: 500}
     ofJob:
       name: job
       in: query
@@ -2752,6 +2926,121 @@ components:
         recorded_at: {type: string, format: date-time}
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
+        state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
+        waiting_for: {type: string, description: '`queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
+    ExecutionStatus:
+      type: string
+      enum: [completed, failed, timeout, cancelled, skipped, missed, unknown, running, retrying, waiting, open, all]
+    ExecutionDetails:
+      type: object
+      additionalProperties: true
+      required: [job_id, scheduled_at, webhook_id, origin, state, attempts]
+      properties:
+        job_id: {type: string}
+        namespace: {type: string, description: Omitted in the default namespace}
+        scheduled_at: {type: string, format: date-time}
+        webhook_id: {type: string}
+        origin: {$ref: '#/components/schemas/Origin'}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        recorded_at: {type: string, format: date-time}
+        reason: {type: string}
+        attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
+        state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
+        waiting_for: {type: string, description: '`queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
+        attempts_limit: {type: integer, format: int32, description: The number of an open execution's last possible attempt}
+        request: {$ref: '#/components/schemas/AttemptRequest'}
+    AttemptRequest:
+      type: object
+      additionalProperties: true
+      description: |
+        The request of an attempt. Credentials in headers and the URL are masked, and stored secrets appear as their
+        references. Signatures, a queue's OAuth token, `User-Agent`, `traceparent` and framing headers are omitted
+      required: [attempt, sent, method, url, headers]
+      properties:
+        attempt: {type: integer, format: int32}
+        sent: {type: boolean, description: False if the attempt is in flight or yet to start}
+        method: {type: string}
+        url: {type: string}
+        headers: {type: array, items: {$ref: '#/components/schemas/RequestHeader'}}
+        body: {type: string, description: 'The body, unless it is empty or binary'}
+        body_base64: {type: string, description: The body of a job with `payload_base64`}
+        job_changed: {type: boolean, description: Present if the job's request was edited after the attempt}
+        may_differ: {type: boolean, description: 'Present if the job may have had another request at the time, which is no longer known'}
+    RequestHeader:
+      type: object
+      additionalProperties: true
+      required: [name, value]
+      properties:
+        name: {type: string}
+        value: {type: string}
+    TestCall:
+      type: object
+      additionalProperties: true
+      required: [delivered, webhook_id, response_time_ms, request]
+      properties:
+        delivered: {type: boolean, description: Whether the receiver responded with a 2xx status}
+        webhook_id: {type: string}
+        http_status: {type: integer, format: int32}
+        retry_after_ms: {type: integer, format: int64}
+        response_time_ms: {type: integer, format: int64}
+        response_excerpt: {type: string}
+        error_type: {type: string}
+        error_message: {type: string}
+        request: {$ref: '#/components/schemas/AttemptRequest'}
+    Statistics:
+      type: object
+      additionalProperties: true
+      required: [from, to, step_ms, complete, total, buckets]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time, description: 'The end of the last interval, which is in progress'}
+        step_ms: {type: integer, format: int64}
+        complete: {type: boolean, description: False if a job's history was too long to be counted completely}
+        total: {$ref: '#/components/schemas/StatisticsBucket'}
+        buckets: {type: array, items: {$ref: '#/components/schemas/StatisticsBucket'}, description: 'Every interval, oldest first'}
+    StatisticsBucket:
+      type: object
+      additionalProperties: true
+      description: Durations are present only if there were calls. Percentiles can be up to 25% too high
+      required: [calls, failed_calls, outcomes]
+      properties:
+        at: {type: string, format: date-time, description: The start of the interval. Omitted in `total`}
+        calls: {type: integer, format: int64}
+        failed_calls: {type: integer, format: int64}
+        outcomes: {type: object, additionalProperties: {type: integer, format: int64}, description: The number of executions that ended with each outcome}
+        response_time_mean_ms: {type: integer, format: int64}
+        response_time_p50_ms: {type: integer, format: int64}
+        response_time_p99_ms: {type: integer, format: int64}
+        response_time_max_ms: {type: integer, format: int64}
+        lateness_p50_ms: {type: integer, format: int64}
+        lateness_p99_ms: {type: integer, format: int64}
+    JobSchema:
+      type: object
+      additionalProperties: true
+      required: [fields, read_only]
+      properties:
+        fields: {type: array, items: {$ref: '#/components/schemas/JobSchemaField'}}
+        read_only: {type: array, items: {type: string}, description: The members of a job that only the server sets}
+    JobSchemaField:
+      type: object
+      additionalProperties: true
+      required: [name, type, description]
+      properties:
+        name: {type: string}
+        group: {type: string, description: The object that contains the field. Omitted at the top level}
+        type: {type: string, description: 'The kind of value, such as `text`, `choice`, `integer`, `duration` or `headers`. Later releases may add kinds'}
+        description: {type: string, description: Markdown text}
+        default: {type: string}
+        choices: {type: array, items: {type: string}}
+        minimum: {description: 'A number, or an ISO 8601 duration'}
+        maximum: {description: 'A number, or an ISO 8601 duration'}
+        max_length: {type: integer, format: int32}
+        max_items: {type: integer, format: int32}
+        max_bytes: {type: integer, format: int32}
+        pattern: {type: string}
+        has_threshold: {type: boolean, description: Whether a notification rule accepts a number of failures}
     SettledPage:
       type: object
       additionalProperties: true
@@ -3579,6 +3868,27 @@ components:
           items: {$ref: '#/components/schemas/ClusterMember'}
         job_count: {type: integer, format: int64}
         content: {$ref: '#/components/schemas/ContentDigest'}
+        storage: {$ref: '#/components/schemas/NodeStorage'}
+        certificates: {type: array, items: {$ref: '#/components/schemas/NodeCertificate'}, description: The TLS certificates that this node uses}
+    NodeStorage:
+      type: object
+      additionalProperties: true
+      required: [bytes, wal_bytes, disk_used, disk_limit, full]
+      properties:
+        bytes: {type: integer, format: int64, description: 'The size of this node''s store, including its write-ahead log'}
+        wal_bytes: {type: integer, format: int64}
+        disk_used: {type: number, format: double, description: The fraction of the disk that is in use}
+        disk_limit: {type: number, format: double, description: The fraction at which new jobs are rejected}
+        full: {type: boolean}
+    NodeCertificate:
+      type: object
+      additionalProperties: true
+      required: [role, subject, not_before, not_after]
+      properties:
+        role: {type: string, description: '`node`, `ca` or `client_ca`'}
+        subject: {type: string}
+        not_before: {type: string, format: date-time}
+        not_after: {type: string, format: date-time}
     ClusterMember:
       type: object
       additionalProperties: true
