@@ -29,7 +29,7 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
   }
 
   private ExecutionProgress due(SlotEntry entry, JobId id) {
-    boolean isRunning = leads ? jobLocks.isInFlight(id, entry.due()) : !deliveriesPaused;
+    boolean isRunning = leads ? jobLocks.calls().isInFlight(id, entry.due()) : !deliveriesPaused;
     return isRunning
         ? new ExecutionProgress.Running()
         : new Waiting(deliveriesPaused ? Obstacle.DELIVERIES_PAUSED : Obstacle.CAPACITY);
