@@ -711,6 +711,12 @@ paths:
         Returns an execution that is open or in the history. `request` shows what was sent, even if the job was edited
         since.
       parameters:
+        - name: wait
+          in: query
+          description: |
+            How long to wait for the execution to finish, at most `50s`. The response is sent as soon as there is an
+            `outcome`, and otherwise when the wait ends
+          schema: {type: string, example: 30s}
         - name: attempt
           in: query
           description: The attempt whose request is returned. The default is the last recorded attempt, or else the next one

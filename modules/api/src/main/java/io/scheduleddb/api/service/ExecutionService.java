@@ -1,6 +1,5 @@
 package io.scheduleddb.api.service;
 
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
@@ -10,6 +9,7 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.store.ExecutionSeries;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.service;
 
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
@@ -13,6 +12,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.JobStore;

@@ -1,6 +1,5 @@
 package io.scheduleddb.web.binding;
 
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.ExecutionProgress;
@@ -8,6 +7,7 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionService;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.AuditService;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NamespaceService;
@@ -61,6 +62,7 @@ public final class BoundServices {
         .allow(InsightService.class, new BoundInsightService(jobs, services.insight()))
         .allow(PauseService.class, new BoundPauseService(jobs, services.pauses()))
         .allow(RedeliveryService.class, new BoundRedeliveryService(jobs, services.redeliveries()))
+        .allow(ExecutionService.class, new BoundExecutionService(jobs, services.executions()))
         .allow(OverviewService.class, new BoundOverviewService(jobs, services.overview()))
         .allow(DeliveryService.class, new BoundDeliveryService(jobs, services.deliveries()))
         .allow(NoticeService.class, new BoundNoticeService(jobs, services.notices(), wholeQueues))

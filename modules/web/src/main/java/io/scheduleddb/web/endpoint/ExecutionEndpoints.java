@@ -13,22 +13,26 @@ import io.scheduleddb.web.job.AttemptRequestWriter;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.TimeParser;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /// The endpoints of a single execution.
 public final class ExecutionEndpoints {
-  public static final Set<String> QUERY = Set.of("attempt", QueryParameters.CONSISTENCY);
+  public static final Set<String> QUERY = Set.of("attempt", "wait", QueryParameters.CONSISTENCY);
 
   private static final int MAX_ATTEMPT = 9_999_999;
+
+  /// Below the idle timeout of common proxies, which is 60 seconds.
+  private static final Duration MAX_WAIT = Duration.ofSeconds(50);
 
   private ExecutionEndpoints() {}
 
   public static ApiResponse get(ApiRequest exchange) {
     int attempt = exchange.query().count("attempt", 0, MAX_ATTEMPT);
+    Snapshot snapshot = awaitOutcome(exchange, exchange.query().duration("wait", MAX_WAIT));
     ExecutionService executions = exchange.parts().services().executions();
-    Snapshot snapshot =
-        executions.execution(exchange.id(), scheduledTime(exchange), exchange.awaitConsistency());
     ExecutionService.AttemptRequest request = executions.request(snapshot, attempt);
     if (request == null
         && attempt != 0
@@ -40,6 +44,27 @@ public final class ExecutionEndpoints {
       AttemptRequestWriter.write(request, out);
     }
     return ApiResponse.ok(out.close('}'));
+  }
+
+  /// Returns the execution as soon as it has finished, or else when the wait ends.
+  private static Snapshot awaitOutcome(ApiRequest exchange, Duration wait) {
+    long deadline = System.nanoTime() + wait.toNanos();
+    ExecutionService executions = exchange.parts().services().executions();
+    Instant due = scheduledTime(exchange);
+    boolean mayWait = true;
+    while (true) {
+      Snapshot snapshot = executions.execution(exchange.id(), due, exchange.awaitConsistency());
+      Duration left = Duration.ofNanos(deadline - System.nanoTime());
+      if (snapshot.open() == null || !mayWait || !left.isPositive()) {
+        return snapshot;
+      }
+      CompletableFuture<Void> change = executions.nextChange(snapshot);
+      try {
+        mayWait = exchange.await(change, left);
+      } finally {
+        change.cancel(false);
+      }
+    }
   }
 
   private static JsonBuffer open(ApiRequest exchange, Snapshot snapshot) {

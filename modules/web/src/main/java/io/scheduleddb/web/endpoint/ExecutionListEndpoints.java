@@ -1,8 +1,8 @@
 package io.scheduleddb.web.endpoint;
 
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionService.OpenPage;
 import io.scheduleddb.api.service.ExecutionService.OpenPlace;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;

@@ -8,6 +8,7 @@ import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.TimeParser;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -176,6 +177,20 @@ public final class QueryParameters {
       return text == null
           ? null
           : TimeParser.instant(LOST_PLUS.matcher(text).replaceFirst("$1+$2"));
+    } catch (InvalidFieldException e) {
+      throw bad(name, e.inside().getFirst().detail());
+    }
+  }
+
+  /// Returns a duration from zero to `max`, or zero if the parameter is absent.
+  public Duration duration(String name, Duration max) {
+    String text = one(name);
+    try {
+      Duration duration = text == null ? Duration.ZERO : TimeParser.duration(text);
+      if (duration.isNegative() || duration.compareTo(max) > 0) {
+        throw bad(name, "must be between 0s and " + max.toSeconds() + "s");
+      }
+      return duration;
     } catch (InvalidFieldException e) {
       throw bad(name, e.inside().getFirst().detail());
     }

@@ -143,7 +143,7 @@ public final class TimeParser {
 
   /// Parses a non-negative duration in whole milliseconds: `PT1H30M`, `P2D` (48 hours), `P1W`,
   /// `1h30m`, `250ms`.
-  static Duration duration(String text) {
+  public static Duration duration(String text) {
     Duration duration = DurationParser.parse(text);
     if (duration == null) {
       boolean bare = NUMBER.matcher(text.strip()).matches();
