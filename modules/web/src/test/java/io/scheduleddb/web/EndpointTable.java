@@ -13,6 +13,7 @@ import io.scheduleddb.web.observe.MeterFactory;
 import io.scheduleddb.web.observe.NodeChecks;
 import io.scheduleddb.web.observe.NodeLifecycle;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// The server's endpoints, for tests that compare them with the documentation.
@@ -40,7 +41,7 @@ final class EndpointTable {
             node,
             new KeylessRequests(new MeterFactory(exposition.registry())));
     return Endpoints.all(
-        new HealthEndpoints("n", "v", new NodeChecks(node, 0)),
+        new HealthEndpoints("n", "v", new NodeChecks(node, 0), Map.of()),
         exposition,
         new SigningKeyEndpoints(List::of, null),
         new SessionEndpoints(control, null, "n", "v"));

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /// The list of executions, single executions, and waiting for their outcome.
 final class ExecutionEndpointsTest {
   private static final String NOW = InProcessScheduler.NOW.toString();
-  private static final String RETRY = "'retry':{'initial_backoff':'1h','max_backoff':'1h','jitter':'none'}";
+  private static final String RETRY =
+      "'retry':{'initial_backoff':'1h','max_backoff':'1h','jitter':'none'}";
 
   private final KeyedClient admin = KeyedClient.administrator();
   private final InProcessScheduler scheduler = admin.server().scheduler;
