@@ -92,7 +92,8 @@ class OverviewTest {
     Instant from = in(0);
     Timeline timeline =
         ask(overview ->
-            overview.timeline(from, from.plus(HOUR.multipliedBy(12)), HOUR, Consistency.LEADER));
+            overview.timeline(
+                null, from, from.plus(HOUR.multipliedBy(12)), HOUR, Consistency.LEADER));
     assertTrue(timeline.complete());
     assertEquals(12, timeline.runs().size());
     long runs = timeline.runs().stream().mapToLong(n -> n).sum();
@@ -109,7 +110,8 @@ class OverviewTest {
     Instant from = in(0);
     Duration minute = Duration.ofMinutes(1);
     Instant to = from.plus(HOUR.multipliedBy(3));
-    Timeline timeline = ask(overview -> overview.timeline(from, to, minute, Consistency.LEADER));
+    Timeline timeline =
+        ask(overview -> overview.timeline(null, from, to, minute, Consistency.LEADER));
     Long[] expected = new Long[180];
     Arrays.fill(expected, 0L);
     for (String id : List.of("a", "b")) {
