@@ -75,12 +75,12 @@ public final class RestServer implements AutoCloseable {
     WebOptions.Tls tls = options.tls();
     Map<String, Supplier<@Nullable X509Certificate>> certificates = new LinkedHashMap<>();
     for (CertificateRole role : CertificateRole.values()) {
-      certificates.put(
-          role.name().toLowerCase(Locale.ROOT),
-          () -> tls == null ? null : tls.certificates().apply(role));
+      String name = role.name().toLowerCase(Locale.ROOT);
+      Supplier<@Nullable X509Certificate> current =
+          () -> tls == null ? null : tls.certificates().apply(role);
+      certificates.put(name, current);
+      CertificateMeters.register(meterFactory, name, current);
     }
-    certificates.forEach(
-        (role, current) -> CertificateMeters.register(meterFactory, role, current));
     checks = new NodeChecks(lifecycle, options.limits().readyLag());
     Gauges gauges = new Gauges(meterFactory, lifecycle, checks, options.version());
     AccessControl control = control(options, meterFactory);
