@@ -93,7 +93,10 @@ public final class Commands {
               id(), maybe(this::text), list(this::time, 40), maybe(this::pause));
       case 4 -> new PauseCommand.ResumeJob(id(), time());
       case 5 -> new SlotCommand.GrantSlot(number(), number(), list(this::text, 5));
-      case 6 -> new SlotCommand.CloseSlot(number(), number());
+      case 6 ->
+          random.nextBoolean()
+              ? new SlotCommand.CloseSlot(number(), number())
+              : new SlotCommand.ClaimCall(entry(), number());
       case 7 ->
           new SlotCommand.ReleaseGrants(
               number(), list(() -> new SlotCommand.InFlight(number(), time()), 3));

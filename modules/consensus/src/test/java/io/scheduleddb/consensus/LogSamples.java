@@ -550,6 +550,7 @@ public final class LogSamples {
         "skip-occurrences-asked-for",
         new OccurrenceCommand.SkipOccurrences(
             asked, 4_711, List.of(), Outcome.SKIPPED, null, null));
+    all.put("claim-call", new SlotCommand.ClaimCall(asked, 4_711));
     all.put("grant-slot", new SlotCommand.GrantSlot(179_000_000L, 7, List.of("n1", "n2")));
     all.put("grant-slot-least", new SlotCommand.GrantSlot(0, 0, List.of()));
     all.put("close-slot", new SlotCommand.CloseSlot(-1, Long.MAX_VALUE));

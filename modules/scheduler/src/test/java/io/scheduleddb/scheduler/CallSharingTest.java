@@ -139,9 +139,18 @@ class CallSharingTest {
   }
 
   @Test
-  void aLostAtMostOnceCallEndsAsUnknown() {
-    apply(JobSamples.atMostOnce("hangs", DUE));
+  void theLeaderMakesAtMostOnceCallsItself() {
+    apply(JobSamples.atMostOnce("job", DUE));
+    assertEquals("n1", called().id());
+  }
+
+  @Test
+  void aLostCallEndsAsUnknownIfItsJobHasBecomeAtMostOnce() {
+    apply(JobSamples.once("hangs", DUE));
     called().isolate();
+    apply(
+        new JobCommand.ReplaceJob(
+            JobSamples.atMostOnce("hangs", DUE), cluster.now(), List.of(), List.of(), List.of()));
     cluster.advance(Duration.ofSeconds(6));
     assertEquals(1, arrivals.size());
     assertEquals(Outcome.UNKNOWN, execution("hangs").outcome());

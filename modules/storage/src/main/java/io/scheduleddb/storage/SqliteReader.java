@@ -243,6 +243,11 @@ final class SqliteReader implements JobStore.Reader {
   }
 
   @Override
+  public @Nullable Long claimFence(SlotEntry entry) {
+    return ask(session -> new GrantTable(session).claimFence(entry));
+  }
+
+  @Override
   public List<Grant> grants() {
     return ask(session -> new GrantTable(session).all());
   }

@@ -327,6 +327,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public void claim(SlotEntry entry, long fence) {
+    grants.claim(entry, fence);
+  }
+
+  @Override
   public void removeGrant(long slot) {
     grants.remove(slot);
   }

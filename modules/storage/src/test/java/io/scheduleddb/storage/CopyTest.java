@@ -22,6 +22,7 @@ import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobNotices;
@@ -102,6 +103,7 @@ class CopyTest {
     }
     if (i == 5) {
       writer.put(new Grant(100, 3, List.of("n1"), 17, at(9)));
+      writer.claim(new SlotEntry(100, at(1), 1, at(1), 1), 3);
       writer.delete(Objects.requireNonNull(writer.job(number)));
       writer.calendars().put(new Calendar("closed", StoreSamples.EXCLUSIONS, "d", 7, at(1), at(2)));
       writer.calendars().saveReschedulingProgress(new CalendarStore.Change("closed", 7, 1));

@@ -14,7 +14,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// The store contract for pending attempts and slot grants.
@@ -149,5 +151,24 @@ class SlotStoreTest extends StoreContract {
     assertEquals(
         List.of(new Grant(4, 1, List.of("a"), 10, null), new Grant(5, 2, List.of(), 20, at(5))),
         store.reader().grants());
+  }
+
+  @Test
+  void aClaimKeepsItsFirstFenceAndLastsAsLongAsItsSlotHasAGrant() {
+    List<SlotEntry> entries =
+        LongStream.of(4, 5, 6).mapToObj(slot -> new SlotEntry(slot, at(5), 1, at(5), 1)).toList();
+    write(writer -> {
+      writer.put(new Grant(4, 1, List.of("a"), 10, null, at(1)));
+      writer.put(new Grant(5, 2, List.of("a"), 20, at(5), at(1)));
+      writer.put(new Grant(6, 2, List.of("a"), 21, null, at(1)));
+      entries.forEach(entry -> writer.claim(entry, 7));
+      entries.forEach(entry -> writer.claim(entry, 8));
+      writer.removeGrant(4);
+      writer.releaseGrants(2);
+    });
+    assertEquals(
+        Arrays.asList(null, 7L, null), entries.stream().map(store.reader()::claimFence).toList());
+    assertNull(store.reader().claimFence(new SlotEntry(5, at(5), 1, at(5), 2)));
+    assertEquals(List.of(new Grant(5, 2, List.of(), 20, at(5), at(1))), store.reader().grants());
   }
 }

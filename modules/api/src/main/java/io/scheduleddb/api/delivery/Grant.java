@@ -13,10 +13,35 @@ import org.jspecify.annotations.Nullable;
 /// @param uncertainUntil entries planned up to this instant are *uncertain*: the holder of an
 ///   earlier grant may have started their calls without recording a result. Null if there was no
 ///   such holder
+/// @param claimsAfter at-most-once attempts that are planned after this instant start only after
+///   the log has recorded a *claim* for them, under this grant and under all earlier ones. Null if
+///   the holder claims no attempts
 public record Grant(
-    long slot, long epoch, List<String> owners, long fence, @Nullable Instant uncertainUntil) {
+    long slot,
+    long epoch,
+    List<String> owners,
+    long fence,
+    @Nullable Instant uncertainUntil,
+    @Nullable Instant claimsAfter) {
   public Grant {
     owners = List.copyOf(owners);
+  }
+
+  /// Creates a grant whose holder claims no attempts.
+  public Grant(
+      long slot, long epoch, List<String> owners, long fence, @Nullable Instant uncertainUntil) {
+    this(slot, epoch, owners, fence, uncertainUntil, null);
+  }
+
+  /// Returns a copy without owners.
+  public Grant released() {
+    return new Grant(slot, epoch, List.of(), fence, uncertainUntil, claimsAfter);
+  }
+
+  /// Returns whether every holder of the slot would have claimed this attempt before starting it,
+  /// if its job is at-most-once.
+  public boolean requiresClaim(SlotEntry entry) {
+    return claimsAfter != null && entry.at().isAfter(claimsAfter);
   }
 
   /// Returns whether an earlier holder of the slot may have started this attempt without reporting

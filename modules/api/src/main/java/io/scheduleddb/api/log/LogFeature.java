@@ -44,6 +44,8 @@ public enum LogFeature {
   /// A job's spec is kept when its request is replaced.
   PAST_SPECS(RELEASE_1_1),
 
+  /// The call of an at-most-once attempt is claimed in the log before it starts.
+  CALL_CLAIMS(RELEASE_1_1),
   /// Successful executions can be purged early.
   EARLY_PURGE(RELEASE_1_1);
 

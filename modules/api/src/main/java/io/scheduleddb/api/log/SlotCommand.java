@@ -1,10 +1,12 @@
 package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.FIRST;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
 
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.SlotEntry;
 import java.time.Instant;
 import java.util.List;
 
@@ -28,6 +30,14 @@ public sealed interface SlotCommand extends Command {
       inFlight = List.copyOf(inFlight);
     }
   }
+
+  /// Announces the call of an at-most-once attempt, which starts only after this command is
+  /// applied. After a failover, an attempt without a claim is therefore known not to have been
+  /// sent.
+  ///
+  /// @param fence the fence of the slot's grant; the command applies only while the slot has that
+  ///   grant
+  record ClaimCall(SlotEntry entry, long fence) implements SlotCommand {}
 
   /// The attempts in `slot` that were planned up to `until` may not have been recorded yet.
   record InFlight(long slot, Instant until) {}
@@ -64,6 +74,16 @@ public sealed interface SlotCommand extends Command {
                 })
                 .read(in -> new ReleaseGrants(in.number(1), in.messages(2, Types::readInFlight)))
                 .since(FIRST)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(76, ClaimCall.class)
+                .write((out, it) -> {
+                  out.message(1, it.entry(), AttemptCodec::writeEntry);
+                  out.number(2, it.fence());
+                })
+                .read(in -> new ClaimCall(in.message(1, AttemptCodec::readEntry), in.number(2)))
+                .since(RELEASE_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

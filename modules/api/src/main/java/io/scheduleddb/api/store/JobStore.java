@@ -136,7 +136,12 @@ public interface JobStore extends AutoCloseable {
     /// Stores a grant, replacing the slot's previous one.
     void put(Grant grant);
 
+    /// Removes a grant and the claims of its slot.
     void removeGrant(long slot);
+
+    /// Stores a claim for an attempt in a granted slot, unless the attempt has one. The claim is
+    /// kept for as long as the slot has a grant.
+    void claim(SlotEntry entry, long fence);
 
     /// Removes the grants of an epoch. Grants that have an `uncertainUntil` are kept, but lose
     /// their owners.
@@ -289,6 +294,10 @@ public interface JobStore extends AutoCloseable {
     @Nullable SlotEntry nextRetry(long job);
 
     List<Grant> grants();
+
+    /// Returns the fence of the grant under which an attempt was claimed, or null if it has no
+    /// claim.
+    @Nullable Long claimFence(SlotEntry entry);
 
     /// Returns the number of jobs by status. Reads counters, so it is cheap.
     Map<JobStatus, Long> counts();

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param waited how long it waited in its queue
 /// @param rate the rate limit of its queue, or null. With a rate limit, the exact time at which the
 ///   request is sent matters
+/// @param needsClaim whether it starts only after the log has recorded a claim for it
 public record InFlightAttempt(
     SlotEntry entry,
     Job job,
@@ -26,4 +27,11 @@ public record InFlightAttempt(
     long recordedFence,
     long epoch,
     Duration waited,
-    Queue.@Nullable Rate rate) {}
+    Queue.@Nullable Rate rate,
+    boolean needsClaim) {
+  /// Returns whether the dispatcher must learn when the request is written. Such a call is never
+  /// delegated.
+  public boolean reportsSending() {
+    return rate != null || needsClaim;
+  }
+}

@@ -62,8 +62,8 @@ public final class Inbox {
     /// first, the dispatcher could start an entry that the command had removed.
     record Settled(Command command) implements ForEntries {}
 
-    /// The log has applied a command that skips, defers or queues an entry. This message follows
-    /// the messages for the command's effects.
+    /// The log has applied a command that skips, defers, queues or claims an entry. This message
+    /// follows the messages for the command's effects.
     record Decided(SlotEntry entry) implements ForEntries {}
 
     /// A dispatcher command that was sent in `term` could not be logged.
@@ -117,7 +117,7 @@ public final class Inbox {
     /// but can no longer start it.
     record Lost(InFlightAttempt flight) implements ForEntries {}
 
-    /// The request of a call was written at `at`. Only calls of rate-limited queues report this.
+    /// The request of a call was written at `at`. See [InFlightAttempt#reportsSending].
     record Sent(InFlightAttempt flight, Instant at) implements ForEntries {}
 
     /// A call was not made, for example because the fence had closed by the time that the

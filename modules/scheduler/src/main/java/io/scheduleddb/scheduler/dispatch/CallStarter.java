@@ -31,8 +31,7 @@ public record CallStarter(
     context.jobLocks().calls().handle(flight.entry(), call);
   }
 
-  /// Builds the delivery. A rate-limited call is never delegated, because the exact time of its
-  /// request matters.
+  /// Builds the delivery.
   private static Courier.Delivery delivery(
       InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
@@ -48,7 +47,7 @@ public record CallStarter(
         trace,
         job.spec().placement().queue(),
         List.of(),
-        flight.rate() != null ? List.of() : grant.owners(),
+        flight.reportsSending() ? List.of() : grant.owners(),
         false);
   }
 }

@@ -38,7 +38,7 @@ final class CourierCallback implements Courier.Caller {
   @Override
   public boolean mayStart() {
     sent = fence.isOpen(flight.epoch());
-    if (sent && flight.rate() != null) {
+    if (sent && flight.reportsSending()) {
       inbox.put(new Inbox.Message.Sent(flight, clock.instant()));
     }
     return sent;

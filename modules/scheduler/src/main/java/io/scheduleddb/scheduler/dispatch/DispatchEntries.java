@@ -204,6 +204,17 @@ final class DispatchEntries {
     }
   }
 
+  /// Makes an entry wait in [CallClaims].
+  void awaitClaim(SlotEntry entry) {
+    move(entry, EntryState.CLAIMING);
+  }
+
+  /// Returns an entry that has waited in [CallClaims] for immediate evaluation.
+  DueQueue.Waiting resume(SlotEntry entry) {
+    move(entry, EntryState.JUDGED);
+    return new DueQueue.Waiting(entry, null);
+  }
+
   /// Marks an entry as in flight.
   void start(SlotEntry entry) {
     move(entry, EntryState.IN_FLIGHT);

@@ -56,6 +56,7 @@ public final class DueEntryProcessor implements LeaderTask {
   private final DispatchEntries entries;
   private final SpilledEntries spilled;
   private final EntryDecider decider;
+  private final CallClaims claims;
   private final CallStarter starter;
   private final AttemptEvaluator evaluator;
   private final AttemptRecorder recorder;
@@ -80,6 +81,7 @@ public final class DueEntryProcessor implements LeaderTask {
     this.spilled =
         new SpilledEntries(options, slotReader, entries, callLimiter, context.searches());
     this.decider = new EntryDecider(context, rules, entries, spilled);
+    this.claims = new CallClaims(context);
     this.starter = starter;
     this.evaluator = evaluator;
     this.recorder = new AttemptRecorder(context);
@@ -100,6 +102,7 @@ public final class DueEntryProcessor implements LeaderTask {
   /// results are ignored.
   void clear() {
     epoch = NO_EPOCH;
+    claims.clear(flight -> callLimiter.release(flight, _ -> {}));
     entries.clear();
     spilled.clear();
     context.jobLocks().clear();
@@ -119,9 +122,9 @@ public final class DueEntryProcessor implements LeaderTask {
   @Override
   public @Nullable Instant step(Instant now) {
     fastHosts.step(now);
-    for (int evaluated = 0; callLimiter.isFree(); evaluated++) {
+    for (int evaluated = 0; claims.hasReady() || callLimiter.isFree(); evaluated++) {
       entries.refill(now);
-      if (!entries.isDue(now)) {
+      if (!claims.hasReady() && !entries.isDue(now)) {
         return DispatchEntries.earliest(entries.nextAt(now), spilled.step(now));
       }
       if (!context.fence().isOpen(epoch) || !tokens.isReady()) {
@@ -130,27 +133,43 @@ public final class DueEntryProcessor implements LeaderTask {
       if (evaluated == MAX_ENTRIES_PER_STEP) {
         return now;
       }
+      if (claims.hasReady()) {
+        resume(claims.poll(), now);
+        continue;
+      }
       if (context.commandSender().isBusy() && !entries.hasOnTimeDue(now)) {
         return DispatchEntries.earliest(now.plus(BUSY_LOG_POLL), entries.first());
       }
-      process(entries.next(now), now);
+      var _ = process(entries.next(now), now);
     }
     return null;
   }
 
-  /// Processes an entry. If it was offered a permit and doesn't use it, the next entry gets it.
-  private void process(DueQueue.Waiting due, Instant now) {
+  /// Processes an entry that has waited for its claim. Its permits are offered to other entries
+  /// only after it has had the chance to take them again.
+  private void resume(InFlightAttempt held, Instant now) {
+    callLimiter.release(held, _ -> {});
+    if (!process(entries.resume(held.entry()), now)) {
+      claims.leave(held.entry());
+    }
+    entries.offerPermit(namespaces.scopeOf(held.job()));
+    entries.offerPermit(held.host());
+  }
+
+  /// Processes an entry, and returns whether it has taken permits. If it was offered a permit and
+  /// doesn't use it, the next entry gets the offer.
+  private boolean process(DueQueue.Waiting due, Instant now) {
     SlotEntry entry = due.entry();
     String offered = callLimiter.admitted(entry);
     Job job = due.job() != null ? due.job() : context.reader().job(entry.job());
     Grant grant = slotReader.grant(entry.slot());
-    InFlightAttempt started = null;
+    InFlightAttempt admitted = null;
     try {
       if (job == null || grant == null) {
         settled(entry);
       } else {
         EntryDecider.Cleared cleared = decider.decide(entry, job, grant, now);
-        started = cleared == null ? null : admit(cleared, now);
+        admitted = cleared == null ? null : admit(cleared, now);
       }
     } catch (SearchDeferredException deferred) {
       if (spilled.keepsForSearch(entry, deferred.job().namespace())) {
@@ -158,12 +177,13 @@ public final class DueEntryProcessor implements LeaderTask {
       }
     }
     // The host differs if the job was replaced while the entry waited for the permit.
-    if (started == null || !started.host().equals(offered)) {
+    if (admitted == null || !admitted.host().equals(offered)) {
       entries.offerPermit(offered);
     }
+    return admitted != null;
   }
 
-  /// Starts a call and returns it, or makes its entry wait and returns null.
+  /// Returns the call if it has started or is being claimed. Otherwise makes its entry wait.
   private @Nullable InFlightAttempt admit(EntryDecider.Cleared cleared, Instant now) {
     SlotEntry entry = cleared.entry();
     Job job = cleared.job();
@@ -179,13 +199,18 @@ public final class DueEntryProcessor implements LeaderTask {
             tokens.recorded(token, grant),
             epoch,
             cleared.waited(),
-            cleared.rate());
+            cleared.rate(),
+            CallClaims.applyTo(job, grant));
     Admission admission =
         starter.courier().canDeliver(job)
             ? callLimiter.admit(flight, now)
             : new Admission.NotBefore(now.plus(KEY_MISSING));
     switch (admission) {
       case Admission.Admitted _ -> {
+        if (claims.hold(flight, grant)) {
+          entries.awaitClaim(entry);
+          return flight;
+        }
         return start(flight, grant, now) ? flight : null;
       }
       case Admission.NotBefore(Instant at) -> entries.delay(entry, at);
@@ -232,8 +257,11 @@ public final class DueEntryProcessor implements LeaderTask {
       case Inbox.Message.Ended call -> ended(call, now);
       case Inbox.Message.Removed(SlotEntry entry) -> settled(entry);
       case Inbox.Message.Advanced(long job, Instant due) -> recorder.advanced(job, due);
-      case Inbox.Message.Decided(SlotEntry entry) -> decider.decided(entry);
-      case Inbox.Message.Sent(InFlightAttempt flight, Instant at) -> queues.sent(flight, at);
+      case Inbox.Message.Decided(SlotEntry entry) -> {
+        decider.decided(entry);
+        claims.decided(entry);
+      }
+      case Inbox.Message.Sent(InFlightAttempt flight, Instant at) -> sent(flight, at);
       case Inbox.Message.Withheld(InFlightAttempt flight) -> withheld(flight);
       case Inbox.Message.Lost(InFlightAttempt flight) -> lost(flight, now);
       case Inbox.Message.Changed(SlotEntry entry) -> {
@@ -251,6 +279,13 @@ public final class DueEntryProcessor implements LeaderTask {
     }
   }
 
+  private void sent(InFlightAttempt flight, Instant at) {
+    queues.sent(flight, at);
+    if (flight.epoch() == epoch) {
+      claims.leave(flight.entry());
+    }
+  }
+
   /// Releases the permits of a call that has ended, and returns whether it belongs to this epoch.
   /// Other hosts get an offer too, because a host's share grows with the number of free permits.
   private boolean release(InFlightAttempt flight) {
@@ -258,7 +293,11 @@ public final class DueEntryProcessor implements LeaderTask {
     callLimiter.release(flight, entries::offerPermit);
     entries.offerPermit(callLimiter.next());
     entries.offerPermit(callLimiter.nextNamespace());
-    return flight.epoch() == epoch;
+    if (flight.epoch() != epoch) {
+      return false;
+    }
+    claims.leave(flight.entry());
+    return true;
   }
 
   /// Requeues an entry whose call was never sent. That is safe even for an at-most-once job.
@@ -304,6 +343,10 @@ public final class DueEntryProcessor implements LeaderTask {
     if (entries.remove(entry)) {
       entries.offerPermit(callLimiter.admitted(entry));
     }
+    InFlightAttempt held = claims.settled(entry);
+    if (held != null) {
+      var _ = release(held);
+    }
     entries.unblock(entry);
     calls.settled(entry);
     if (recorder.settled(entry)) {
@@ -312,7 +355,7 @@ public final class DueEntryProcessor implements LeaderTask {
   }
 
   public int inFlight() {
-    return callLimiter.inFlight();
+    return callLimiter.inFlight() - claims.size();
   }
 
   /// Returns whether so many on-time entries are due that queues should release no more.

@@ -15,6 +15,7 @@ import java.util.Set;
 /// | `HOST_BUSY` | a permit of its host or namespace |
 /// | `LOCKED` | the log to apply a pending command on its job |
 /// | `SEARCHING` | a background search in the schedule of its job |
+/// | `CLAIMING` | the log to record the claim of its at-most-once call |
 /// | `JUDGED` | nothing: it is being evaluated |
 /// | `IN_FLIGHT` | the end of its call |
 /// | `SETTLING` | the log to remove it |
@@ -27,6 +28,7 @@ enum EntryState {
   HOST_BUSY,
   LOCKED,
   SEARCHING,
+  CLAIMING,
   JUDGED,
   IN_FLIGHT,
   SETTLING;
@@ -37,7 +39,7 @@ enum EntryState {
   /// Returns whether `next` may follow this state. An entry can be removed in any state.
   boolean leadsTo(EntryState next) {
     return switch (this) {
-      case SCHEDULED, BACKLOG, CATCHING_UP -> next == JUDGED;
+      case SCHEDULED, BACKLOG, CATCHING_UP, CLAIMING -> next == JUDGED;
       case DELAYED, BLOCKED, HOST_BUSY, LOCKED, SEARCHING -> next == SCHEDULED;
       case JUDGED -> DECISIONS.contains(next);
       case IN_FLIGHT -> next == SETTLING || next == SCHEDULED;

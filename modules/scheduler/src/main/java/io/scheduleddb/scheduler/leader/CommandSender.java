@@ -108,6 +108,7 @@ public final class CommandSender {
           inbox.put(new Inbox.Message.Decided(skip.entry()));
       case OccurrenceCommand.DeferOccurrence defer ->
           inbox.put(new Inbox.Message.Decided(defer.entry()));
+      case SlotCommand.ClaimCall claim -> inbox.put(new Inbox.Message.Decided(claim.entry()));
       case QueueCommand.LineUp lineUp -> inbox.put(new Inbox.Message.Decided(lineUp.entry()));
       case OccurrenceCommand.AdvanceJob advance ->
           inbox.put(new Inbox.Message.Advanced(advance.job(), advance.due()));

@@ -59,7 +59,21 @@ public final class DispatchRules {
 
   private boolean isUncertain(SlotEntry entry, Job job, Grant grant) {
     return calls.lostAt(entry) != null
-        || (grant.leavesUncertain(entry) && !job.createdAt().isAfter(since));
+        || (!job.createdAt().isAfter(since)
+            && earlierHolderMayHaveCalled(reader, entry, job, grant));
+  }
+
+  /// Returns whether an earlier holder of the slot may have made the call of an entry.
+  public static boolean earlierHolderMayHaveCalled(
+      JobStore.Reader reader, SlotEntry entry, Job job, Grant grant) {
+    if (!grant.leavesUncertain(entry)) {
+      return false;
+    }
+    if (job.spec().policies().delivery() != Guarantee.AT_MOST_ONCE || !grant.requiresClaim(entry)) {
+      return true;
+    }
+    Long claimedUnder = reader.claimFence(entry);
+    return claimedUnder != null && claimedUnder < grant.fence();
   }
 
   /// Returns the decision for a due entry.

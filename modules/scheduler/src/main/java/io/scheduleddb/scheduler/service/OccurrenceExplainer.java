@@ -17,6 +17,7 @@ import io.scheduleddb.api.service.Explanation.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
+import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import java.time.Instant;
 import java.util.List;
@@ -199,7 +200,7 @@ public final class OccurrenceExplainer {
             .with("node_id", owner)
             .with("fence", grant.fence())
             .with("epoch", grant.epoch()));
-    if (grant.leavesUncertain(entry)) {
+    if (DispatchRules.earlierHolderMayHaveCalled(reader, entry, job, grant)) {
       reasons.add(
           Reason.of(Code.UNCERTAIN, "a previous leader may already have made the call")
               .with("uncertain_until", grant.uncertainUntil()));

@@ -3,6 +3,10 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
@@ -37,16 +41,59 @@ final class GrantTransitions {
       }
       return new Reply.Stale();
     }
+    Instant uncertainUntil = uncertainUntil(earlier, context);
     Grant grant =
         new Grant(
             command.slot(),
             command.epoch(),
             command.owners(),
             context.position().index(),
-            uncertainUntil(earlier, context));
+            uncertainUntil,
+            context.has(LogFeature.CALL_CLAIMS)
+                ? claimsAfter(earlier, command, uncertainUntil)
+                : null);
     context.writer().put(grant);
     context.effects().add(new Inbox.Message.Granted(grant));
     return new Reply.Done();
+  }
+
+  /// Returns the time after which a missing claim proves that an attempt wasn't sent. That isn't
+  /// true for the uncertain entries of a holder that claimed nothing. Nor is it true if the new
+  /// members include no majority of the earlier ones: the cluster may then have been recovered from
+  /// a node that lacked the last claims.
+  private static Instant claimsAfter(
+      @Nullable Grant earlier, SlotCommand.GrantSlot command, @Nullable Instant uncertainUntil) {
+    if (earlier != null && earlier.claimsAfter() != null) {
+      long kept = earlier.owners().stream().filter(command.owners()::contains).count();
+      if (earlier.owners().size() <= 1 || 2 * kept > earlier.owners().size()) {
+        return earlier.claimsAfter();
+      }
+    }
+    return uncertainUntil == null ? Instant.EPOCH : uncertainUntil;
+  }
+
+  static Reply claim(SlotCommand.ClaimCall command, ApplyContext context) {
+    Grant grant = context.writer().grant(command.entry().slot());
+    if (grant == null || grant.fence() != command.fence()) {
+      return new Reply.Stale();
+    }
+    context.writer().claim(command.entry(), command.fence());
+    return new Reply.Done();
+  }
+
+  /// Claims the attempts that may have started before their job became at-most-once.
+  static void claimStarted(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
+    if (!context.has(LogFeature.CALL_CLAIMS)
+        || job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
+        || replace.job().spec().policies().delivery() != Guarantee.AT_MOST_ONCE) {
+      return;
+    }
+    for (SlotEntry entry : context.entries(job)) {
+      if (context.writer().grant(entry.slot()) != null
+          && (replace.inFlight().contains(entry.due()) || mayHaveStarted(entry, context))) {
+        context.writer().claim(entry, 0);
+      }
+    }
   }
 
   /// Returns the time up to which a new grant marks entries as uncertain. During a delivery pause,
@@ -83,7 +130,8 @@ final class GrantTransitions {
   private static Grant uncertain(Grant grant, Instant until) {
     Instant known = grant.uncertainUntil();
     Instant latest = known != null && known.isAfter(until) ? known : until;
-    return new Grant(grant.slot(), grant.epoch(), grant.owners(), grant.fence(), latest);
+    return new Grant(
+        grant.slot(), grant.epoch(), grant.owners(), grant.fence(), latest, grant.claimsAfter());
   }
 
   /// Returns whether a holder of an earlier epoch may have started an entry's attempt without

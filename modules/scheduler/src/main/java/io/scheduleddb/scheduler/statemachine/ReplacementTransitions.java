@@ -41,6 +41,9 @@ final class ReplacementTransitions {
     if (job != null && spec.equals(job.spec())) {
       return new Reply.Stored(job, false);
     }
+    if (job != null) {
+      GrantTransitions.claimStarted(job, replace, context);
+    }
     if (job != null && spec.isDueAs(job.spec())) {
       keepSpec(job, replace, context);
       return replaceKeepingSchedule(job, replace.job(), context);

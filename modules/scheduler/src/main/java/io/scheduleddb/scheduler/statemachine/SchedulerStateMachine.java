@@ -212,6 +212,7 @@ public final class SchedulerStateMachine implements StateMachine {
           RedeliveryTransitions.backfill(backfill, context);
       case Envelope envelope -> audited(envelope, context);
       case SlotCommand.GrantSlot grant -> grant(grant, context);
+      case SlotCommand.ClaimCall claim -> GrantTransitions.claim(claim, context);
       case SlotCommand.CloseSlot close -> GrantTransitions.close(close, context);
       case SlotCommand.ReleaseGrants release -> GrantTransitions.release(release, context);
       case OccurrenceCommand.AdvanceJob advance -> OccurrenceTransitions.advance(advance, context);

@@ -27,7 +27,10 @@ public final class CheckedTables {
           "slot, at, job, due",
           "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason");
   public static final CheckedTable SLOT_GRANT =
-      CheckedTable.of("slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until");
+      CheckedTable.of(
+          "slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until, claims_after");
+  public static final CheckedTable CALL_CLAIM =
+      CheckedTable.of("call_claim", "slot, job, due, attempt", "slot, job, due, attempt, fence");
   public static final CheckedTable TURN =
       CheckedTable.of(
           "turn", "job, due", "job, due, queue, key, priority, since, asked, stage, tried, rank");
@@ -98,6 +101,7 @@ public final class CheckedTables {
           JOB_LABEL,
           SLOT_ENTRY,
           SLOT_GRANT,
+          CALL_CLAIM,
           TURN,
           QUEUE,
           QUEUE_HOLD,

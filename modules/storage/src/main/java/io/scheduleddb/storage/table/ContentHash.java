@@ -48,6 +48,7 @@ public final class ContentHash {
           new Table("namespace_usage", "namespace, kind"),
           new Table("slot_entry", "slot, at, job, due"),
           new Table("slot_grant", "slot"),
+          new Table("call_claim", "slot, job, due, attempt"),
           new Table("ledger", "job, due"),
           new Table("attempt", "job, due, number"),
           new Table("deleted_job", "number"),

@@ -14,6 +14,7 @@ final class AllPromises {
         new OneOutcomeEach(),
         new AtLeastOnce(),
         new AtMostOnce(),
+        new UnknownOnlyIfClaimed(),
         new StableIdAndFence(),
         new FenceIncreases(),
         new NothingStartsAfterCancelled(),

@@ -334,6 +334,11 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
+  public @Nullable Long claimFence(SlotEntry entry) {
+    return store.committed(tables -> tables.claims.get(Tables.Claim.of(entry)));
+  }
+
+  @Override
   public List<Grant> grants() {
     return store.committed(tables -> List.copyOf(tables.grants.values()));
   }

@@ -242,15 +242,26 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public void removeGrant(long slot) {
     set(tables().grants, slot, null);
+    for (Tables.Claim claim : List.copyOf(tables.claims.keySet())) {
+      if (claim.slot() == slot) {
+        set(tables.claims, claim, null);
+      }
+    }
+  }
+
+  @Override
+  public void claim(SlotEntry entry, long fence) {
+    Tables.Claim claim = Tables.Claim.of(entry);
+    set(tables().claims, claim, tables.claims.getOrDefault(claim, fence));
   }
 
   @Override
   public void releaseGrants(long epoch) {
     for (Grant grant : List.copyOf(tables().grants.values())) {
-      if (grant.epoch() == epoch) {
-        Instant until = grant.uncertainUntil();
-        Grant left = new Grant(grant.slot(), epoch, List.of(), grant.fence(), until);
-        set(tables.grants, grant.slot(), until == null ? null : left);
+      if (grant.epoch() == epoch && grant.uncertainUntil() == null) {
+        removeGrant(grant.slot());
+      } else if (grant.epoch() == epoch) {
+        put(grant.released());
       }
     }
   }

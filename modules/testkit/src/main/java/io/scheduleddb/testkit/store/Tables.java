@@ -47,6 +47,7 @@ final class Tables {
   final NavigableMap<SlotEntry, SlotEntry> entries = new TreeMap<>();
   final NavigableMap<Occurrence, SlotEntry> pending = new TreeMap<>();
   final NavigableMap<Long, Grant> grants = new TreeMap<>();
+  final NavigableMap<Claim, Long> claims = new TreeMap<>();
   final NavigableMap<Occurrence, Ending> ledger = new TreeMap<>();
   final NavigableMap<Try, Attempt> attempts = new TreeMap<>();
   final NavigableMap<String, Key> keys = new TreeMap<>();
@@ -100,6 +101,19 @@ final class Tables {
     }
   }
 
+  /// A claimed attempt.
+  record Claim(long slot, Try attempt) implements Comparable<Claim> {
+    static Claim of(SlotEntry entry) {
+      return new Claim(entry.slot(), new Try(Occurrence.of(entry), entry.attempt()));
+    }
+
+    @Override
+    public int compareTo(Claim other) {
+      int order = Long.compare(slot, other.slot);
+      return order != 0 ? order : attempt.compareTo(other.attempt);
+    }
+  }
+
   /// How an occurrence ended.
   record Ending(
       Outcome outcome, Instant recordedAt, @Nullable String reason, SlotEntry.Origin origin) {}
@@ -118,6 +132,7 @@ final class Tables {
         entries,
         pending,
         grants,
+        claims,
         ledger,
         attempts,
         keys,
