@@ -18,10 +18,8 @@
     <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <!-- Starters have no classes, so the analysis would report them as unused. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
-    <!-- The versions of this Spring Boot release, which replace those that the parent manages. -->
+    <!-- The version in this Spring Boot release, which replaces the one that the parent manages. -->
     <spring.version>7.1.0</spring.version>
-    <junit.version>6.1.3</junit.version>
-    <micrometer.version>1.18.0</micrometer.version>
   </properties>
 
   <dependencyManagement>

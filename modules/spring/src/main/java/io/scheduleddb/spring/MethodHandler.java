@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,7 @@ final class MethodHandler implements WorkHandler {
     }
     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
         || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class)
+        || Flow.Publisher.class.isAssignableFrom(returned)
         || ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null
         || Arrays.stream(method.getParameterTypes())
             .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));

@@ -1,0 +1,114 @@
+package io.scheduleddb.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.PayloadCodec;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Flow;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.BeanInitializationException;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.scheduling.annotation.Async;
+
+class JobMethodsTest {
+  static class Valid {
+    Valid() {
+      throw new AssertionError("finding methods must not create a lazy bean");
+    }
+
+    @ScheduledJob(fixedDelay = "90000", workTimeout = "2h", maxAttempts = "1")
+    void poll() {}
+
+    @JobHandler("mail")
+    void mail(String address) {}
+  }
+
+  static class TwoSchedules {
+    @ScheduledJob(cron = "@daily", fixedRate = "1h")
+    void run() {}
+  }
+
+  static class FiveFields {
+    @ScheduledJob(cron = "0 2 * * *")
+    void run() {}
+  }
+
+  static class UnknownZone {
+    @ScheduledJob(cron = "@daily", zone = "Berlin")
+    void run() {}
+  }
+
+  static class TooFast {
+    @ScheduledJob(fixedRate = "60")
+    void run() {}
+  }
+
+  static class WithParameter {
+    @ScheduledJob(fixedRate = "1h")
+    void run(String payload) {}
+  }
+
+  static class InBackground {
+    @Async
+    @JobHandler("a")
+    void run() {}
+  }
+
+  static class Reactive {
+    @JobHandler("a")
+    Flow.Publisher<String> run() {
+      return _ -> {};
+    }
+  }
+
+  static class SameName {
+    @JobHandler("a")
+    void run() {}
+
+    @JobHandler("a")
+    void run(String payload) {}
+  }
+
+  private static JobMethods find(Class<?> type) {
+    DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+    beans.registerBeanDefinition("bean", new RootBeanDefinition(type));
+    return JobMethods.find(beans, new ApplicationQueue("shop"));
+  }
+
+  @Test
+  void convertsAttributesToJobFields() {
+    JobMethods methods = find(Valid.class);
+    assertEquals(Set.of("mail", "shop.Valid.poll"), methods.handlers().keySet());
+    assertEquals(
+        JsonObject.parse(
+            """
+            {"fixed_delay":"PT1M30S","work_timeout":"PT2H","retry":{"max_attempts":1},
+             "id":"shop.Valid.poll","queue":"shop","handler":"shop.Valid.poll"}
+            """),
+        methods.jobs().get("shop.Valid.poll").toJson(PayloadCodec.plain()));
+  }
+
+  @Test
+  void aMistakeFailsTheStartupAndNamesTheMethod() {
+    Map<Class<?>, String> mistakes =
+        Map.of(
+            TwoSchedules.class, "exactly one of cron, fixedRate and fixedDelay",
+            FiveFields.class, "6 fields",
+            UnknownZone.class, "Berlin",
+            TooFast.class, "fixedRate is \"60\"",
+            WithParameter.class, "no parameter other than a JobContext",
+            InBackground.class, "before it returns",
+            Reactive.class, "before it returns",
+            SameName.class, "also used by");
+    mistakes.forEach((type, expected) -> {
+      String message =
+          assertThrows(BeanInitializationException.class, () -> find(type), expected).getMessage();
+      assertTrue(message.contains(type.getName() + ".run") && message.contains(expected), message);
+    });
+  }
+}
