@@ -11,6 +11,7 @@ import io.scheduleddb.cli.receiver.RunCommandsCommand;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
 import io.scheduleddb.cli.terminal.Terminal;
+import io.scheduleddb.cli.work.WorkCommand;
 import java.io.BufferedOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,6 +54,7 @@ public final class CommandLineClient {
   public CommandLineClient() {
     commands.put("apply", ApplyCommand::command);
     commands.put("import", ImportCommands::command);
+    commands.put("work", WorkCommand::command);
     commands.put("run-commands", RunCommandsCommand::command);
     commands.put("completion", Completion::script);
   }

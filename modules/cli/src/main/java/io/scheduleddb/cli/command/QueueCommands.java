@@ -6,12 +6,16 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
+import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.TableColumn;
+import io.scheduleddb.cli.terminal.TimeText;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `queues list`, `set`, `pause`, `resume` and `delete`.
+/// `queues list`, `workers`, `set`, `pause`, `resume` and `delete`.
 final class QueueCommands {
   private static final Listing QUEUES =
       new Listing(
@@ -25,6 +29,8 @@ final class QueueCommands {
               TableColumn.field("IN-FLIGHT", "in_flight"),
               TableColumn.field("CONCURRENCY", "concurrency"),
               TableColumn.of("RATE", queue -> Limits.rate(queue, "rate")),
+              TableColumn.field("LEASED", "leased"),
+              TableColumn.of("WORKERS", QueueCommands::workerCount),
               TableColumn.field("REASON", "reason")));
 
   private QueueCommands() {}
@@ -35,6 +41,10 @@ final class QueueCommands {
             .ofAllNamespaces()
             .printing()
             .runsAgainstServer(QueueCommands::list),
+        CommandBuilder.named("workers", "List the workers that poll a queue or hold its leases.")
+            .arguments("NAME", "queue name", 1, 1)
+            .printing()
+            .runsAgainstServer(QueueCommands::workers),
         CommandBuilder.named("set", "Set a queue's limits. Omitted limits are kept.")
             .arguments("NAME", "queue name", 1, 1)
             .option(
@@ -62,6 +72,32 @@ final class QueueCommands {
     return invocation.list(QUEUES, RequestUrl.of("queues"), Long.MAX_VALUE, "No queues found.");
   }
 
+  private static String workerCount(JsonObject queue) {
+    return queue.containsKey("workers")
+        ? Integer.toString(JsonFields.objects(queue, "workers").size())
+        : "";
+  }
+
+  private static int workers(Invocation invocation) {
+    Instant now = invocation.terminal().now();
+    List<TableColumn> columns =
+        List.of(
+            TableColumn.field("WORKER", "worker"),
+            TableColumn.field("LEASED", "leased"),
+            TableColumn.of(
+                "LAST-SEEN", row -> TimeText.since(now, JsonFields.instant(row, "last_seen"))),
+            TableColumn.of("HANDLERS", row -> JsonFields.list(row, "handlers")));
+    RequestUrl url = RequestUrl.of("queues", invocation.arguments().getFirst());
+    List<JsonObject> workers = JsonFields.objects(invocation.server().get(url).body(), "workers");
+    try (ResultPrinter printer = invocation.printer(new Listing("workers", "worker", columns))) {
+      workers.forEach(printer::add);
+    }
+    if (workers.isEmpty()) {
+      invocation.terminal().say("No workers found.");
+    }
+    return 0;
+  }
+
   private static int set(Invocation invocation) {
     RequestUrl url = RequestUrl.of("queues", invocation.arguments().getFirst());
     JsonObjectBuilder queue =
@@ -75,6 +111,8 @@ final class QueueCommands {
                     "waiting_since",
                     "held_until",
                     "in_flight",
+                    "leased",
+                    "workers",
                     "reason")));
     Limits.setNumber("--concurrency", "concurrency", queue, invocation);
     Limits.setNumber("--key-concurrency", "key_concurrency", queue, invocation);

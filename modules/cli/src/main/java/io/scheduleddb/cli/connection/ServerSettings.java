@@ -4,9 +4,11 @@ import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TextFile;
+import io.scheduleddb.client.ScheduledDbClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The server's address and the client's credentials.
@@ -50,6 +52,22 @@ public record ServerSettings(
   /// Returns a copy that addresses all namespaces.
   public ServerSettings ofAll() {
     return new ServerSettings(url, key, authorities, Namespaces.ALL);
+  }
+
+  /// Returns a Java client for this server and for the other nodes of its cluster.
+  public ScheduledDbClient client(List<String> otherNodes) {
+    String[] nodes =
+        Stream.concat(Stream.of(url), otherNodes.stream().map(ServerSettings::url))
+            .map(URI::toString)
+            .toArray(String[]::new);
+    ScheduledDbClient.Builder client = ScheduledDbClient.builder(nodes).namespace(namespace);
+    if (key != null && !key.isEmpty()) {
+      client.apiKey(key);
+    }
+    if (authorities != null) {
+      client.sslContext(CaFile.alone(authorities));
+    }
+    return client.build();
   }
 
   /// Resolves the namespace. Like any option, `--context` takes precedence over the variable.

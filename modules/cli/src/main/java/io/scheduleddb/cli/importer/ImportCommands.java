@@ -130,14 +130,15 @@ public final class ImportCommands {
 
   private static CommandBuilder withReceiver(CommandBuilder command) {
     return command
+        .option("--queue", "NAME", "queue from which scheduled-db work fetches shell commands")
         .option(
             "--receiver",
             "URL",
-            "URL of the scheduled-db run-commands receiver, for shell commands")
+            "URL of the scheduled-db run-commands receiver, instead of --queue")
         .option(
             "--signing-secret",
             "NAME",
             "secret that signs calls to the receiver (default: run-commands)")
-        .option("--commands", "FILE", "write the receiver's commands to this new file");
+        .option("--commands", "FILE", "write the shell commands to this new file");
   }
 }

@@ -27,6 +27,8 @@ import java.util.function.BiConsumer;
 
 /// One run of an `import` command: reads the input, checks the jobs, and prints the results.
 final class ImportRun {
+  private static final String NAME = "[A-Za-z0-9._~-]{1,128}";
+
   private final Invocation invocation;
   private final Terminal terminal;
 
@@ -86,12 +88,21 @@ final class ImportRun {
       throw CliException.usage("--zone: " + e.text());
     }
     String receiver = url("--receiver");
+    String queue = invocation.option("--queue");
+    if (queue != null && (invocation.has("--receiver") || invocation.has("--signing-secret"))) {
+      throw CliException.usage("--queue cannot be used with --receiver or --signing-secret");
+    }
+    if (queue != null && !queue.matches(NAME)) {
+      throw CliException.usage(
+          "--queue: \"" + queue + "\" must be 1 to 128 characters from A-Z a-z 0-9 . _ ~ -");
+    }
     return new ImportOptions(
         terminal.now(),
         zone,
         terminal.zone(),
         receiver.isEmpty() ? null : receiver,
-        secretName("--signing-secret", "run-commands"));
+        secretName("--signing-secret", "run-commands"),
+        queue);
   }
 
   /// Returns the value of an option that is a URL, or an empty string if the option is absent.
@@ -110,7 +121,7 @@ final class ImportRun {
 
   String secretName(String option, String otherwise) {
     String name = invocation.option(option, otherwise);
-    if (!name.matches("[A-Za-z0-9._~-]{1,128}")) {
+    if (!name.matches(NAME)) {
       throw CliException.usage(option + " must be the name of a stored secret, not its value");
     }
     return name;
@@ -128,13 +139,16 @@ final class ImportRun {
     if (commands.isEmpty()) {
       return;
     }
-    result.note(
-        "A command that takes more than 1h keeps running, but its execution ends as timeout.");
     String file = invocation.option("--commands");
     if (file == null) {
-      throw CliException.usage(
-          "missing --commands: specify a file for the commands that the receiver will run");
+      throw CliException.usage("missing --commands: specify a file for the shell commands");
     }
+    String queue = invocation.option("--queue");
+    result.note(
+        queue == null
+            ? "A command that takes more than 1h keeps running, but its execution ends as timeout."
+                + " With --queue instead of --receiver, commands have no such limit."
+            : "To run the commands: scheduled-db work --queue " + queue + " --config " + file);
     try {
       Path path = Path.of(file);
       if (Files.exists(path)) {

@@ -56,6 +56,15 @@ public final class Invocation implements AutoCloseable {
     return value == null ? otherwise : value;
   }
 
+  /// Returns the value of an option that must be present.
+  public String required(String name) {
+    String value = option(name);
+    if (value == null) {
+      throw CliException.usage("missing " + name + "; see --help");
+    }
+    return value;
+  }
+
   /// Returns the values of a repeatable option.
   public List<String> options(String name) {
     return parsed.matchedOptionValue(name, List.of());

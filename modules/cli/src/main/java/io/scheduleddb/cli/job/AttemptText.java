@@ -1,5 +1,7 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
@@ -13,13 +15,28 @@ final class AttemptText {
   /// Returns one line for a table that shows the HTTP status in another column.
   static String summary(JsonObject attempt) {
     String error = JsonFields.text(attempt, "error_message");
-    String response = JsonFields.text(attempt, "response_excerpt").strip().replaceAll("\\s+", " ");
+    String response = response(attempt).strip().replaceAll("\\s+", " ");
     if (response.isEmpty()) {
       return error;
     }
     // The message of an HTTP error only repeats the status.
     boolean repeatsStatus = JsonFields.text(attempt, "error_type").equals("http_error");
     return error.isEmpty() || repeatsStatus ? response : error + ": " + response;
+  }
+
+  /// Returns the stored response or result. For a result of `work`, returns the command's output.
+  private static String response(JsonObject attempt) {
+    String text = JsonFields.text(attempt, "response_excerpt");
+    if (attempt.containsKey("http_status") || !text.startsWith("{\"exit_code\":")) {
+      return text;
+    }
+    try {
+      JsonObject result = JsonDocuments.read(text, "the result").asJsonObject();
+      boolean isOutput = result.size() == 2 && result.containsKey("output");
+      return isOutput ? JsonFields.text(result, "output") : text;
+    } catch (CliException e) {
+      return text;
+    }
   }
 
   /// Returns an execution's failed attempts, oldest first.
@@ -38,9 +55,6 @@ final class AttemptText {
                 TimeText.local(JsonFields.instant(attempt, "started_at"), terminal.zone()),
                 TimeText.milliseconds(JsonFields.number(attempt, "response_time_ms")),
                 JsonFields.text(attempt, "error_message")));
-    JsonFields.text(attempt, "response_excerpt")
-        .stripTrailing()
-        .lines()
-        .forEach(line -> terminal.show("    | " + line));
+    response(attempt).stripTrailing().lines().forEach(line -> terminal.show("    | " + line));
   }
 }

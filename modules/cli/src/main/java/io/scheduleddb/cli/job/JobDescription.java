@@ -30,6 +30,7 @@ final class JobDescription {
           "description",
           "webhook_url",
           "webhook_method",
+          "handler",
           "queue",
           "labels",
           "exclude_calendars");
@@ -65,15 +66,27 @@ final class JobDescription {
     line("Description", JsonFields.text(job, "description"));
     line("Status", status(job));
     line("Retrying", PendingRetryText.describe(job, terminal));
+    leases(job);
     line("Schedule", JobListing.schedule(job));
     line("Except on", JsonFields.list(job, "exclude_calendars"));
     line(
         "Calls",
         JsonFields.text(job, "webhook_method") + " " + JsonFields.text(job, "webhook_url"));
+    line("Handler", JsonFields.text(job, "handler"));
     line("Queue", JsonFields.text(job, "queue"));
     line("Labels", JsonFields.pairs(job, "labels"));
     line("Created", TimeText.local(JsonFields.instant(job, "created_at"), terminal.zone()));
     next(id);
+  }
+
+  private void leases(JsonObject job) {
+    if (job.containsKey("handler") || JsonFields.text(job, "completion").equals("callback")) {
+      RequestUrl url = RequestUrl.of("leases").with("job", JsonFields.text(job, "id"));
+      invocation
+          .server()
+          .forEach(
+              url, "leases", EXECUTIONS_SHOWN, lease -> line("Running", LeaseText.summary(lease)));
+    }
   }
 
   private void settings(JsonObject job) {

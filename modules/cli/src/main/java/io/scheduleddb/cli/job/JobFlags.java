@@ -33,6 +33,10 @@ final class JobFlags {
     FIELDS.put("--method", "webhook_method");
     FIELDS.put("--queue", "queue");
     FIELDS.put("--timeout", "timeout");
+    FIELDS.put("--handler", "handler");
+    FIELDS.put("--completion", "completion");
+    FIELDS.put("--work-timeout", "work_timeout");
+    FIELDS.put("--heartbeat-timeout", "heartbeat_timeout");
     FIELDS.put("--on-failure", "on_failure");
     FIELDS.put("--on-success", "on_success");
   }
@@ -68,6 +72,13 @@ final class JobFlags {
             "file to send byte for byte as the request body, instead of a payload")
         .option("--queue", "NAME", "queue whose limits apply to the job")
         .option("--timeout", "DURATION", "timeout for each attempt")
+        .option("--handler", "NAME", "handler that a worker of --queue runs, instead of --url")
+        .option("--completion", "MODE", "response (default), or callback if 202 opens a lease")
+        .option("--work-timeout", "DURATION", "maximum duration of a lease (default: 1h)")
+        .option(
+            "--heartbeat-timeout",
+            "DURATION",
+            "time without a heartbeat after which a lease expires (default: 1m for workers)")
         .option("--on-failure", "URL", "URL to notify when the job fails")
         .option("--on-success", "URL", "URL to notify after each successful execution")
         .options("--label", "KEY=VALUE", "job label; repeatable")

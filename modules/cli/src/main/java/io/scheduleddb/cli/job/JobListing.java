@@ -29,6 +29,7 @@ final class JobListing {
             TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
             TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
             TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),
+            TableColumn.wide("HANDLER", job -> JsonFields.text(job, "handler")),
             TableColumn.field("NAME", "name")));
   }
 

@@ -1,6 +1,5 @@
 package io.scheduleddb.cli.receiver;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,17 +29,7 @@ record CommandRun(int exitCode, String output) {
   /// @param variables environment variables in addition to the command's own
   static CommandRun of(ListedCommand command, Map<String, String> variables)
       throws InterruptedException {
-    String shell = command.environment().getOrDefault("SHELL", "/bin/sh");
-    ProcessBuilder builder =
-        new ProcessBuilder(shell, "-c", command.run()).redirectErrorStream(true);
-    builder.environment().putAll(command.environment());
-    builder.environment().putAll(variables);
-    String directory = command.directory();
-    if (directory != null) {
-      String home = builder.environment().getOrDefault("HOME", System.getProperty("user.home"));
-      boolean inHome = directory.equals("~") || directory.startsWith("~/");
-      builder.directory(new File(inHome ? home + directory.substring(1) : directory));
-    }
+    ProcessBuilder builder = command.processBuilder(List.of(), variables).redirectErrorStream(true);
     try {
       ProcessBuilder relay =
           new ProcessBuilder("/bin/sh", "-c", RELAY).redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -3,20 +3,21 @@ package io.scheduleddb.cli.receiver;
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.SourceValue;
+import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A command that the receiver is allowed to run.
+/// A command that `run-commands` or `work` is allowed to run.
 ///
 /// @param run the shell command line
 /// @param input its standard input; may be empty
 /// @param placeholders maps strings in the input to the variables that replace them
-/// @param directory its working directory, or null for the receiver's; `~` is the home directory
+/// @param directory its working directory, or null for this process's; `~` is the home directory
 /// @param timeout the time after which it is killed, or null
-record ListedCommand(
+public record ListedCommand(
     String run,
     String input,
     Map<String, String> placeholders,
@@ -30,7 +31,7 @@ record ListedCommand(
   private static final List<String> FIELDS =
       List.of("run", "input", "placeholders", "environment", "directory", "timeout");
 
-  ListedCommand {
+  public ListedCommand {
     placeholders = Map.copyOf(placeholders);
     environment = Map.copyOf(environment);
   }
@@ -38,7 +39,7 @@ record ListedCommand(
   /// Returns the commands in a file, by name.
   ///
   /// @throws CliException if the file is invalid
-  static Map<String, ListedCommand> read(List<SourceValue> documents, String file) {
+  public static Map<String, ListedCommand> read(List<SourceValue> documents, String file) {
     if (documents.size() != 1 || documents.getFirst().member("commands").isNull()) {
       throw CliException.badData(file + " must contain a \"commands\" object");
     }
@@ -96,8 +97,25 @@ record ListedCommand(
     return timeout;
   }
 
+  /// Prepares the command's shell.
+  ///
+  /// @param notInherited the variables of this process that the command doesn't get
+  /// @param variables environment variables in addition to the command's own
+  public ProcessBuilder processBuilder(List<String> notInherited, Map<String, String> variables) {
+    var builder = new ProcessBuilder(environment.getOrDefault("SHELL", "/bin/sh"), "-c", run);
+    notInherited.forEach(builder.environment()::remove);
+    builder.environment().putAll(environment);
+    builder.environment().putAll(variables);
+    if (directory != null) {
+      String home = builder.environment().getOrDefault("HOME", System.getProperty("user.home"));
+      boolean inHome = directory.equals("~") || directory.startsWith("~/");
+      builder.directory(new File(inHome ? home + directory.substring(1) : directory));
+    }
+    return builder;
+  }
+
   /// Returns the input with its placeholders replaced.
-  String input(Map<String, String> variables) {
+  public String input(Map<String, String> variables) {
     String filled = input;
     for (Map.Entry<String, String> each : placeholders.entrySet()) {
       String value = variables.getOrDefault(each.getValue(), "");

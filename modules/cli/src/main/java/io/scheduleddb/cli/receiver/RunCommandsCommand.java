@@ -40,10 +40,10 @@ public final class RunCommandsCommand {
 
   private static int run(Invocation invocation) {
     Terminal terminal = invocation.terminal();
-    String config = required("--config", invocation);
+    String config = invocation.required("--config");
     Map<String, ListedCommand> commands =
         ListedCommand.read(DocumentFile.parse(config, terminal), config);
-    SignatureCheck signatureCheck = signatureCheck(required("--secret-file", invocation), terminal);
+    SignatureCheck signatureCheck = signatureCheck(invocation.required("--secret-file"), terminal);
     String address = invocation.option("--listen", "127.0.0.1:" + DEFAULT_PORT);
     try (var receiver = new CommandReceiver(address(address), commands, signatureCheck, terminal)) {
       terminal.say(CountText.of(commands.size(), "command") + ", on port " + receiver.port());
@@ -56,14 +56,6 @@ public final class RunCommandsCommand {
       Thread.currentThread().interrupt();
       return 0;
     }
-  }
-
-  private static String required(String option, Invocation invocation) {
-    String value = invocation.option(option);
-    if (value == null) {
-      throw CliException.usage("missing " + option + "; see --help");
-    }
-    return value;
   }
 
   private static SignatureCheck signatureCheck(String file, Terminal terminal) {

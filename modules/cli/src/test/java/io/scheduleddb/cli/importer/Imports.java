@@ -24,7 +24,12 @@ final class Imports {
     ImportResult result =
         new ImportResult(
             new ImportOptions(
-                NOW, null, ZoneId.of("America/Chicago"), "http://runner:9100/", "run-commands"));
+                NOW,
+                null,
+                ZoneId.of("America/Chicago"),
+                "http://runner:9100/",
+                "run-commands",
+                null));
     importer.accept(result);
     result.finish();
     return result;

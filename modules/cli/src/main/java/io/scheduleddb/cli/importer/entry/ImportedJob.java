@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// exceed a limit of the server are reduced with a note, or rejected with [CliException].
 public final class ImportedJob {
   private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
+  private static final Duration MAX_WORK_TIMEOUT = Duration.ofDays(30);
   private static final Duration MAX_JITTER = Duration.ofHours(24);
 
   private final String origin;
@@ -29,6 +30,7 @@ public final class ImportedJob {
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<String> names = new ArrayList<>();
   private @Nullable JsonObject command;
+  private Retries retries = Retries.NONE;
   private String calendar = "";
   private String id = "";
 
@@ -79,6 +81,10 @@ public final class ImportedJob {
 
   /// Sets the time limit of an attempt. Zero means none.
   public void timeout(Duration timeout) {
+    if (usesWorker()) {
+      workTimeout(timeout);
+      return;
+    }
     boolean tooLong = timeout.compareTo(MAX_TIMEOUT) > 0;
     if (tooLong) {
       note("its timeout of " + SourceTimes.text(timeout) + " exceeds a job's limit of 1h");
@@ -86,13 +92,33 @@ public final class ImportedJob {
     set("timeout", SourceTimes.text(tooLong || timeout.toMillis() <= 0 ? MAX_TIMEOUT : timeout));
   }
 
+  private void workTimeout(Duration timeout) {
+    boolean tooLong = timeout.compareTo(MAX_WORK_TIMEOUT) > 0;
+    if (tooLong) {
+      note("its timeout of " + SourceTimes.text(timeout) + " exceeds a job's limit of 30 days");
+    }
+    fields.remove("timeout");
+    set("work_timeout", tooLong || timeout.toMillis() <= 0 ? "30d" : SourceTimes.text(timeout));
+  }
+
+  /// Returns whether the job's command will be run by `work`.
+  public boolean usesWorker() {
+    return command != null && options.queue() != null;
+  }
+
+  /// Returns the name of the program that will run the job's command.
+  public String runner() {
+    return options.runner();
+  }
+
   public void retry(Retries retries) {
+    this.retries = retries;
     if (retries.attempts() > Retries.MAX_ATTEMPTS) {
       note(
           "its %d attempts exceed a job's limit of %d"
               .formatted(retries.attempts(), Retries.MAX_ATTEMPTS));
     }
-    set("retry", retries.toJson());
+    set("retry", (usesWorker() ? retries.forWorker() : retries).toJson());
   }
 
   /// Sets the largest random delay. Call it after setting the schedule.
@@ -118,14 +144,18 @@ public final class ImportedJob {
     }
   }
 
-  /// Makes the job run a command through the `run-commands` receiver.
+  /// Makes the job run a command through `work` or the `run-commands` receiver.
   ///
-  /// @param reason why the job can't be an HTTP call, for the message if there is no receiver
+  /// @param reason why the job can't be an HTTP call, for the message if there is neither
   public void run(ReceiverCommand run, String reason) {
-    if (options.receiver() == null) {
-      throw CliException.badData(reason + ", so it requires --receiver; see run-commands --help");
+    if (options.receiver() == null && options.queue() == null) {
+      throw CliException.badData(reason + ", so it requires --receiver or --queue; see --help");
     }
     command = run.toJson();
+    if (usesWorker()) {
+      workTimeout(Duration.ZERO);
+      retry(retries);
+    }
   }
 
   /// Names the calendar that the job excludes if the server has it.
@@ -161,7 +191,7 @@ public final class ImportedJob {
     return all;
   }
 
-  /// Returns the entry for the receiver's file, or null if the job makes the call itself.
+  /// Returns the entry for the file of commands, or null if the job makes the call itself.
   public @Nullable JsonObject command() {
     return command;
   }
@@ -170,7 +200,9 @@ public final class ImportedJob {
   public JsonObject toJson() {
     JsonObjectBuilder job = JsonDocuments.JSON.createObjectBuilder().add("id", id);
     schedule.fields().forEach(job::add);
-    if (command != null) {
+    if (usesWorker()) {
+      job.add("queue", options.queue()).add("handler", id);
+    } else if (command != null) {
       String receiver = String.valueOf(options.receiver());
       job.add("webhook_url", receiver.replaceFirst("/+$", "") + "/" + id)
           .add("signing_secret", options.signingSecret());

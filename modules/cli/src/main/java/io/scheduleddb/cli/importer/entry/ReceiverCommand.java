@@ -7,7 +7,7 @@ import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.Map;
 
-/// Builds an entry of the file that `run-commands` reads. Empty values are omitted.
+/// Builds an entry of the file that `work` and `run-commands` read. Empty values are omitted.
 public final class ReceiverCommand {
   private final JsonObjectBuilder entry = JsonDocuments.JSON.createObjectBuilder();
 

@@ -39,6 +39,11 @@ public record Retries(
     on = List.copyOf(on);
   }
 
+  /// Returns the same policy for a command that a worker runs.
+  Retries forWorker() {
+    return new Retries(attempts, initial, max, List.of("work_failed", "lease_expired"), maxAge);
+  }
+
   JsonObject toJson() {
     JsonObjectBuilder retry =
         JsonDocuments.JSON

@@ -147,7 +147,7 @@ public final class CronJobImporter {
     String where = namespace.isEmpty() ? "" : " --namespace " + namespace;
     job.run(new ReceiverCommand(script(where, name)), reason + " and must be started with kubectl");
     int deadline = spec.object("jobTemplate").object("spec").count("activeDeadlineSeconds", 0);
-    if (deadline > Duration.ofHours(1).toSeconds()) {
+    if (!job.usesWorker() && deadline > Duration.ofHours(1).toSeconds()) {
       job.note(
           "its activeDeadlineSeconds exceed 1h, after which the job stops waiting for the pod");
     }

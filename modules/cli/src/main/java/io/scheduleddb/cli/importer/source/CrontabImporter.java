@@ -232,10 +232,14 @@ public final class CrontabImporter {
         reason);
     for (String name : variables.undefinedIn(command.command())) {
       job.note(
-          "$" + name + " is not set in the crontab; run-commands must have it in its environment");
+          "$"
+              + name
+              + " is not set in the crontab; "
+              + job.runner()
+              + " must have it in its environment");
     }
     if (!user.isEmpty()) {
-      job.note("it ran as " + user + ", but will run as the user who starts run-commands");
+      job.note("it ran as " + user + ", but will run as the user who starts " + job.runner());
     }
   }
 }

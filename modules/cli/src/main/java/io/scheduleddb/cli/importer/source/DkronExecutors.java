@@ -112,7 +112,8 @@ final class DkronExecutors {
             .timeout(timeout),
         "it runs a shell command");
     // The receiver stops the command. The job waits a little longer, so that it gets the output.
-    boolean limited = timeout.isPositive() && timeout.compareTo(Duration.ofMinutes(59)) < 0;
+    boolean limited =
+        timeout.isPositive() && (job.usesWorker() || timeout.compareTo(Duration.ofMinutes(59)) < 0);
     job.timeout(limited ? timeout.plusSeconds(10) : timeout);
     return Retries.COMMAND_FAILURES;
   }

@@ -110,7 +110,8 @@ final class EventBridgeTarget {
     }
     if (!placeholders.isEmpty()) {
       job.note(
-          "run-commands fills in "
+          job.runner()
+              + " fills in "
               + String.join(" and ", placeholders.keySet())
               + " for each execution");
     }
@@ -118,7 +119,9 @@ final class EventBridgeTarget {
         new ReceiverCommand(command).input(input).placeholders(placeholders),
         "it invokes an AWS service");
     result.note(
-        "The AWS CLI runs with the credentials of run-commands, not with the target's role.");
+        "The AWS CLI runs with the credentials of "
+            + job.runner()
+            + ", not with the target's role.");
   }
 
   private void call(String url) {

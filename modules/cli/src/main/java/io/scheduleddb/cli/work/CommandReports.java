@@ -1,0 +1,118 @@
+package io.scheduleddb.cli.work;
+
+import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.client.JobContext;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Turns a command's output, and the reports that it writes to descriptor 3, into the progress,
+/// checkpoints and result of its job. Reports have their own descriptor so that no text in the
+/// output can be mistaken for one. Thread-safe.
+final class CommandReports {
+  /// The server keeps this much of a result.
+  private static final int MAX_RESULT_BYTES = 1_024;
+
+  private static final int QUOTED_CHARACTERS = 60;
+  private static final String NUMBER = "(\\d{1,18}(?:\\.\\d{1,18})?|\\.\\d{1,18})";
+  private static final Pattern PROGRESS =
+      Pattern.compile(NUMBER + "(?:(%)|/" + NUMBER + ")?(?: +(.*))?", Pattern.DOTALL);
+
+  private final JobContext job;
+  private final Consumer<String> log;
+  private final StringBuilder tail = new StringBuilder();
+  private boolean hasMessages;
+  private boolean isFinished;
+  private @Nullable String result;
+
+  /// @param log receives each line of output
+  CommandReports(JobContext job, Consumer<String> log) {
+    this.job = job;
+    this.log = log;
+  }
+
+  /// Records a line of output. It is the job's message unless the command sends its own.
+  synchronized void output(String line) {
+    if (isFinished) {
+      return;
+    }
+    log.accept(line);
+    tail.append(line).append('\n').delete(0, Math.max(0, tail.length() - MAX_RESULT_BYTES));
+    if (!hasMessages) {
+      job.progress(line);
+    }
+  }
+
+  /// Applies a report. An invalid one is described in the output.
+  synchronized void report(String line) {
+    if (isFinished) {
+      return;
+    }
+    String[] words = line.split(" ", 2);
+    String value = words.length > 1 ? words[1] : "";
+    try {
+      switch (words[0]) {
+        case "progress" -> progress(value.strip());
+        case "message" -> message(value);
+        case "checkpoint" -> job.saveCheckpointJson(jsonString(value));
+        case "result" -> result = JsonDocuments.compact(JsonDocuments.read(value, "the result"));
+        default ->
+            throw new IllegalArgumentException("expected progress, message, checkpoint or result");
+      }
+    } catch (IllegalArgumentException | CliException e) {
+      String quoted =
+          line.length() > QUOTED_CHARACTERS ? line.substring(0, QUOTED_CHARACTERS) + "…" : line;
+      output("scheduled-db work: invalid report \"" + quoted + "\": " + e.getMessage());
+    }
+  }
+
+  private void progress(String value) {
+    Matcher parts = PROGRESS.matcher(value);
+    double fraction = Double.NaN;
+    if (parts.matches()) {
+      String whole = parts.group(2) != null ? "100" : parts.group(3);
+      fraction =
+          Double.parseDouble(parts.group(1)) / (whole == null ? 1 : Double.parseDouble(whole));
+    }
+    if (Double.isNaN(fraction) || fraction > 1) {
+      throw new IllegalArgumentException("expected a share of at most 1, such as 0.4, 2/5 or 40%");
+    }
+    job.progress(fraction);
+    if (parts.group(4) != null) {
+      message(parts.group(4));
+    }
+  }
+
+  private void message(String text) {
+    hasMessages = true;
+    job.progress(text);
+  }
+
+  /// Sets the job's result, and ignores what background processes write from now on.
+  synchronized void finish(int exitCode, boolean succeeded) {
+    isFinished = true;
+    job.resultJson(succeeded && result != null ? result : summary(exitCode));
+  }
+
+  /// Returns the exit code and as much of the end of the output as the server keeps.
+  private String summary(int exitCode) {
+    String output = tail.toString().stripTrailing();
+    for (int start = 0; ; start++) {
+      if (start < output.length() && Character.isLowSurrogate(output.charAt(start))) {
+        continue;
+      }
+      String json =
+          "{\"exit_code\":" + exitCode + ",\"output\":" + jsonString(output.substring(start)) + "}";
+      if (json.getBytes(StandardCharsets.UTF_8).length <= MAX_RESULT_BYTES) {
+        return json;
+      }
+    }
+  }
+
+  private static String jsonString(String text) {
+    return JsonDocuments.compact(JsonDocuments.JSON.createValue(text));
+  }
+}

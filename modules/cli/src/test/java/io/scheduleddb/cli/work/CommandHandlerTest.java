@@ -1,0 +1,175 @@
+package io.scheduleddb.cli.work;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.cli.receiver.ListedCommand;
+import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.cli.terminal.Terminal;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.Predecessor;
+import io.scheduleddb.client.StopReason;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class CommandHandlerTest {
+  private final RecordedJob job = new RecordedJob();
+
+  @TempDir private Path folder;
+
+  private void run(String script) {
+    run(new ListedCommand(script, "", Map.of(), Map.of(), folder.toString(), null));
+  }
+
+  private void run(ListedCommand command) {
+    var silent = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+    InputStream in = InputStream.nullInputStream();
+    var terminal =
+        new Terminal(Map.of(), in, silent, silent, ZoneOffset.UTC, InstantSource.system());
+    new CommandHandler(command, terminal).handle(job);
+  }
+
+  private String output() {
+    return JsonDocuments.read(job.result, "result").asJsonObject().getString("output");
+  }
+
+  @Test
+  void aCommandGetsItsJobAsVariablesInputAndAFile() {
+    job.payload = "{\"text\":\"$(touch injected) é\"}";
+    job.predecessors = List.of(new Predecessor(JsonObject.parse("{\"job_id\":\"a\"}")));
+    run(
+        """
+        echo $SCHEDULED_JOB_ID $WEBHOOK_ID $SCHEDULED_TIME $SCHEDULED_ATTEMPT $SCHEDULED_FENCE
+        cat - "$SCHEDULED_AFTER_FILE"; echo "$SCHEDULED_AFTER_FILE" >&2
+        """);
+    List<String> lines = output().lines().toList();
+    assertEquals(
+        List.of(
+            "export export@0 1970-01-01T00:00:00.000Z 2 42", job.payload, "[{\"job_id\":\"a\"}]"),
+        lines.subList(0, 3));
+    assertFalse(Files.exists(Path.of(lines.get(3))));
+    assertFalse(Files.exists(folder.resolve("injected")));
+  }
+
+  @Test
+  void aPayloadThatTheCommandCouldNotReadIsAnError() {
+    job.payload = "1";
+    var command = new ListedCommand("cat", "text", Map.of(), Map.of(), null, null);
+    assertTrue(assertThrows(JobFailedException.class, () -> run(command)).isPermanent());
+  }
+
+  @Test
+  void aCheckpointComesBackAsTheSameText() throws Exception {
+    for (String text : List.of("007", "\"quoted\"", " Grüße 😀 $(id) \\n %s `x` ")) {
+      Files.writeString(folder.resolve("report"), "checkpoint " + text + "\n");
+      run("cat report >&3");
+      run("printf '[%s]' \"$SCHEDULED_CHECKPOINT\"");
+      assertEquals("[" + text + "]", output());
+    }
+  }
+
+  @Test
+  void reportsSetTheProgressAndResultButOutputDoesNot() {
+    run(
+        """
+        echo 'checkpoint 1'; echo 'progress 0.9'
+        printf 'progress .25\\nprogress 50%%\\nprogress 3/4 almost done\\nresult {"a": 1}' >&3
+        """);
+    assertEquals(List.of(0.25, 0.5, 0.75), job.fractions);
+    assertTrue(job.messages.contains("almost done"));
+    assertNull(job.checkpoint);
+    assertEquals("{\"a\":1}", job.result);
+  }
+
+  @Test
+  void anInvalidReportIsDescribedInTheOutput() {
+    List<String> reports = List.of("progress 40", "progress 0/0", "result {", "chekpoint 1");
+    run("printf '%s\\n' '" + String.join("' '", reports) + "' >&3");
+    reports.forEach(each -> assertTrue(output().contains("invalid report \"" + each), output()));
+    assertEquals(List.of(), job.fractions);
+  }
+
+  @Test
+  void aFailureKeepsTheExitCodeAndTheEndOfTheOutput() {
+    var failure =
+        assertThrows(
+            JobFailedException.class,
+            () -> run("seq 20000; head -c 1000000 /dev/zero; echo disk full >&2; exit 3"));
+    assertEquals("exit code 3", failure.getMessage());
+    assertTrue(job.result.startsWith("{\"exit_code\":3,"), job.result);
+    assertTrue(output().endsWith("disk full"), job.result);
+  }
+
+  @Test
+  void anyOutputAndReportsGiveAResultThatTheServerKeepsWhole() {
+    List<String> pieces =
+        List.of("progress ", "result ", "1", "/", "%", "\"", "\\", "😀", "\0", "{");
+    Random random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      CommandReports reports = new CommandReports(job, _ -> {});
+      for (int line = 0; line < 20; line++) {
+        StringBuilder text = new StringBuilder();
+        random.ints(random.nextInt(30), 0, pieces.size()).forEach(n -> text.append(pieces.get(n)));
+        reports.report(text.toString());
+        reports.output(text.toString());
+      }
+      reports.finish(1, false);
+      assertTrue(job.result.getBytes(StandardCharsets.UTF_8).length <= 1_024, job.result);
+      assertFalse(output().isEmpty());
+    }
+    assertTrue(job.fractions.stream().allMatch(each -> each >= 0 && each <= 1));
+  }
+
+  @Test
+  void cancellingStopsOrphansTooAndIsNoSuccessEvenIfTheCommandExitsWithZero() throws Exception {
+    String script =
+        """
+        trap 'exit 0' TERM
+        (sh -c 'trap "echo orphan stopped; exit" TERM; echo ready; sleep 600 & wait' &)
+        sleep 600 & wait
+        """;
+    var attempt = new FutureTask<>(() -> assertThrows(JobFailedException.class, () -> run(script)));
+    Thread thread = Thread.ofPlatform().start(attempt);
+    assertEquals("ready", job.messages.take());
+    job.stopReason = StopReason.CANCELLED;
+    thread.interrupt();
+    assertTrue(attempt.get().getMessage().endsWith("its job was cancelled"));
+    assertTrue(output().contains("orphan stopped"), job.result);
+  }
+
+  @Test
+  void aCommandThatIgnoresSigtermIsKilledAfterItsTimeout() {
+    var command =
+        new ListedCommand(
+            "trap '' TERM; sleep 600", "", Map.of(), Map.of(), null, Duration.ofMillis(500));
+    var failure = assertThrows(JobFailedException.class, () -> run(command));
+    assertTrue(failure.getMessage().contains("exceeded its timeout"));
+    assertFalse(job.result.contains("\"exit_code\":0"), job.result);
+  }
+
+  @Test
+  void aCommandThatCannotStartFailsWithTheReason() {
+    var command = new ListedCommand("true", "", Map.of(), Map.of(), folder + "/absent", null);
+    var failure = assertThrows(JobFailedException.class, () -> run(command));
+    assertTrue(failure.getMessage().contains("absent"), failure.getMessage());
+  }
+}
