@@ -1,0 +1,66 @@
+import { nextTick } from 'node:process';
+import { clearTimeout, setTimeout } from 'node:timers';
+
+const MAX_IN_FLIGHT = 4;
+const MAX_ITEMS = 500;
+/** At three bytes per character, a batch stays below the default limit of 1 MB for a request body. */
+const MAX_CHARACTERS = 300_000;
+/** A batch that takes longer, for example because it waits for a retry, no longer holds up other items. */
+const SLOW_MS = 100;
+
+/**
+ * Combines concurrent items into batches without waiting for more to arrive. Items are combined only if they were added
+ * in the same turn of the event loop, or while the maximum number of batches was in flight.
+ */
+export class Batcher<T extends { json: string }> {
+  readonly #send: (items: T[]) => Promise<void>;
+  readonly #waiting: T[] = [];
+  #inFlight = 0;
+  #scheduled = false;
+
+  /** @param send settles each item itself, and never rejects */
+  constructor(send: (items: T[]) => Promise<void>) {
+    this.#send = send;
+  }
+
+  add(item: T): void {
+    this.#waiting.push(item);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (!this.#scheduled && this.#waiting.length > 0) {
+      this.#scheduled = true;
+      nextTick(() => this.#flush());
+    }
+  }
+
+  #flush(): void {
+    this.#scheduled = false;
+    while (this.#inFlight < MAX_IN_FLIGHT && this.#waiting.length > 0) {
+      let counted = true;
+      const release = () => {
+        clearTimeout(timer);
+        this.#inFlight -= counted ? 1 : 0;
+        counted = false;
+        this.#schedule();
+      };
+      const timer = setTimeout(release, SLOW_MS);
+      this.#inFlight++;
+      void this.#send(this.#take()).finally(release);
+    }
+  }
+
+  #take(): T[] {
+    let count = 0;
+    let characters = 0;
+    for (const { json } of this.#waiting) {
+      characters += json.length;
+      if (count === MAX_ITEMS || (count > 0 && characters > MAX_CHARACTERS)) {
+        break;
+      }
+      count++;
+    }
+    return this.#waiting.splice(0, count);
+  }
+}

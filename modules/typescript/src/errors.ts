@@ -1,0 +1,84 @@
+import type { Problem, ProblemError } from './schemas.js';
+
+/** The base class of the errors that this package defines. */
+export class ScheduledDbError extends Error {
+  constructor(message: string, options?: { cause?: unknown }) {
+    super(message, options);
+    this.name = new.target.name;
+  }
+}
+
+/** The server rejected the request. */
+export class ApiError extends ScheduledDbError {
+  readonly status: number;
+  /** The kind of problem, such as `/problems/invalid-request`. */
+  readonly type: Problem['type'];
+  /** The invalid fields, each with its JSON Pointer. */
+  readonly errors: ProblemError[];
+
+  /**
+   * @param problem the body of the response
+   * @param mayHaveBeenApplied whether an earlier attempt, whose response was lost, may have taken effect
+   */
+  constructor(
+    readonly problem: Problem,
+    readonly mayHaveBeenApplied = false,
+  ) {
+    super(problem.detail);
+    this.status = problem.status;
+    this.type = problem.type;
+    this.errors = problem.errors ?? [];
+  }
+}
+
+/** Status 400: a field or parameter is invalid. */
+export class InvalidRequestError extends ApiError {}
+/** Status 401: the API key is missing or invalid. */
+export class AuthenticationError extends ApiError {}
+/** Status 403: the API key doesn't allow the request. */
+export class PermissionError extends ApiError {}
+/** Status 404: the resource doesn't exist. */
+export class NotFoundError extends ApiError {}
+/** Status 409: a different job has this ID, or the current state doesn't allow the action. */
+export class ConflictError extends ApiError {}
+/** Status 412: the job no longer has the revision given in `ifRevision`. */
+export class PreconditionFailedError extends ApiError {}
+/** Status 429: a quota was still exceeded when the time limit ended. */
+export class QuotaError extends ApiError {}
+
+const BY_STATUS: Record<number, typeof ApiError> = {
+  400: InvalidRequestError,
+  401: AuthenticationError,
+  403: PermissionError,
+  404: NotFoundError,
+  409: ConflictError,
+  412: PreconditionFailedError,
+  429: QuotaError,
+};
+
+export function apiError(problem: Problem, mayHaveBeenApplied = false): ApiError {
+  return new (BY_STATUS[problem.status] ?? ApiError)(problem, mayHaveBeenApplied);
+}
+
+/** No node served the request within its time limit. */
+export class UnavailableError extends ScheduledDbError {
+  /**
+   * @param nodes the last failure of each node that was tried, by URL
+   * @param mayHaveBeenApplied whether the request may have taken effect anyway
+   */
+  constructor(
+    readonly nodes: Record<string, string>,
+    readonly mayHaveBeenApplied: boolean,
+  ) {
+    const failures = Object.entries(nodes).map(([url, reason]) => `${url}: ${reason}`);
+    const effect = mayHaveBeenApplied ? '. The request may still have been applied' : '';
+    super(`No node served the request (${failures.join('; ')})${effect}`);
+  }
+}
+
+/** A call failed verification. Log the message, but don't return it to the caller. */
+export class WebhookVerificationError extends ScheduledDbError {}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message || error.name : String(error);
+}

@@ -1,0 +1,24 @@
+export { ScheduledDb } from './client.js';
+export {
+  ApiError,
+  AuthenticationError,
+  ConflictError,
+  InvalidRequestError,
+  NotFoundError,
+  PermissionError,
+  PreconditionFailedError,
+  QuotaError,
+  ScheduledDbError,
+  UnavailableError,
+  WebhookVerificationError,
+} from './errors.js';
+export type { ExecutionId, Executions } from './executions.js';
+export type { BatchOptions, JobPatch, Jobs } from './jobs.js';
+export type { NamedResources, Queues } from './named-resources.js';
+export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './request.js';
+export type { Listing, Page } from './resource.js';
+export type * from './schemas.js';
+export type { VerificationKey } from './signatures.js';
+export type { ClientOptions } from './transport.js';
+export { type RequestHeaders, WebhookCall } from './webhook-call.js';
+export { type VerifierOptions, WebhookVerifier } from './webhook-verifier.js';

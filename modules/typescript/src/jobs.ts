@@ -1,0 +1,129 @@
+import { NotFoundError } from './errors.js';
+import { JobCreator } from './job-creator.js';
+import { type IdempotentOptions, once, path, type RequestOptions, type RevisionOptions } from './request.js';
+import { type Listing, Resource } from './resource.js';
+import type * as Api from './schemas.js';
+
+/** A JSON merge patch: objects are merged, and `null` removes a field. */
+export type JobPatch = { [Field in keyof Api.JobRequest]?: Patch<Api.JobRequest[Field]> };
+type Patch<T> = null | (T extends Date | unknown[] ? T : T extends object ? { [Key in keyof T]?: Patch<T[Key]> } : T);
+
+export interface BatchOptions extends IdempotentOptions {
+  /** Stores all jobs or none. */
+  atomic?: boolean | undefined;
+}
+
+/** The operations on jobs. */
+export class Jobs extends Resource {
+  readonly #creator = new JobCreator(this.transport);
+
+  /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
+  create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job> {
+    return this.#creator.create(job, options);
+  }
+
+  /** Creates up to 10,000 jobs in one request. Unless it is `atomic`, check `refused` in the result. */
+  async createMany(jobs: readonly Api.JobRequest[], options: BatchOptions = {}): Promise<Api.BatchResult> {
+    if (jobs.length === 0) {
+      return { results: [], created: 0, existing: 0, refused: 0 };
+    }
+    const timeoutMs = options.timeoutMs ?? Math.max(this.transport.timeoutMs, jobs.length * 6);
+    const request = { ...once(options), timeoutMs, query: { atomic: options.atomic }, body: jobs };
+    const isUncertain = ({ results }: Api.BatchResult) => results.some(({ status }) => status === 503);
+    let result = await this.transport.send<Api.BatchResult>('POST', '/jobs/batch', request);
+    // A failover can interrupt a batch. Repeating it with the same key stores only the remaining jobs.
+    for (let repeats = 0; repeats < 3 && isUncertain(result); repeats++) {
+      result = await this.transport.send('POST', '/jobs/batch', request);
+    }
+    return result;
+  }
+
+  /** Validates a job and returns its first scheduled times, without storing it. */
+  async preview(job: Api.JobRequest, options?: RequestOptions): Promise<Api.Preview> {
+    return this.act('/jobs?dry_run=true', job, options);
+  }
+
+  async get(id: string, options?: RequestOptions): Promise<Api.Job> {
+    return this.transport.send('GET', path`/jobs/${id}`, options);
+  }
+
+  /** Returns the job, or undefined if it doesn't exist. */
+  async find(id: string, options?: RequestOptions): Promise<Api.Job | undefined> {
+    try {
+      return await this.get(id, options);
+    } catch (error) {
+      if (error instanceof NotFoundError && error.type === '/problems/not-found') {
+        return undefined;
+      }
+      throw error;
+    }
+  }
+
+  list(filter?: Api.ListJobsQuery, options?: RequestOptions): Listing<Api.Job> {
+    return this.paged('/jobs', 'jobs', filter, options);
+  }
+
+  /** Creates the job with this ID, or replaces it. */
+  async put(id: string, job: Api.JobRequest, options?: RevisionOptions): Promise<Api.Job> {
+    return this.transport.send('PUT', path`/jobs/${id}`, { ...options, body: job });
+  }
+
+  /** Changes only the given fields. */
+  async update(id: string, patch: JobPatch, options?: RevisionOptions): Promise<Api.Job> {
+    return this.transport.send('PATCH', path`/jobs/${id}`, { ...options, body: patch });
+  }
+
+  /** Deletes the job and its history. */
+  async delete(id: string, options?: RevisionOptions): Promise<void> {
+    return this.remove(path`/jobs/${id}`, options);
+  }
+
+  /** Cancels the job and keeps its history. */
+  async cancel(id: string, body?: Api.ReasonRequest, options?: RevisionOptions): Promise<Api.Cancelled> {
+    return this.act(path`/jobs/${id}/cancel`, body, options);
+  }
+
+  async pause(id: string, body?: Api.PauseRequest, options?: RevisionOptions): Promise<Api.Job> {
+    return this.act(path`/jobs/${id}/pause`, body, options);
+  }
+
+  async resume(id: string, body?: Api.ResumeRequest, options?: RevisionOptions): Promise<Api.Job> {
+    return this.act(path`/jobs/${id}/resume`, body, options);
+  }
+
+  /** Starts an extra execution now. */
+  async trigger(id: string, body?: Api.TriggerRequest, options?: IdempotentOptions): Promise<Api.Placed> {
+    return this.act(path`/jobs/${id}/trigger`, body, once(options));
+  }
+
+  /** Starts the next attempt without waiting for its backoff. */
+  async retry(id: string, options?: IdempotentOptions): Promise<Api.Job> {
+    return this.act(path`/jobs/${id}/retry`, undefined, once(options));
+  }
+
+  /** Runs the scheduled times of a past period. */
+  async backfill(id: string, body: Api.BackfillRequest, options?: RevisionOptions): Promise<Api.Backfilled> {
+    return this.transport.send('POST', path`/jobs/${id}/backfill`, { ...options, body });
+  }
+
+  /** Applies one action to a page of the matching jobs. Repeat it with `cursor` while there is a `next_cursor`. */
+  async bulk(body: Api.BulkRequest, filter?: Api.ChangeJobsQuery, options?: RequestOptions): Promise<Api.BulkResult> {
+    const repeatable = filter?.dry_run || !['trigger', 'retry', 'move'].includes(body.action);
+    return this.transport.send('POST', '/jobs/bulk', { ...options, query: filter, body, repeatable });
+  }
+
+  /** Returns the upcoming scheduled times. */
+  async next(id: string, query?: Api.ListNextQuery, options?: RequestOptions): Promise<Api.DueInstants> {
+    return this.transport.send('GET', path`/jobs/${id}/next`, { ...options, query });
+  }
+
+  /** Explains why the job did or didn't run at a time. */
+  async explain(id: string, query: Api.ExplainJobQuery, options?: RequestOptions): Promise<Api.Explanation> {
+    return this.transport.send('GET', path`/jobs/${id}/explain`, { ...options, query });
+  }
+
+  /** Lists the job's history, newest first. */
+  executions(id: string, query?: Api.ListExecutionsQuery, options?: RequestOptions): Listing<Api.Execution> {
+    return this.paged(path`/jobs/${id}/executions`, 'executions', query, options);
+  }
+}

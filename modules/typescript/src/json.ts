@@ -1,0 +1,89 @@
+// JSON without silent changes: JSON.parse rounds large integers, and JSON.stringify turns NaN, an invalid Date or a Map
+// into null or {}.
+import { randomUUID } from 'node:crypto';
+
+/** Deeper than any request that the server accepts. Also ends the search of a circular value. */
+const MAX_DEPTH = 64;
+const LONG_NUMBER = /\d{16}/;
+const NUMBER = /-?\d[\d.eE+-]*/y;
+
+/** Prefixes the digits of a `bigint` while it passes through the built-in functions as a string. */
+const MARKER = randomUUID();
+const MARKED = new RegExp(`"${MARKER}(-?\\d+)"`, 'g');
+
+/** Writes `value` as JSON, with a `bigint` as an integer. Throws a TypeError if JSON can't represent it. */
+export function encode(value: unknown): string {
+  if (!check(value, [])) {
+    return JSON.stringify(value) ?? 'null';
+  }
+  return JSON.stringify(value, (_, each) => (typeof each === 'bigint' ? MARKER + each : each)).replace(MARKED, '$1');
+}
+
+/** Parses JSON. An integer that a `number` can't hold exactly becomes a `bigint`. */
+export function decode(text: string): unknown {
+  const rounded: unknown = JSON.parse(text);
+  const marked = LONG_NUMBER.test(text) ? markLargeIntegers(text) : text;
+  if (marked.length === text.length) {
+    return rounded;
+  }
+  return JSON.parse(marked, (_, each) =>
+    typeof each === 'string' && each.startsWith(MARKER) ? BigInt(each.slice(MARKER.length)) : each,
+  );
+}
+
+/** Replaces each unsafe integer in valid JSON with a marked string. */
+function markLargeIntegers(text: string): string {
+  let result = '';
+  let copied = 0;
+  for (let at = 0; at < text.length; at++) {
+    if (text[at] === '"') {
+      for (at++; text[at] !== '"'; at++) {
+        at += text[at] === '\\' ? 1 : 0;
+      }
+      continue;
+    }
+    NUMBER.lastIndex = at;
+    const number = NUMBER.exec(text)?.[0];
+    if (number && /^-?\d+$/.test(number) && !Number.isSafeInteger(Number(number))) {
+      result += `${text.slice(copied, at)}"${MARKER}${number}"`;
+      copied = at + number.length;
+    }
+    at += number ? number.length - 1 : 0;
+  }
+  return result + text.slice(copied);
+}
+
+/** Throws if a part of `value` would be lost, and returns whether it contains a `bigint`. */
+function check(value: unknown, path: string[]): boolean {
+  const loss = describeLoss(value);
+  if (loss) {
+    throw new TypeError(`/${path.join('/')} is ${loss}, which JSON can't represent`);
+  }
+  if (typeof value !== 'object' || value === null || typeof (value as { toJSON?: unknown }).toJSON === 'function') {
+    return typeof value === 'bigint';
+  }
+  if (path.length === MAX_DEPTH) {
+    throw new TypeError(`/${path.slice(0, 4).join('/')} is circular or has more than ${MAX_DEPTH} levels`);
+  }
+  let hasBigint = false;
+  for (const key of Object.keys(value)) {
+    path.push(key);
+    hasBigint = check((value as Record<string, unknown>)[key], path) || hasBigint;
+    path.pop();
+  }
+  return hasBigint;
+}
+
+function describeLoss(value: unknown): string | undefined {
+  if (typeof value === 'number') {
+    return Number.isFinite(value) ? undefined : String(value);
+  }
+  if (typeof value !== 'object') {
+    return undefined;
+  }
+  if (value instanceof Date) {
+    return Number.isNaN(value.getTime()) ? 'an invalid Date' : undefined;
+  }
+  const isOpaque = value instanceof Map || value instanceof Set || value instanceof Promise;
+  return isOpaque && !('toJSON' in value) ? `a ${value[Symbol.toStringTag]}` : undefined;
+}

@@ -1,0 +1,47 @@
+// The named resources that jobs refer to.
+import { path, type RequestOptions } from './request.js';
+import { type Listing, Resource } from './resource.js';
+import type * as Api from './schemas.js';
+import type { Transport } from './transport.js';
+
+/** The operations that queues, calendars and secrets have in common. */
+export class NamedResources<Input, Stored, Item = Stored> extends Resource {
+  constructor(
+    transport: Transport,
+    private readonly kind: 'queues' | 'calendars' | 'secrets',
+  ) {
+    super(transport);
+  }
+
+  async get(name: string, options?: RequestOptions): Promise<Item> {
+    return this.transport.send('GET', path`/${this.kind}/${name}`, options);
+  }
+
+  list(options?: RequestOptions): Listing<Item> {
+    return this.paged(`/${this.kind}`, this.kind, undefined, options);
+  }
+
+  /** Creates the resource with this name, or replaces it. */
+  async put(name: string, body: Input, options?: RequestOptions): Promise<Stored> {
+    return this.transport.send('PUT', path`/${this.kind}/${name}`, { ...options, body });
+  }
+
+  async delete(name: string, options?: RequestOptions): Promise<void> {
+    return this.remove(path`/${this.kind}/${name}`, options);
+  }
+}
+
+/** The operations on queues. */
+export class Queues extends NamedResources<Api.QueueRequest, Api.QueueSettings, Api.Queue> {
+  constructor(transport: Transport) {
+    super(transport, 'queues');
+  }
+
+  async pause(name: string, body?: Api.ReasonRequest, options?: RequestOptions): Promise<Api.QueueSettings> {
+    return this.act(path`/queues/${name}/pause`, body, options);
+  }
+
+  async resume(name: string, options?: RequestOptions): Promise<Api.QueueSettings> {
+    return this.act(path`/queues/${name}/resume`, undefined, options);
+  }
+}

@@ -1,0 +1,985 @@
+// Generated from openapi.yaml. To update it, run: GOLDEN_UPDATE=true scripts/test-typescript
+
+export interface Preview {
+  /** The job, without the fields that only a stored job has */
+  job: Record<string, unknown>;
+  next: string[];
+}
+
+/** The default body of a call */
+export interface Envelope {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  /** `one_time` or `recurring` */
+  type: 'one_time' | 'recurring' | (string & {});
+  /** When the call was sent, as Unix time in seconds */
+  timestamp: number;
+  scheduled_at: string;
+  /** The attempt number, starting at 1 */
+  attempt: number;
+  /** The job's payload, or null */
+  data: unknown;
+  /** With `completion: callback`, the last checkpoint of an earlier attempt */
+  checkpoint?: unknown;
+}
+
+/** The body of a notification in the format `cloudevents`. A `digest` or `test` has no fields about a job */
+export interface Notification {
+  /** A human-readable summary. The job's name in it isn't escaped */
+  text: string;
+  /** `failed`, `missed`, `recovered`, `paused`, `completed`, `digest` or `test` */
+  event: 'failed' | 'missed' | 'recovered' | 'paused' | 'completed' | 'digest' | 'test' | (string & {});
+  job_id?: string;
+  /** Omitted in the default namespace and in a `digest` */
+  namespace?: string;
+  name?: string;
+  scheduled_at?: string;
+  outcome?: Outcome;
+  consecutive_failures?: number;
+  reason?: string;
+  attempts?: number;
+  /** The response status of the last attempt */
+  http_status?: number;
+  /** The error message of the last attempt */
+  error?: string;
+  next_due?: string;
+  queue?: string;
+  labels?: Record<string, string>;
+  /** The related page of the dashboard, if `PUBLIC_URL` is set */
+  link?: string;
+  /** In a `digest`: the number of notifications that it combines */
+  count?: number;
+  /** In a `digest`: the time of the first notification */
+  from?: string;
+}
+
+export interface JobRequest {
+  /**
+   * The job's ID, generated if omitted. Creating an identical job with the same ID again succeeds; a different job with
+   * that ID is rejected
+   */
+  id?: string;
+  /** A display name, which lists show and searches match. It doesn't have to be unique */
+  name?: string;
+  /**
+   * Inferred from the other fields, and required only if both `timestamp` and `cron_expression` are set. `unico` and
+   * `recurrente` are accepted aliases of `one_time` and `recurring`, from the original Go implementation. With an
+   * alias, empty strings count as omitted, times without an offset (`2030-01-01 09:00:00`) are in UTC, and a one-time
+   * job's `cron_expression` and `last_date` are ignored
+   */
+  type?: 'one_time' | 'recurring' | 'unico' | 'recurrente';
+  /**
+   * The scheduled time of a one-time job. With `cron_expression` and `type: recurring`, it is the time of the first
+   * execution, which starts immediately if that time has passed. The expression then schedules the later ones, and
+   * responses return this value as `start_date`
+   */
+  timestamp?: string | Date;
+  /** How long after its creation a one-time job is due. At most 10 years */
+  delay?: string;
+  /**
+   * A cron expression in the syntax of `cron_dialect`. `unix`: five fields or a macro; supports names, `L W #`, and `~`
+   * for a random value derived from the job's ID. `quartz`: six fields starting with seconds, and an optional year;
+   * exactly one day field must be `?`; Sunday is 1. `spring`: six fields starting with seconds, or a macro; Sunday is 0
+   * or 7
+   */
+  cron_expression?: string;
+  /** The syntax and semantics of `cron_expression`. Default: `unix` */
+  cron_dialect?: 'unix' | 'quartz' | 'spring';
+  /**
+   * The time between executions. `PT15M` or `15m` is an exact duration. `P1D` and `P1M` are calendar intervals, which
+   * keep the time of day in `time_zone`
+   */
+  interval?: string;
+  /**
+   * An RFC 5545 recurrence rule, with or without the `RRULE:` prefix, evaluated in `time_zone`. The rule starts at
+   * `anchor` or at a `DTSTART` given on the preceding line; the default is `start_date`, or the creation time if that
+   * is not set. The start is a scheduled time only if it matches the rule. `COUNT` is limited to 10000 and `INTERVAL`
+   * to 1000000
+   */
+  rrule?: string;
+  /**
+   * The first scheduled time of an `interval`, or the start of an `rrule` (in whole seconds). Defaults to `start_date`,
+   * or to the creation time if that is not set
+   */
+  anchor?: string | Date;
+  /**
+   * An IANA time zone name, or an offset such as `+02:00`. Ignored if the schedule doesn't depend on a time zone.
+   * Default: `UTC`
+   */
+  time_zone?: string;
+  /**
+   * How a cron expression or calendar interval handles local times that a daylight saving time transition skips.
+   * `run_after`: one execution runs at the moment of the transition. `skip`: none runs. Default: `run_after`
+   */
+  dst_gap?: 'run_after' | 'skip';
+  /**
+   * Whether a cron expression or calendar interval runs once (the first time) or twice for a local time that a daylight
+   * saving time transition repeats. The default is `once`, or `twice` for a `unix` expression whose hour field begins
+   * with `*`
+   */
+  dst_overlap?: 'once' | 'twice';
+  /** The earliest time for which an execution is scheduled */
+  start_date?: string | Date;
+  /** The latest time for which an execution is scheduled. A date without a time means the end of that day */
+  last_date?: string | Date;
+  /** The number of executions after which the job ends. Missed executions don't count */
+  max_occurrences?: number;
+  /** Calendars whose excluded times are removed from the schedule. Recurring jobs only */
+  exclude_calendars?: string[];
+  exclude?: Exclusions;
+  /**
+   * Which overdue executions are delivered after an outage: all, only the newest, or none. The default is `fire_last`
+   * for a recurring job and `fire_all` for a one-time job
+   */
+  misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
+  /** Misfires older than this are recorded as `missed`, regardless of `misfire_policy`. Range: 10 s to 10 years */
+  misfire_max_age?: string;
+  /**
+   * What happens when an execution is due or triggered while an earlier one is still open. `skip`: it is skipped.
+   * `allow`: both run. `queue`: one execution waits, and any more are skipped. `replace`: the earlier one ends as
+   * `cancelled`; its call is aborted, but may already have reached the receiver. Default: `skip`
+   */
+  overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
+  /**
+   * Spreads out jobs that are due at the same time. Each execution is delayed by a fraction of this duration that is
+   * constant for the job; `scheduled_at` doesn't change. Must be shorter than the time between executions. Range: 1 ms
+   * to 24 h
+   */
+  jitter?: string;
+  /** The queue whose limits apply to the job. It doesn't have to be created first */
+  queue?: string;
+  /**
+   * Among the jobs that are waiting in a queue, those with a higher priority start first. One level is equivalent to
+   * ten seconds of waiting. Default: `5`
+   */
+  priority?: number;
+  /**
+   * Jobs with the same queue and key run in order of scheduled time, one at a time or up to the queue's
+   * `key_concurrency`. A failing job blocks the others until its last attempt
+   */
+  concurrency_key?: string;
+  /**
+   * The http or https URL to call. It must not contain credentials or a fragment. If it is omitted, and the job has no
+   * `handler`, each execution is `completed` when it is due. Required with the other `webhook_` fields. A job in a
+   * `queue` needs it or `handler`
+   */
+  webhook_url?: string;
+  /** The HTTP method (case-insensitive): `GET`, `POST`, `PUT`, `PATCH`, `DELETE` or `HEAD`. Default: `POST` */
+  webhook_method?: string;
+  /**
+   * Additional request headers. Headers that the server sets itself are rejected, including `traceparent`, which it
+   * sends when tracing is enabled
+   */
+  webhook_headers?: Record<string, string>;
+  /**
+   * The format of the request body. `envelope`: the payload is wrapped in a JSON object that describes the execution.
+   * `raw`: only the payload is sent. If a raw payload is a string and `webhook_headers` sets a `Content-Type` other
+   * than JSON, it is sent without quotes, for example as a form, XML or plain text. Default: `envelope`
+   */
+  webhook_body?: 'envelope' | 'raw';
+  /** The data to send to the receiver, at most 262144 bytes of compact JSON */
+  payload?: unknown;
+  /**
+   * A request body that is sent byte for byte, in base64. It replaces `payload` and implies `webhook_body: raw`. The
+   * `Content-Type` is `application/octet-stream` unless `webhook_headers` sets another
+   */
+  payload_base64?: string;
+  /**
+   * The name of the secret used to sign the calls. Defaults to the signing secret of the queue or the server, if there
+   * is one
+   */
+  signing_secret?: string;
+  /**
+   * If set, each call carries an OpenID Connect token for this audience in `Authorization: Bearer`. Usually the
+   * receiver's URL
+   */
+  oidc_audience?: string;
+  oauth2?: OAuth2Credentials;
+  /** The time limit for one call, from connecting to the end of the response. Range: 1 ms to 1 h. Default: `30s` */
+  timeout?: string;
+  /**
+   * The name by which workers fetch the job from its `queue`, which is required. It replaces `webhook_url` and the
+   * other settings of a call
+   */
+  handler?: string;
+  /**
+   * What ends an attempt. `response`: the response to the call. `callback`: a 202 response opens a lease, and the
+   * receiver reports the result later. Default: `response`
+   */
+  completion?: 'response' | 'callback';
+  /**
+   * The longest time that one lease lasts, `1h` by default. Requires `handler` or `completion: callback`. Range: 1 s to
+   * 30 days
+   */
+  work_timeout?: string;
+  /**
+   * A lease expires after this long without a heartbeat. The default is `1m` with `handler`, and no limit with
+   * `completion: callback`. Requires one of the two. Range: 5 s to 24 h
+   */
+  heartbeat_timeout?: string;
+  retry?: RetryRequest;
+  /**
+   * The delivery guarantee. With `at_most_once`, an attempt is retried only if no byte of its request was sent.
+   * Default: `at_least_once`
+   */
+  delivery?: 'at_least_once' | 'at_most_once';
+  on_failure?: NoticeRule | string;
+  on_success?: NoticeRule | string;
+  /** Pauses a recurring job after this many consecutive failed executions */
+  pause_after_failures?: number;
+  /**
+   * Key-value pairs for selecting jobs in lists and bulk operations. Keys have 1 to 63 characters from `A-Z a-z 0-9 . _
+   * / -`
+   */
+  labels?: Record<string, string>;
+  /** A free-form description of the job */
+  description?: string;
+}
+
+export interface Job {
+  id: string;
+  name?: string;
+  /** `one_time` or `recurring` */
+  type: 'one_time' | 'recurring' | (string & {});
+  timestamp?: string;
+  cron_expression?: string;
+  cron_dialect?: string;
+  interval?: string;
+  /** The rule in canonical form */
+  rrule?: string;
+  anchor?: string;
+  time_zone?: string;
+  /** In lists, present only if it was set explicitly */
+  dst_gap?: string;
+  /** In lists, present only if it was set explicitly */
+  dst_overlap?: string;
+  start_date?: string;
+  last_date?: string;
+  max_occurrences?: number;
+  exclude_calendars?: string[];
+  exclude?: Exclusions;
+  misfire_policy: string;
+  misfire_max_age?: string;
+  overlap_policy?: string;
+  jitter?: string;
+  queue?: string;
+  priority?: number;
+  concurrency_key?: string;
+  /** Omitted, like the other `webhook_` fields, if the job makes no call */
+  webhook_url?: string;
+  webhook_method?: string;
+  webhook_headers?: Record<string, string>;
+  webhook_body?: string;
+  payload?: unknown;
+  payload_base64?: string;
+  signing_secret?: string;
+  oidc_audience?: string;
+  oauth2?: OAuth2Credentials;
+  /** `PT0S` if the job has a `handler`, because no call is made */
+  timeout: string;
+  handler?: string;
+  /** Omitted if the default applies */
+  completion?: string;
+  work_timeout?: string;
+  heartbeat_timeout?: string;
+  retry: RetryPolicy;
+  delivery: string;
+  on_failure?: NoticeRule;
+  on_success?: NoticeRule;
+  pause_after_failures?: number;
+  labels?: Record<string, string>;
+  description?: string;
+  /** The cron expression in canonical form: the same dialect, with numbers only. Omitted in lists */
+  cron_normalized?: string;
+  /** Up to five upcoming scheduled times of a recurring job. Returned when the job is created or replaced */
+  next?: DueInstant[];
+  /** How long after its scheduled time each execution starts */
+  jitter_offset?: string;
+  status: Status;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  next_due?: string;
+  /**
+   * The outcome of the latest execution, ignoring skipped and cancelled ones: `completed`, `failed`, `timeout`,
+   * `missed` or `unknown`
+   */
+  last_outcome?: 'completed' | 'failed' | 'timeout' | 'missed' | 'unknown' | (string & {});
+  /** Present and true if an execution of the job has a failed attempt and will be retried */
+  retrying?: boolean;
+  /** While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back */
+  next_attempt_at?: string;
+  /** While `retrying`: the failed attempts of that execution */
+  attempts_made?: number;
+  /** While `retrying`: `max_attempts`, or more if 429 responses have added attempts */
+  attempts_limit?: number;
+  /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
+  consecutive_failures?: number;
+  created_at: string;
+  updated_at: string;
+  revision: number;
+  paused: boolean;
+  /** When the job resumes automatically */
+  paused_until?: string;
+  /**
+   * How scheduled times during the pause are handled, if the pause request set it: `fire_all`, `fire_last` or `skip`
+   */
+  resume_policy?: 'fire_all' | 'fire_last' | 'skip' | (string & {});
+  reason?: string;
+}
+
+export interface Problem {
+  /**
+   * One of `/problems/invalid-request`, `/problems/unauthorized`, `/problems/forbidden`, `/problems/not-found`,
+   * `/problems/method-not-allowed`, `/problems/conflict`, `/problems/precondition-failed`, `/problems/too-large`,
+   * `/problems/unsupported-media-type`, `/problems/key-reused`, `/problems/limited`, `/problems/internal`,
+   * `/problems/unavailable`, `/problems/not-upgraded`, `/problems/capacity`
+   */
+  type: '/problems/invalid-request' | '/problems/unauthorized' | '/problems/forbidden' | '/problems/not-found' | '/problems/method-not-allowed' | '/problems/conflict' | '/problems/precondition-failed' | '/problems/too-large' | '/problems/unsupported-media-type' | '/problems/key-reused' | '/problems/limited' | '/problems/internal' | '/problems/unavailable' | '/problems/not-upgraded' | '/problems/capacity' | (string & {});
+  title: string;
+  status: number;
+  detail: string;
+  instance?: string;
+  errors?: ProblemError[];
+}
+
+export interface BatchResult {
+  results: JobResult[];
+  created: number;
+  existing: number;
+  refused: number;
+}
+
+export interface JobPage {
+  jobs: Job[];
+  /** The total number of jobs. Present only if there is no filter other than `status` */
+  total?: number;
+  /** With `count`: the number of matching jobs, ignoring `due_from` and `due_to`. 10000 means 10000 or more */
+  matches?: number;
+  next_cursor?: string;
+}
+
+export interface BulkRequest {
+  action: 'pause' | 'resume' | 'trigger' | 'retry' | 'cancel' | 'delete' | 'move';
+  reason?: string;
+  /** With `move`: the duration by which to postpone one-time jobs. A negative value moves them earlier */
+  by?: string;
+  /** The jobs to change. Can't be combined with a filter, `cursor` or `limit` */
+  ids?: string[];
+}
+
+export interface BulkResult {
+  done: number;
+  refused: number;
+  /** The first 20 jobs that couldn't be changed */
+  refusals: Refusal[];
+  /** Present and true if no job was changed because the request was a dry run */
+  dry_run?: boolean;
+  /** In a dry run: the first 20 jobs that the action would apply to */
+  job_ids?: string[];
+  /** Present if more jobs match. Repeat the request with it as `cursor` */
+  next_cursor?: string;
+}
+
+export interface ReasonRequest {
+  reason?: string;
+}
+
+export interface Cancelled {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  /** `cancelled`, or `in_flight` if a call had already started. That call's outcome will be recorded */
+  status: 'cancelled' | 'in_flight' | (string & {});
+  created_at: string;
+  updated_at: string;
+  revision: number;
+  paused: boolean;
+  /** When the job resumes automatically */
+  paused_until?: string;
+  /**
+   * How scheduled times during the pause are handled, if the pause request set it: `fire_all`, `fire_last` or `skip`
+   */
+  resume_policy?: 'fire_all' | 'fire_last' | 'skip' | (string & {});
+  reason?: string;
+}
+
+export interface PauseRequest {
+  /** When to resume automatically, as a time or as a duration from now. By default, the job stays paused */
+  until?: string | number;
+  /** As for `/resume`, which can override it */
+  misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
+  reason?: string;
+}
+
+export interface ResumeRequest {
+  /**
+   * How to handle scheduled times during the pause: deliver all, deliver the newest, or record all as missed. Defaults
+   * to the policy of the pause request, and otherwise to `skip`, or `fire_all` for a one-time job
+   */
+  misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
+  reason?: string;
+}
+
+export interface TriggerRequest {
+  /** Overrides the job's policy for this execution */
+  overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
+  /** Stored with the execution */
+  reason?: string;
+}
+
+export interface Placed {
+  /** Present and true if a one-time job was triggered while it waits for a retry, which will be delivered as well */
+  retry_pending?: boolean;
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  scheduled_at: string;
+  webhook_id: string;
+  origin: Origin;
+}
+
+export interface BackfillRequest {
+  from: string | Date;
+  /** The end of the period (exclusive). Default: now */
+  to?: string | Date;
+  /** Whether the executions run one at a time or concurrently. Default: the job's policy */
+  overlap_policy?: 'queue' | 'allow';
+  /** Also repeat executions that have already completed */
+  include_completed?: boolean;
+  /** Stored with the executions */
+  reason?: string;
+}
+
+export interface Backfilled {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  /** The number of scheduled times accepted for delivery */
+  taken: number;
+  /** The number of scheduled times skipped */
+  left: number;
+  /** The first scheduled time that didn't fit into this request. Use it as the next `from` */
+  next_from?: string;
+  /** In a dry run: the first 100 scheduled times that would be delivered */
+  first?: string[];
+}
+
+export interface DueInstants {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  time_zone: string;
+  next: DueInstant[];
+}
+
+/** If the job isn't due at the requested time, `before` and `after` are the nearest scheduled times */
+export interface Explanation {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  at: string;
+  /** The requested time in the job's time zone */
+  local_time: string;
+  /**
+   * `ran`, `failed`, `will_run`, `will_not_run`, `did_not_run`, `not_due`, `open` (due, but without an outcome yet) or
+   * `unknown` (the result can't be determined, or is no longer in the history)
+   */
+  verdict: 'ran' | 'failed' | 'open' | 'will_run' | 'will_not_run' | 'did_not_run' | 'not_due' | 'unknown' | (string & {});
+  /** The explanation in one sentence */
+  summary: string;
+  /** Whether the job's current schedule includes the time. Absent if this node can't determine that */
+  due?: boolean;
+  /** The reasons in order, from the schedule to the execution's outcome */
+  reasons: ExplanationReason[];
+  before?: DueInstant;
+  after?: DueInstant;
+  execution?: Execution;
+}
+
+export interface ExecutionPage {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  executions: Execution[];
+  next_cursor?: string;
+}
+
+export interface SettledPage {
+  executions: SettledExecution[];
+  next_cursor?: string;
+}
+
+export interface SigningKeys {
+  keys: SigningKey[];
+}
+
+export interface QueuePage {
+  queues: Queue[];
+  next_cursor?: string;
+}
+
+export interface Queue {
+  name: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  rate?: QueueRate;
+  concurrency?: number;
+  key_concurrency: number;
+  signing_secret?: string;
+  oauth2?: OAuth2Credentials;
+  on_failure?: NoticeRule;
+  on_success?: NoticeRule;
+  paused: boolean;
+  reason?: string;
+  /** The number of due executions that are waiting for the queue or for a concurrency key, counted up to 100,000 */
+  waiting: number;
+  /**
+   * When the execution at the head of the queue started waiting. Omitted if none is waiting. With priorities, another
+   * execution may have waited up to 90 s longer
+   */
+  waiting_since?: string;
+  /** No call starts before this time, because a receiver sent `Retry-After`. Resuming the queue clears it */
+  held_until?: string;
+  /**
+   * The number of attempts that the queue has admitted. Omitted for a queue without limits, whose calls aren't counted
+   */
+  in_flight?: number;
+}
+
+export interface QueueRequest {
+  rate?: QueueRate;
+  /** The maximum number of concurrent calls. Unlimited if omitted */
+  concurrency?: number;
+  /** The maximum number of concurrent jobs with the same `concurrency_key`. Default: 1 */
+  key_concurrency?: number;
+  /** The name of the secret that signs the calls of jobs that don't set their own */
+  signing_secret?: string;
+  oauth2?: OAuth2Credentials;
+  on_failure?: NoticeRule | string;
+  on_success?: NoticeRule | string;
+  /** Whether the queue is paused. Unchanged if omitted */
+  paused?: boolean;
+  /** If set, it must match the name in the path */
+  name?: string;
+}
+
+export interface QueueSettings {
+  name: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  rate?: QueueRate;
+  concurrency?: number;
+  key_concurrency: number;
+  signing_secret?: string;
+  oauth2?: OAuth2Credentials;
+  on_failure?: NoticeRule;
+  on_success?: NoticeRule;
+  paused: boolean;
+  reason?: string;
+}
+
+export interface CalendarPage {
+  calendars: Calendar[];
+  next_cursor?: string;
+}
+
+export interface Calendar {
+  /** The time zone of the dates and local times; `job` uses each job's own zone. Default: `UTC` */
+  time_zone: string;
+  dates?: string[];
+  yearly?: string[];
+  weekdays?: string[];
+  /** Time ranges to exclude every day. A range spans midnight if `to` isn't later than `from` */
+  hours?: ExcludedHours[];
+  /**
+   * Periods between two absolute or two local times. `to` is exclusive, but a date without a time includes that whole
+   * day
+   */
+  periods?: ExcludedPeriod[];
+  /** Up to 200 recurring periods, each defined by an RFC 5545 recurrence rule */
+  rules?: ExclusionRule[];
+  name: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  description?: string;
+  created_at: string;
+  updated_at: string;
+}
+
+export interface CalendarRequest {
+  /** The time zone of the dates and local times; `job` uses each job's own zone. Default: `UTC` */
+  time_zone?: string;
+  dates?: string[];
+  yearly?: string[];
+  weekdays?: string[];
+  /** Time ranges to exclude every day. A range spans midnight if `to` isn't later than `from` */
+  hours?: ExcludedHours[];
+  /**
+   * Periods between two absolute or two local times. `to` is exclusive, but a date without a time includes that whole
+   * day
+   */
+  periods?: ExcludedPeriod[];
+  /** Up to 200 recurring periods, each defined by an RFC 5545 recurrence rule */
+  rules?: ExclusionRule[];
+  description?: string;
+  /** If set, it must match the name in the path */
+  name?: string;
+}
+
+export interface SecretPage {
+  secrets: Secret[];
+  next_cursor?: string;
+}
+
+export interface Secret {
+  name: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  created_at: string;
+  updated_at: string;
+  /** Until this time, calls are also signed with the previous value */
+  previous_valid_until?: string;
+}
+
+export interface SecretRequest {
+  /** Visible ASCII characters; to sign calls: `whsec_` and base64 */
+  value: string;
+  /**
+   * How long earlier values may still sign calls, at most 30 days. If omitted, a new value ends them immediately, and
+   * an unchanged value keeps them
+   */
+  overlap?: string;
+}
+
+/** `pending`, `in_progress`, `completed`, `failed`, `cancelled`, `timeout` or `paused` */
+export type Status = 'pending' | 'in_progress' | 'completed' | 'failed' | 'cancelled' | 'timeout' | 'paused' | (string & {});
+
+/** `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown` */
+export type Outcome = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | (string & {});
+
+export type JobId = string;
+
+/**
+ * Times at which a job doesn't run. A job's own exclusions can have up to 100 entries, and their `time_zone` defaults
+ * to the job's
+ */
+export interface Exclusions {
+  /** The time zone of the dates and local times; `job` uses each job's own zone. Default: `UTC` */
+  time_zone?: string;
+  dates?: string[];
+  yearly?: string[];
+  weekdays?: string[];
+  /** Time ranges to exclude every day. A range spans midnight if `to` isn't later than `from` */
+  hours?: ExcludedHours[];
+  /**
+   * Periods between two absolute or two local times. `to` is exclusive, but a date without a time includes that whole
+   * day
+   */
+  periods?: ExcludedPeriod[];
+  /** Up to 200 recurring periods, each defined by an RFC 5545 recurrence rule */
+  rules?: ExclusionRule[];
+}
+
+/** The OAuth 2.0 client credentials with which calls get an access token */
+export interface OAuth2Credentials {
+  /** The URL of the token endpoint */
+  token_url: string;
+  /** The client ID, of at most 1,024 characters */
+  client_id: string;
+  /** A reference to the stored secret that holds the client secret, as `{secret:NAME}` */
+  client_secret: string;
+  /** `basic` sends the client ID and secret in the `Authorization` header, and `post` in the form. Default: `basic` */
+  client_auth?: string;
+  /** The space-separated scopes to request. At most 1,024 characters */
+  scope?: string;
+  /** The `audience` parameter, which Auth0 requires. At most 1,024 characters */
+  audience?: string;
+  /** The `resource` parameter of RFC 8707. At most 1,024 characters */
+  resource?: string;
+  /** Required for a queue, and not allowed for a job: the only scheme, host and port that get the token */
+  origin?: string;
+}
+
+/**
+ * If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9 s and
+ * so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its next
+ * scheduled time, and a job with a `concurrency_key` gets five attempts within seconds. If any field other than `on` is
+ * set, the others take the defaults listed here
+ */
+export interface RetryRequest {
+  /** The maximum number of attempts, including the first. Default: `5` */
+  max_attempts?: number;
+  /** The delay before the first retry. At most 24 h. Default: `1s` */
+  initial_backoff?: string;
+  /** The factor by which the backoff grows after each retry. Default: `2` */
+  multiplier?: number;
+  /** The maximum delay between attempts. At most 30 days. Default: `5m` */
+  max_backoff?: string;
+  /**
+   * `full` or `true`: wait a random time between zero and the backoff. `none` or `false`: wait exactly the backoff.
+   * Default: `full`
+   */
+  jitter?: 'full' | 'none' | boolean;
+  /** No retry starts later than this after the scheduled time. At most 10 years */
+  max_age?: string;
+  /**
+   * The failures to retry; any other failure is final. Accepts status codes (`404`), status classes (`5xx`), status
+   * ranges (`500-504`) and error types. `default` means `timeout`, `connection_error`, `dns_error`, `tls_error`,
+   * `unknown`, `lease_expired`, `work_failed`, 408, 425, 429 and `5xx`
+   */
+  on?: string[] | string | number | (string | number)[];
+}
+
+/**
+ * Where to send notifications. A request can also give just the URL, as a string. Unless the caller has the scopes
+ * `read` and `write`, the path of the URL, the header values and the routing key are masked
+ */
+export interface NoticeRule {
+  /**
+   * The URL to notify. `none` turns notifications off, overriding the queue, the namespace and the server. If omitted,
+   * it is inherited from them
+   */
+  url?: string;
+  /**
+   * Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification,
+   * from 1 to 1000. Default: 1
+   */
+  after?: number;
+  /**
+   * The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure`
+   * also `pagerduty` or `alertmanager`. Default: `cloudevents`
+   */
+  format?: string;
+  /** Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}` */
+  headers?: Record<string, string>;
+  /**
+   * The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise
+   */
+  routing_key?: string;
+}
+
+export interface RetryPolicy {
+  max_attempts: number;
+  initial_backoff: string;
+  multiplier: number;
+  max_backoff: string;
+  /** `none` or `full` */
+  jitter: 'none' | 'full' | (string & {});
+  max_age?: string;
+  /** Omitted if the default applies */
+  on?: string[];
+}
+
+export interface DueInstant {
+  scheduled_at: string;
+  local_time: string;
+}
+
+export interface ProblemError {
+  /** A JSON Pointer into the request body, or `?name` for a query parameter */
+  pointer: string;
+  detail: string;
+}
+
+export interface JobResult {
+  index: number;
+  /** 201 if the job was created, 200 for a repeated request or a dry run, and otherwise the status of the problem */
+  status: number;
+  id?: string;
+  next_due?: string;
+  revision?: number;
+  job?: Job;
+  problem?: Problem;
+}
+
+export interface Refusal {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  detail: string;
+}
+
+/**
+ * What started the execution: `scheduled`, `triggered` or `backfilled`, or `redelivered` if it was repeated after it
+ * had an outcome
+ */
+export type Origin = 'scheduled' | 'triggered' | 'backfilled' | 'redelivered' | (string & {});
+
+export interface ExplanationReason {
+  /**
+   * One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
+   * `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
+   * `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
+   * `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`
+   */
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
+  text: string;
+  /** The values in `text` in machine-readable form: strings, numbers and times */
+  parameters: Record<string, unknown>;
+}
+
+export interface Execution {
+  scheduled_at: string;
+  webhook_id: string;
+  origin: Origin;
+  outcome?: Outcome;
+  recorded_at?: string;
+  reason?: string;
+  attempts: Attempt[];
+}
+
+export interface SettledExecution {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  scheduled_at: string;
+  webhook_id: string;
+  origin: Origin;
+  outcome?: Outcome;
+  recorded_at?: string;
+  reason?: string;
+  attempts: Attempt[];
+}
+
+/** A JSON Web Key (RFC 7517) */
+export interface SigningKey {
+  kty: string;
+  kid: string;
+  alg: string;
+  use: string;
+  /** The curve. Only EdDSA keys have `crv` and `x` */
+  crv?: string;
+  x?: string;
+  /** An EdDSA key in the form of Standard Webhooks */
+  whpk?: string;
+  /** The modulus. Only RSA keys have `n` and `e` */
+  n?: string;
+  e?: string;
+}
+
+/** The maximum number of calls that start per period, spaced evenly. If omitted, the rate is unlimited */
+export interface QueueRate {
+  /** The number of calls, from 1 to 1000000 */
+  starts: number;
+  /** The period, from 1 s to 7 days */
+  per: string;
+}
+
+export interface ExcludedHours {
+  from: string;
+  to: string;
+}
+
+export interface ExcludedPeriod {
+  from: string;
+  to: string;
+}
+
+export interface ExclusionRule {
+  /** A recurrence rule whose `FREQ` is `HOURLY` or longer */
+  rrule: string;
+  /** The start of the rule, as a date or a local time. Default: 2001-01-01 */
+  start?: string;
+  /** The length of each period, in wall-clock time. Default: `PT24H` */
+  duration?: string;
+  /** Overrides the time zone for this rule */
+  time_zone?: string;
+  /** The start times of instances that are not excluded */
+  except?: string[];
+}
+
+export interface Attempt {
+  attempt: number;
+  node_id: string;
+  fence: number;
+  started_at: string;
+  ended_at: string;
+  /** The delay between the attempt's planned start and its actual start */
+  lateness_ms: number;
+  /** How long the attempt waited for its queue or its `concurrency_key` before its planned start */
+  queued_ms?: number;
+  http_status?: number;
+  /** The delay that the receiver requested with `Retry-After` */
+  retry_after_ms?: number;
+  response_time_ms: number;
+  response_excerpt?: string;
+  /** `timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled` or `unknown` */
+  error_type?: 'timeout' | 'connection_error' | 'dns_error' | 'tls_error' | 'http_error' | 'blocked' | 'cancelled' | 'unknown' | 'lease_expired' | 'work_failed' | (string & {});
+  error_message?: string;
+}
+
+export interface ListJobsQuery {
+  /** Only jobs with one of these statuses. Repeat the parameter, or separate values with commas */
+  status?: Status[];
+  type?: 'one_time' | 'recurring' | 'unico' | 'recurrente';
+  /** Only jobs with this label, as `key:value`. If repeated, a job must have all the labels */
+  label?: string[];
+  queue?: string;
+  /** Only jobs whose ID, name or URL contains this text, ignoring case */
+  q?: string;
+  /**
+   * Only jobs whose latest execution, ignoring skipped and cancelled ones, had one of these outcomes: `completed`,
+   * `failed`, `timeout`, `missed` or `unknown`. Repeat the parameter, or separate values with commas. For a one-time
+   * job, the outcome follows from its status
+   */
+  last_outcome?: string[];
+  /** Filter by whether an execution of the job has a failed attempt and will be retried */
+  retrying?: boolean;
+  /**
+   * `created`: oldest first. `-created`: newest first. `next_due`: earliest first, omitting jobs that have no next
+   * scheduled time. With `next_due`, a page can be short or empty and still have a `next_cursor`
+   */
+  sort?: 'created' | '-created' | 'next_due';
+  /** Only jobs whose next scheduled time is at or after this time. Implies `sort=next_due` */
+  due_from?: string | Date;
+  /** Only jobs whose next scheduled time is before this time */
+  due_to?: string | Date;
+  limit?: number;
+}
+
+export interface ChangeJobsQuery {
+  /** Return the result that the request would have now, without changing any job */
+  dry_run?: boolean;
+  status?: Status[];
+  type?: 'one_time' | 'recurring';
+  label?: string[];
+  queue?: string;
+  q?: string;
+  last_outcome?: string[];
+  retrying?: boolean;
+  /** The `next_cursor` of the previous page */
+  cursor?: string;
+  /** The maximum number of jobs to change */
+  limit?: number;
+}
+
+export interface ListNextQuery {
+  count?: number;
+}
+
+export interface ExplainJobQuery {
+  /** The scheduled time to explain, in the past or the future */
+  at: string | Date;
+}
+
+export interface ListExecutionsQuery {
+  limit?: number;
+}
+
+export interface ListAllExecutionsQuery {
+  /**
+   * Only executions with one of these outcomes. Repeat the parameter, or separate values with commas. Default:
+   * `failed,timeout`
+   */
+  status?: Outcome[];
+  /** Only executions of the job with this ID */
+  job?: JobId;
+  /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
+  label?: string[];
+  /** Only executions recorded at or after this time */
+  from?: string | Date;
+  /** Only executions recorded before this time */
+  to?: string | Date;
+  limit?: number;
+}

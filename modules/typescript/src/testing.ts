@@ -1,0 +1,121 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { clearTimeout, setTimeout } from 'node:timers';
+import { ScheduledDb } from './client.js';
+import { ScheduledDbError } from './errors.js';
+
+const START_TIMEOUT_MS = 60_000;
+const ADVANCE_TIMEOUT_MS = 600_000;
+const KEPT_LOG_CHARACTERS = 4000;
+
+export interface TestNodeOptions {
+  /** The initial time of the clock. Default: the current time. */
+  now?: Date | string | undefined;
+  /** The `scheduled-db` executable. Default: `SCHEDULED_DB`, or else the one on the path. */
+  program?: string | undefined;
+  /** Flags of `scheduled-db dev` without their dashes, such as `{ 'signing-secret': 'signing' }`. */
+  settings?: Record<string, string | number> | undefined;
+}
+
+export interface AdvanceOptions {
+  /** Advances as if the node had been down, so that misfire policies apply. */
+  outage?: boolean | undefined;
+  /** Fails after this many calls. Default: 10,000. */
+  maxCalls?: number | undefined;
+}
+
+export interface Advanced {
+  now: Date;
+  /** The number of calls that were made. */
+  calls: number;
+}
+
+/** A `scheduled-db dev` process, whose clock moves only when a test advances it. It exits with this process. */
+export class TestNode {
+  /** A client for this node, which ignores the environment's API key and namespace. */
+  readonly client: ScheduledDb;
+  readonly #stop: () => Promise<void>;
+
+  private constructor(
+    readonly url: string,
+    stop: () => Promise<void>,
+  ) {
+    this.client = new ScheduledDb({ url, apiKey: '', namespace: 'default' });
+    this.#stop = stop;
+  }
+
+  /** Starts a node on a free port, and waits until it is ready. */
+  static async start({ now, program, settings = {} }: TestNodeOptions = {}): Promise<TestNode> {
+    const flags = { port: 0, ...(now && { now: now instanceof Date ? now.toISOString() : now }), ...settings };
+    const args = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, String(value)]);
+    const child = spawn(program ?? (process.env.SCHEDULED_DB || 'scheduled-db'), ['dev', ...args]);
+    const closed = new Promise<void>((resolve) => child.once('close', resolve));
+    const url = await ready(child);
+    // A test that never calls stop() must not hang. The node exits when its standard input closes.
+    for (const handle of [child, child.stdin, child.stdout, child.stderr]) {
+      (handle as { unref?(): void }).unref?.();
+    }
+    return new TestNode(url, () => {
+      child.ref();
+      child.stdin.destroy();
+      child.stdout.destroy();
+      child.stderr.destroy();
+      return closed;
+    });
+  }
+
+  /** Advances the clock by a duration, such as `30d`, and waits until everything that became due has run. */
+  advance(duration: string, options?: AdvanceOptions): Promise<Advanced> {
+    return this.#move({ advance: duration }, options);
+  }
+
+  /** Advances the clock to a later time, and waits until everything that became due has run. */
+  advanceTo(time: Date | string, options?: AdvanceOptions): Promise<Advanced> {
+    return this.#move({ now: time }, options);
+  }
+
+  async now(): Promise<Date> {
+    return new Date((await this.client.request<{ now: string }>('GET', '/test/clock')).now);
+  }
+
+  /** Deletes all data, and sets the clock to `now` or to its initial time. */
+  async reset(now?: Date | string): Promise<void> {
+    await this.client.request('POST', '/test/reset', { body: { now }, repeatable: true, timeoutMs: START_TIMEOUT_MS });
+  }
+
+  /** Stops the node, which deletes its data. */
+  stop(): Promise<void> {
+    return this.#stop();
+  }
+
+  async #move(target: object, { outage, maxCalls }: AdvanceOptions = {}): Promise<Advanced> {
+    const request = { body: { ...target, outage, max_calls: maxCalls }, timeoutMs: ADVANCE_TIMEOUT_MS };
+    const { now, calls } = await this.client.request<{ now: string; calls: number }>('POST', '/test/clock', request);
+    return { now: new Date(now), calls };
+  }
+}
+
+/** Returns the URL that the node prints when it is ready. */
+function ready(child: ChildProcessWithoutNullStreams): Promise<string> {
+  let log = '';
+  child.stderr.setEncoding('utf8').on('data', (text) => {
+    log = (log + text).slice(-KEPT_LOG_CHARACTERS);
+  });
+  return new Promise((resolve, reject) => {
+    const fail = (reason: string) => {
+      clearTimeout(timer);
+      child.kill();
+      reject(new ScheduledDbError(`${child.spawnfile} dev ${reason}\n${log}`.trim()));
+    };
+    const timer = setTimeout(() => fail(`wasn't ready after ${START_TIMEOUT_MS / 1000} s`), START_TIMEOUT_MS);
+    child.once('error', ({ message }) => fail(`can't be started (${message}); install it, or set SCHEDULED_DB`));
+    child.once('close', (status) => fail(`exited with status ${status}`));
+    createInterface(child.stdout).on('line', (line) => {
+      const url = /^\{"url":"([^"]+)"/.exec(line)?.[1];
+      if (url) {
+        clearTimeout(timer);
+        resolve(url);
+      }
+    });
+  });
+}

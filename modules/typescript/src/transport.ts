@@ -1,0 +1,154 @@
+import { performance } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Connection, type HttpRequest, type HttpResult } from './connection.js';
+import { apiError, ScheduledDbError, UnavailableError } from './errors.js';
+import { decode, encode } from './json.js';
+import { type ApiRequest, headersOf, inRange, path, queryString } from './request.js';
+import type { Problem } from './schemas.js';
+
+export const MAX_TIMEOUT_MS = 86_400_000;
+const FIRST_BACKOFF_MS = 50;
+const MAX_BACKOFF_MS = 2000;
+const UNAVAILABLE = [502, 503, 504];
+
+export interface ClientOptions {
+  /** The URL of a node, or the URLs of all nodes for failover. Default: `SCHEDULED_DB_URL`, or else localhost:8080. */
+  url?: string | readonly string[] | undefined;
+  /** Default: `SCHEDULED_DB_KEY`. */
+  apiKey?: string | undefined;
+  /** Default: `SCHEDULED_DB_NAMESPACE`, or else `default`. */
+  namespace?: string | undefined;
+  /** The certificate authorities to trust, in PEM. Default: those of Node.js. */
+  ca?: string | undefined;
+  /** The time limit for a request, including its retries. Default: 10,000. */
+  timeoutMs?: number | undefined;
+  /** Receives the server's warnings, such as a reference to a missing secret. Default: `process.emitWarning`. */
+  onWarning?: ((message: string) => void) | undefined;
+}
+
+export interface TransportRequest extends ApiRequest {
+  /** The body, if it is already encoded. */
+  json?: string;
+  contentType?: string;
+  /** How long the server may hold the request before it responds. Extends the time limit. */
+  waitMs?: number;
+  /** Omits the namespace from the path. */
+  global?: boolean;
+}
+
+type Response = Extract<HttpResult, { kind: 'response' }>;
+
+/** Sends requests to a cluster. It tries the nodes in turn, and backs off after each full round. */
+export class Transport {
+  readonly timeoutMs: number;
+  readonly #nodes: Connection[];
+  readonly #prefix: string;
+  readonly #headers: Record<string, string> = { accept: 'application/json', 'user-agent': 'scheduled-db-typescript' };
+  readonly #onWarning: (message: string) => void;
+  /** The node that responded last. The random start spreads clients over the nodes. */
+  #preferred: number;
+
+  constructor(options: ClientOptions) {
+    const { SCHEDULED_DB_URL, SCHEDULED_DB_KEY, SCHEDULED_DB_NAMESPACE } = process.env;
+    const urls = [options.url ?? (SCHEDULED_DB_URL || 'http://localhost:8080')].flat();
+    this.#nodes = urls.flatMap((url) => url.split(',')).map((url) => new Connection(url.trim(), options.ca));
+    if (this.#nodes.length === 0) {
+      throw new TypeError('url is an empty list; expected at least one node');
+    }
+    this.#preferred = Math.floor(Math.random() * this.#nodes.length);
+    const namespace = options.namespace ?? (SCHEDULED_DB_NAMESPACE || 'default');
+    this.#prefix = namespace === 'default' ? '' : path`/namespaces/${namespace}`;
+    const apiKey = (options.apiKey ?? SCHEDULED_DB_KEY)?.trim();
+    if (apiKey) {
+      this.#headers.authorization = `Bearer ${apiKey}`;
+    }
+    this.timeoutMs = inRange('timeoutMs', options.timeoutMs ?? 10_000, 1, MAX_TIMEOUT_MS);
+    this.#onWarning = options.onWarning ?? ((message) => process.emitWarning(message, 'ScheduledDbWarning'));
+  }
+
+  async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {
+    const { signal, waitMs = 0 } = request;
+    const http = this.#prepare(method, route, request);
+    const timeoutMs = inRange('timeoutMs', request.timeoutMs ?? this.timeoutMs, 1, MAX_TIMEOUT_MS);
+    const deadline = performance.now() + timeoutMs + waitMs;
+    const repeatable = request.repeatable ?? (method !== 'POST' || request.idempotencyKey !== undefined);
+    // A hung node must leave time for the others.
+    const attemptMs = repeatable && this.#nodes.length > 1 ? timeoutMs / 3 + waitMs : Infinity;
+    const failures: Record<string, string> = {};
+    let mayHaveBeenApplied = false;
+    for (let attempt = 1, index = this.#preferred; ; attempt++, index = (index + 1) % this.#nodes.length) {
+      signal?.throwIfAborted();
+      const node = this.#nodes[index] as Connection;
+      const result = await node.send(http, Math.max(1, Math.min(attemptMs, deadline - performance.now())));
+      signal?.throwIfAborted();
+      if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
+        this.#preferred = index;
+        return this.#read(result, node, mayHaveBeenApplied) as T;
+      }
+      const quota = result.kind === 'response' && result.status === 429 ? problemOf(result) : undefined;
+      failures[node.url] = result.kind === 'failure' ? result.reason : problemOf(result).detail;
+      mayHaveBeenApplied ||= method !== 'GET' && (result.kind === 'failure' ? result.mayHaveArrived : !quota);
+      if (!quota && this.#preferred === index) {
+        this.#preferred = (index + 1) % this.#nodes.length;
+      }
+      // A quota applies on all nodes, so trying the next one at once wouldn't help.
+      const pauseMs = quota || attempt % this.#nodes.length === 0 ? backoffMs(attempt, result) : 0;
+      if ((mayHaveBeenApplied && !repeatable) || performance.now() + pauseMs + timeoutMs / 20 >= deadline) {
+        throw quota ? apiError(quota, mayHaveBeenApplied) : new UnavailableError(failures, mayHaveBeenApplied);
+      }
+      await pause(pauseMs, signal);
+    }
+  }
+
+  #prepare(method: string, route: string, request: TransportRequest): HttpRequest {
+    const body = request.json ?? (request.body === undefined ? undefined : encode(request.body));
+    const headers = { ...this.#headers, ...headersOf(request) };
+    if (body !== undefined) {
+      headers['content-type'] = request.contentType ?? 'application/json';
+      headers['content-length'] = String(Buffer.byteLength(body));
+    }
+    const target = (request.global ? '' : this.#prefix) + route + queryString(request.query);
+    return { method, target, headers, body, waits: Boolean(request.waitMs), signal: request.signal };
+  }
+
+  #read(response: Response, node: Connection, mayHaveBeenApplied: boolean): unknown {
+    if (response.status >= 300) {
+      throw apiError(problemOf(response), mayHaveBeenApplied);
+    }
+    for (const warning of response.warnings) {
+      this.#onWarning(warning.replace(/^299 - "(.*)"$/, '$1').replace(/\\(.)/g, '$1'));
+    }
+    try {
+      return response.status === 204 ? undefined : decode(response.body);
+    } catch (cause) {
+      throw new ScheduledDbError(`The response from ${node.url} is not JSON. Is this a Scheduled-DB node?`, { cause });
+    }
+  }
+}
+
+/** Waits until `ms` have passed or `signal` is aborted. */
+export async function pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
+  if (ms > 0) {
+    await sleep(ms, undefined, { signal }).catch(() => {});
+  }
+}
+
+/** Returns the problem in an error response, or describes the response if it comes from a proxy. */
+function problemOf({ status, body }: Response): Problem {
+  try {
+    const problem = JSON.parse(body) as Problem;
+    if (typeof problem.detail === 'string') {
+      return { ...problem, status };
+    }
+  } catch {
+    // The body is described below.
+  }
+  return { type: 'about:blank', title: `Status ${status}`, status, detail: `status ${status} ${body.slice(0, 200)}` };
+}
+
+/** Returns an exponential backoff with jitter, which is at least the response's `Retry-After`. */
+function backoffMs(attempt: number, result: HttpResult): number {
+  const retryAfterMs = result.kind === 'response' ? Number(result.headers['retry-after']) * 1000 || 0 : 0;
+  const half = Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** attempt) / 2;
+  return Math.max(retryAfterMs, half) + Math.random() * half;
+}

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+import { decode, encode } from '../src/json.js';
+
+it('random values survive a round trip, including large integers and strings that look like them', () => {
+  let seed = 1;
+  const random = (bound: number) => {
+    seed = (seed * 48271) % 2147483647;
+    return seed % bound;
+  };
+  const pieces = ['"', '\\', '12345678901234567890', '-', ':', ',', 'é', '😀', '\n', 'e5'];
+  const text = () => Array.from({ length: random(5) }, () => pieces[random(pieces.length)]).join('');
+  const value = (depth: number): unknown =>
+    [
+      () => (2n ** 53n + BigInt(random(1e9)) ** 3n) * (random(2) ? 1n : -1n),
+      () => Number.MAX_SAFE_INTEGER - random(1000),
+      () => (random(1e9) + 1) / 7e11,
+      () => [null, true, false, 1e300][random(4)],
+      text,
+      () => Array.from({ length: random(4) }, () => value(depth + 1)),
+      () => Object.fromEntries(Array.from({ length: random(4) }, () => [text(), value(depth + 1)])),
+    ][random(depth < 4 ? 7 : 5)]?.();
+  for (let i = 0; i < 5000; i++) {
+    const original = value(0);
+    assert.deepEqual(decode(encode(original)), original);
+  }
+});
+
+it('values that JSON would change are rejected by path', () => {
+  assert.throws(() => encode({ payload: { total: Number.NaN } }), /\/payload\/total is NaN/);
+  assert.throws(() => encode({ timestamp: new Date('soon') }), /\/timestamp is an invalid Date/);
+  assert.throws(() => encode({ payload: [new Map()] }), /\/payload\/0 is a Map/);
+  assert.throws(() => encode({ payload: Promise.resolve() }), /\/payload is a Promise/);
+  const circular: unknown[] = [];
+  circular.push(circular);
+  assert.throws(() => encode(circular), /circular/);
+});

@@ -1,0 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { PACKAGE } from './openapi.js';
+import { renderSchemaTypes } from './schema-types.js';
+
+writeFileSync(`${PACKAGE}src/schemas.ts`, renderSchemaTypes());
