@@ -733,6 +733,33 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /jobs/{id}/executions/{occurrence}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+      - {$ref: '#/components/parameters/occurrence'}
+    post:
+      tags: [executions]
+      operationId: cancelExecution
+      summary: Cancel one open execution
+      description: |
+        Ends the execution as `cancelled`, and aborts its call if one is in flight. A recurring job keeps its schedule;
+        a one-time job is cancelled with its last execution. Responds with 409 if the execution has finished or hasn't
+        started.
+      requestBody: {$ref: '#/components/requestBodies/Reason'}
+      responses:
+        '200':
+          description: The execution, without `request`. If its call ended before it could be aborted, it has that call's outcome
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionDetails'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /jobs/{id}/stats:
     parameters:
       - {$ref: '#/components/parameters/id'}

@@ -82,7 +82,7 @@ public final class Commands {
   }
 
   private Command command() {
-    return switch (random.nextInt(54)) {
+    return switch (random.nextInt(55)) {
       case 0 -> create();
       case 1 ->
           new JobCommand.CancelJob(
@@ -192,6 +192,9 @@ public final class Commands {
               new JobId("j" + random.nextInt(1_000)),
               maybe(() -> new IdempotencyKey(text(), text())),
               list(this::time, 3));
+      case 54 ->
+          new ManualRunCommand.CancelOccurrence(
+              new JobId("j" + random.nextInt(1_000)), time(), text(), List.of(time()));
       case 50 -> new PauseCommand.PauseDeliveries(maybe(this::text), maybe(this::time));
       case 51 -> new PauseCommand.ResumeDeliveries();
       case 52 ->

@@ -319,6 +319,10 @@ public final class LogSamples {
         "retry-job",
         new ManualRunCommand.RetryJob(
             new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME)));
+    all.put(
+        "cancel-occurrence",
+        new ManualRunCommand.CancelOccurrence(
+            new JobId("report"), TIME, "obsolete", List.of(TIME)));
     all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
     all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());
     all.put("put-secret", new CredentialCommand.PutSecret("billing", "00ff.c0ffee", TIME));

@@ -79,6 +79,8 @@ final class Endpoints {
             "/jobs/{id}/executions/{occurrence}",
             ExecutionEndpoints.QUERY,
             ExecutionEndpoints::get),
+        Endpoint.post(
+            "/jobs/{id}/executions/{occurrence}/cancel", Set.of(), ExecutionEndpoints::cancel),
         Endpoint.get("/jobs/{id}/stats", StatisticsEndpoints.QUERY, StatisticsEndpoints::job),
         Endpoint.get("/executions", ExecutionListEndpoints.QUERY, ExecutionListEndpoints::list),
         Endpoint.get(

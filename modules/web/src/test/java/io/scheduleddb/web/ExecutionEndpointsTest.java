@@ -224,4 +224,49 @@ final class ExecutionEndpointsTest {
     admin.expect(204, "DELETE", "/jobs/j", "");
     assertTrue(response.orTimeout(30, TimeUnit.SECONDS).join().contains("there is no job"));
   }
+
+  @Test
+  void anExecutionCanBeCancelledInEveryOpenState() {
+    createAll();
+    String path = "/jobs/%s/executions/" + NOW + "/cancel";
+    admin
+        .issue("'scopes':['write'],'labels':{'team':'b'}")
+        .expect(404, "POST", path.formatted("retrying"), "");
+    for (String job : List.of("retrying", "waiting", "running")) {
+      admin.expect(
+          200, "POST", path.formatted(job), "{'reason':'obsolete'}", "'reason':'obsolete'");
+    }
+    admin.expect(409, "POST", path.formatted("done"), "", "already finished as completed");
+    admin.expect(
+        409,
+        "POST",
+        "/jobs/later/executions/" + InProcessScheduler.NOW.plus(Duration.ofHours(9)) + "/cancel",
+        "",
+        "t started");
+    int calls = scheduler.receiver.calls.size();
+    admin.expect(200, "POST", "/queues/held/resume", "");
+    scheduler.advance(Duration.ofHours(2));
+    assertEquals(calls, scheduler.receiver.calls.size());
+    assertEquals(3, list("status=cancelled").size());
+  }
+
+  @Test
+  void aRecurringJobContinuesAfterOneExecutionIsCancelled() {
+    scheduler.receiver.respondWith(500, "");
+    admin.expect(
+        201,
+        "POST",
+        "/jobs",
+        "{'id':'j','cron_expression':'*/10 * * * *','overlap_policy':'queue','webhook_url':'http://a.test',"
+            + RETRY
+            + "}");
+    scheduler.advance(Duration.ofMinutes(17));
+    admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'earlier_execution'");
+    scheduler.receiver.respondWith(200, "");
+    admin
+        .issue("'scopes':['write']")
+        .expect(200, "POST", "/jobs/j/executions/2026-01-02T03:10:00Z/cancel", "", "'attempts':[]");
+    scheduler.advance(Duration.ofMinutes(10));
+    assertEquals(List.of("j:completed", "j:completed", "j:cancelled"), list("status=all"));
+  }
 }

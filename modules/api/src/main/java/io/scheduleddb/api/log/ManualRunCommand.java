@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that start executions on request.
+/// The commands that start or stop single executions on request.
 public sealed interface ManualRunCommand extends Command {
   /// Runs a job now, regardless of its schedule. For a one-time job that is still pending, this
   /// replaces its scheduled occurrence.
@@ -41,6 +41,17 @@ public sealed interface ManualRunCommand extends Command {
   record RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight)
       implements ManualRunCommand, ClientCommand<Reply.Changed> {
     public RetryJob {
+      inFlight = List.copyOf(inFlight);
+    }
+  }
+
+  /// Cancels one open occurrence. If its attempt is in flight, the leader only aborts the call, and
+  /// the occurrence ends when the attempt is recorded.
+  ///
+  /// @param inFlight as in [JobCommand.CancelJob]
+  record CancelOccurrence(JobId id, Instant due, String reason, List<Instant> inFlight)
+      implements ManualRunCommand, ClientCommand<Reply.Done> {
+    public CancelOccurrence {
       inFlight = List.copyOf(inFlight);
     }
   }
@@ -127,6 +138,24 @@ public sealed interface ManualRunCommand extends Command {
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) -> new RetryJob(it.id(), it.key(), calls.of(it.id())))
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(69, CancelOccurrence.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.time(2, it.due());
+                  out.text(3, it.reason());
+                  out.times(4, it.inFlight());
+                })
+                .read(in ->
+                    new CancelOccurrence(
+                        new JobId(in.text(1)), in.time(2), in.text(3), in.times(4)))
+                .since(RELEASE_1_1)
+                .auditSubject(it -> it.id().value())
+                .locks(
+                    it -> new CommandLock.OfJob(it.id()),
+                    (it, calls) ->
+                        new CancelOccurrence(it.id(), it.due(), it.reason(), calls.of(it.id())))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(60, RedeliverOccurrence.class)

@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.store.ExecutionSeries;
 import java.time.Duration;
@@ -43,6 +44,11 @@ public interface ExecutionService {
   /// Returns a future that completes when the execution may have changed on this node. The caller
   /// must cancel it if it stops waiting.
   CompletableFuture<Void> nextChange(Snapshot execution);
+
+  /// Cancels an open execution. If its call is in flight, the call is aborted and the execution
+  /// ends soon after this method returns. It stays open if the attempt had just failed or the
+  /// leader changes, so the caller must check and repeat the request.
+  void cancel(JobId id, Instant due, @Nullable String reason, Precondition expected);
 
   /// Returns the calls and outcomes of a namespace, or of all namespaces if it is null, for the
   /// latest `periods` periods.

@@ -81,7 +81,8 @@ public final class InFlightCalls {
     }
   }
 
-  /// Aborts the call for this entry, if there is one, because a newer occurrence replaces it.
+  /// Aborts the call for this entry, if there is one, because a newer occurrence replaces it or a
+  /// user has cancelled it.
   public void replace(SlotEntry entry, String reason) {
     Courier.Ongoing ongoing = null;
     synchronized (this) {

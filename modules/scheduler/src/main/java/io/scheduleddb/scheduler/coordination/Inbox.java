@@ -96,6 +96,9 @@ public final class Inbox {
     /// A job was paused and resumes automatically at `until`.
     record Paused(Instant until) implements ForTasks {}
 
+    /// A user has cancelled an occurrence whose call may be in flight.
+    record AbortCall(SlotEntry entry, String reason) implements Message {}
+
     /// The dispatcher has paused a job for `reason`.
     record PausedFor(JobId job, @Nullable String reason) implements Message {}
 

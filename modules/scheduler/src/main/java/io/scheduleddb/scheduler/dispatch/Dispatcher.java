@@ -186,6 +186,7 @@ public final class Dispatcher {
       case Inbox.Message.Leading leads -> lead(leads, now);
       case Inbox.Message.Following _ -> becomeFollower();
       case Inbox.Message.Granted(Grant grant) -> granter.granted(grant);
+      case Inbox.Message.AbortCall(var entry, String reason) -> calls.replace(entry, reason);
       case Inbox.Message.PausedFor(JobId job, String reason) -> paused(job, reason, now);
       case Inbox.Message.DeliveryStateChanged _ -> deliveryStateChanged(now);
       case Inbox.Message.Unsent(var command, long sentIn) -> unsent(command, sentIn, now);

@@ -12,6 +12,8 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.ExecutionSeries;
@@ -94,6 +96,14 @@ public record ReplicatedExecutionService(
       change.complete(null);
     }
     return change;
+  }
+
+  @Override
+  public void cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
+    String why = reason == null ? "cancelled on request" : reason;
+    var _ =
+        commandClient.submit(
+            id, expected, new ManualRunCommand.CancelOccurrence(id, due, why, List.of()));
   }
 
   @Override

@@ -201,6 +201,8 @@ public final class SchedulerStateMachine implements StateMachine {
       case PauseCommand.PassPause pass -> PauseTransitions.pass(pass, context);
       case JobCommand.ReplaceJob replace -> ReplacementTransitions.replace(replace, context);
       case ManualRunCommand.TriggerJob trigger -> TriggerTransitions.trigger(trigger, context);
+      case ManualRunCommand.CancelOccurrence cancel ->
+          CancellationTransitions.cancel(cancel, context);
       case ManualRunCommand.RetryJob retry -> RetryTransitions.retryNow(retry, context);
       case PauseCommand.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
       case PauseCommand.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);

@@ -3,13 +3,16 @@ package io.scheduleddb.testkit.fuzzing;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
-/// Simulates users who request "retry now" for jobs, and operators who pause all deliveries.
+/// Simulates users who request "retry now" or cancel single executions, and operators who pause all
+/// deliveries.
 final class DeliveryActions {
   private static final int LONGEST_PAUSE_MS = 30_000;
 
@@ -31,6 +34,7 @@ final class DeliveryActions {
       case 0, 1, 2 -> retry(users.all().stream().filter(this::isRetrying).toList());
       case 3 -> retry(users.all());
       case 4 -> pause();
+      case 5 -> cancelExecution();
       default -> {}
     }
   }
@@ -51,6 +55,31 @@ final class DeliveryActions {
       JobHistory history = candidates.get(cluster.random().nextInt(candidates.size()));
       users.request(
           services -> services.deliveries().retryNow(history.id(), null, Precondition.none()));
+    }
+  }
+
+  private void cancelExecution() {
+    SimulatedNode leader = cluster.leader();
+    if (leader == null || !leader.isRunning()) {
+      return;
+    }
+    List<JobStore.DueJob> open =
+        users.all().stream()
+            .map(history -> leader.reader().job(history.id()))
+            .filter(Objects::nonNull)
+            .flatMap(job ->
+                leader.reader().entries(job.number()).stream()
+                    .filter(entry -> !entry.due().equals(job.nextDue()) || !entry.isFirst())
+                    .map(entry -> new JobStore.DueJob(entry, job)))
+            .toList();
+    if (!open.isEmpty()) {
+      JobStore.DueJob chosen = open.get(cluster.random().nextInt(open.size()));
+      users.request(services -> {
+        services
+            .executions()
+            .cancel(chosen.job().id(), chosen.entry().due(), null, Precondition.none());
+        return chosen;
+      });
     }
   }
 

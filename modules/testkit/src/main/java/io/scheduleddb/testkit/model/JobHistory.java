@@ -13,8 +13,10 @@ import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that users, receivers and the log have observed about one job.
@@ -33,6 +35,7 @@ public final class JobHistory {
   private final FailureStreak streak = new FailureStreak();
   private @Nullable Job created;
   private final List<SpecPhase> phases = new ArrayList<>();
+  private final Set<Instant> cancelledExecutions = new HashSet<>();
   private boolean waits;
   private boolean hasNoTarget;
   private final ScheduleDeviations deviations = new ScheduleDeviations();
@@ -177,6 +180,10 @@ public final class JobHistory {
         && moved) {
       pauses.move(move.nextDue());
     }
+    if (logged.command() instanceof ManualRunCommand.CancelOccurrence cancel
+        && logged.reply() instanceof Reply.Done) {
+      cancelledExecutions.add(cancel.due());
+    }
     if (logged.command() instanceof ManualRunCommand.RetryJob) {
       if (logged.reply() instanceof Reply.Changed) {
         attempts.retryNow(logged.time());
@@ -207,6 +214,11 @@ public final class JobHistory {
   public boolean mayHaveFailed(int count) {
     boolean expires = waits && spec().policies().misfireMaxAge() != null;
     return streak.atLeast() >= count || !streak.isExact() || expires;
+  }
+
+  /// Returns whether a request to cancel only this execution was accepted.
+  public boolean wasCancelled(Instant due) {
+    return cancelledExecutions.contains(due);
   }
 
   public FailureStreak streak() {

@@ -37,6 +37,13 @@ public final class RedeliveryHistory {
         finished.add(skip.entry().due());
         yield List.of();
       }
+      case ManualRunCommand.CancelOccurrence cancel
+          when logged.reply() instanceof Reply.Done
+              && !cancel.inFlight().contains(cancel.due()) -> {
+        finished.add(cancel.due());
+        promised.remove(cancel.due());
+        yield List.of();
+      }
       case ManualRunCommand.RedeliverOccurrence redeliver
           when logged.reply() instanceof Reply.Placed ->
           ask(List.of(redeliver.due()), true);

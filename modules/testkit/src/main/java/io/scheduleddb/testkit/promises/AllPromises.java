@@ -28,6 +28,8 @@ final class AllPromises {
         new OneTimeJobsTakeTurns(),
         new NothingExcludedStarts(),
         new RetriesStartOnRequest(),
+        new CancelledExecutionsStayEnded(),
+        new AttemptsKeepTheirRequest(),
         new DeliveryPauseHolds(),
         new RedeliveriesAreMade(),
         new FailingJobsArePaused(),

@@ -53,6 +53,7 @@ final class AtLeastOnce extends Promise {
           policies.delivery() == Guarantee.AT_MOST_ONCE || history.requests().disturbed();
       case CANCELLED ->
           policies.overlap() == Overlap.REPLACE
+              || history.wasCancelled(due)
               || history.requests().disturbed()
               || (history.spec().retry().isLongRunning() && !execution.attempts().isEmpty());
     };

@@ -231,6 +231,7 @@ public final class EventRecorder implements SimulationObserver {
       case JobCommand.CreateJobs create ->
           create.jobs().stream().map(each -> history(each.spec().id())).toList();
       case JobCommand.ReplaceJob replace -> List.of(history(replace.id()));
+      case ManualRunCommand.CancelOccurrence cancel -> List.of(history(cancel.id()));
       case ManualRunCommand.RetryJob retry -> List.of(history(retry.id()));
       case ManualRunCommand.TriggerJob trigger -> List.of(history(trigger.id()));
       case ManualRunCommand.RedeliverOccurrence redeliver -> List.of(history(redeliver.id()));

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionService;
 import java.time.Duration;
@@ -58,6 +59,11 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   @Override
   public CompletableFuture<Void> nextChange(Snapshot execution) {
     return all.nextChange(execution);
+  }
+
+  @Override
+  public void cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
+    all.cancel(id, due, reason, jobs.require(id, expected));
   }
 
   @Override

@@ -4,17 +4,20 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.AttemptRequestWriter;
+import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.TimeParser;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,6 +29,9 @@ public final class ExecutionEndpoints {
 
   /// Below the idle timeout of common proxies, which is 60 seconds.
   private static final Duration MAX_WAIT = Duration.ofSeconds(50);
+
+  private static final Duration ABORT_WAIT = Duration.ofSeconds(2);
+  private static final int MAX_CANCEL_TRIES = 3;
 
   private ExecutionEndpoints() {}
 
@@ -44,6 +50,36 @@ public final class ExecutionEndpoints {
       AttemptRequestWriter.write(request, out);
     }
     return ApiResponse.ok(out.close('}'));
+  }
+
+  /// Responds once the execution has ended. An aborted call may still have succeeded, in which case
+  /// the outcome isn't `cancelled`.
+  public static ApiResponse cancel(ApiRequest exchange) {
+    String reason = ControlForm.read(exchange.content().text(), "reason").reason;
+    Instant due = scheduledTime(exchange);
+    for (int tries = 0; tries < MAX_CANCEL_TRIES; tries++) {
+      exchange
+          .parts()
+          .services()
+          .executions()
+          .cancel(exchange.id(), due, reason, Precondition.none());
+      Snapshot snapshot = awaitOutcome(exchange, ABORT_WAIT);
+      if (snapshot.open() == null) {
+        return ApiResponse.ok(cancelled(exchange, snapshot).close('}'));
+      }
+    }
+    throw new ProblemException(
+        Problem.Kind.UNAVAILABLE, "the execution's call hasn't ended yet; repeat the request");
+  }
+
+  /// Writes a cancelled execution. Its attempts are omitted for a caller who may not read the
+  /// history.
+  private static JsonBuffer cancelled(ApiRequest exchange, Snapshot snapshot) {
+    return open(
+        exchange,
+        exchange.rights().mayRead()
+            ? snapshot
+            : snapshot.with(snapshot.execution().with(List.of())));
   }
 
   /// Returns the execution as soon as it has finished, or else when the wait ends.
