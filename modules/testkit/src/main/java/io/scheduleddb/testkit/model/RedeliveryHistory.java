@@ -37,11 +37,11 @@ public final class RedeliveryHistory {
         finished.add(skip.entry().due());
         yield List.of();
       }
-      case ManualRunCommand.CancelOccurrence cancel
-          when logged.reply() instanceof Reply.Done
-              && !cancel.inFlight().contains(cancel.due()) -> {
-        finished.add(cancel.due());
+      case ManualRunCommand.CancelOccurrence cancel when logged.reply() instanceof Reply.Done -> {
         promised.remove(cancel.due());
+        if (!cancel.inFlight().contains(cancel.due())) {
+          finished.add(cancel.due());
+        }
         yield List.of();
       }
       case ManualRunCommand.RedeliverOccurrence redeliver

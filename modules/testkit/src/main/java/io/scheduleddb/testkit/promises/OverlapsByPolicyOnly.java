@@ -39,7 +39,11 @@ final class OverlapsByPolicyOnly extends Promise {
             && (other.due().isAfter(call.due())
                 || history.calls().isOlder(call, other)
                 || history.attempts().outcomes().containsKey(other.due()));
+    // Cancelling an execution aborts its call too.
+    boolean aborted =
+        history.wasCancelled(other.due()) && history.attempts().outcomes().containsKey(other.due());
     return allowedByTrigger
+        || aborted
         || other.due().equals(call.due())
         || other.epoch() != call.epoch()
         || history.calls().isLost(other)
