@@ -50,6 +50,15 @@ CREATE TABLE calendar_change (
   revision INTEGER NOT NULL,
   through  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE call_claim (
+  slot     INTEGER NOT NULL,
+  job      INTEGER NOT NULL,
+  due      INTEGER NOT NULL,
+  attempt  INTEGER NOT NULL,
+  fence    INTEGER NOT NULL,
+  checksum INTEGER,
+  PRIMARY KEY (slot, job, due, attempt)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE deleted_job (
   number INTEGER PRIMARY KEY
 ) STRICT;
@@ -92,6 +101,27 @@ CREATE TABLE job_label (
   value TEXT NOT NULL,
   job   INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (key, value, job)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE lease (
+  job        INTEGER NOT NULL,
+  due        INTEGER NOT NULL,
+  queue      TEXT NOT NULL,
+  request_id TEXT,
+  of_worker  INTEGER NOT NULL,
+  expires_at INTEGER,
+  body       BLOB NOT NULL,
+  checksum   INTEGER,
+  PRIMARY KEY (job, due)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE lease_key (
+  one      INTEGER PRIMARY KEY CHECK (one = 1),
+  key      TEXT NOT NULL,
+  checksum INTEGER
+) STRICT;
+CREATE TABLE lease_rate (
+  namespace  TEXT NOT NULL PRIMARY KEY,
+  next_start INTEGER NOT NULL,
+  checksum   INTEGER
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE ledger (
   job         INTEGER NOT NULL,
@@ -206,7 +236,7 @@ CREATE TABLE slot_grant (
   owners          TEXT NOT NULL,
   fence           INTEGER NOT NULL,
   uncertain_until INTEGER
-, checksum INTEGER) STRICT;
+, checksum INTEGER, claims_after INTEGER) STRICT;
 CREATE TABLE spec (
   number      INTEGER PRIMARY KEY,
   fingerprint TEXT,
@@ -233,7 +263,7 @@ CREATE TABLE turn (
   asked    INTEGER NOT NULL,
   stage    INTEGER NOT NULL,
   tried    INTEGER NOT NULL,
-  rank     INTEGER NOT NULL, checksum INTEGER,
+  rank     INTEGER NOT NULL, checksum INTEGER, handler TEXT, deadline INTEGER,
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE zone_data (
@@ -248,6 +278,8 @@ CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT
 CREATE INDEX job_by_state ON job (status, recurring);
 CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10;
 CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until IS NOT NULL;
+CREATE INDEX lease_by_expiry ON lease (expires_at) WHERE expires_at IS NOT NULL;
+CREATE INDEX lease_by_queue ON lease (queue, request_id) WHERE expires_at IS NOT NULL;
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
@@ -257,5 +289,7 @@ CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);
 CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
 CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;
 CREATE INDEX spec_by_queue ON spec (queue) WHERE queue IS NOT NULL;
+CREATE INDEX turn_by_deadline ON turn (deadline) WHERE deadline IS NOT NULL;
 CREATE INDEX turn_by_key ON turn (queue, key, stage, since) WHERE key IS NOT NULL;
 CREATE INDEX turn_by_stage ON turn (stage, queue, rank);
+CREATE INDEX turn_ready ON turn (queue, handler, rank) WHERE stage = 5;

@@ -324,6 +324,7 @@ public final class LogSamples {
         new ManualRunCommand.CancelOccurrence(
             new JobId("report"), TIME, "obsolete", List.of(TIME)));
     all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
+    LeaseSamples.addTo(all, ENTRY, TIME);
     all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());
     all.put("put-secret", new CredentialCommand.PutSecret("billing", "00ff.c0ffee", TIME));
     List<Secret.Sealed> previous = List.of(new Secret.Sealed("00ff.decade", TIME));

@@ -22,7 +22,7 @@ public final class LogSchema {
   private static final Pattern LINE =
       Pattern.compile(
           "(?:(message|enum|oneof) (\\w+) \\{)|(\\})"
-              + "|(?:(optional |repeated )?(\\w+) (\\w+) = (\\d+);)|(?:(\\w+) = (\\d+);)");
+              + "|(?:(optional |repeated )?([\\w.]+) (\\w+) = (\\d+);)|(?:(\\w+) = (\\d+);)");
   private static final Map<String, FieldDescriptorProto.Type> SCALARS =
       Map.of(
           "string", FieldDescriptorProto.Type.TYPE_STRING,

@@ -1,7 +1,5 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
-
 import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -25,10 +23,12 @@ import io.scheduleddb.scheduler.statemachine.QueuePromoter;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// Prepares the content of a backup as the initial state of a new cluster.
@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 /// - An at-most-once job gets the outcome `unknown` for each scheduled time that has passed,
 ///   including times that have no entry in the backup. The job then continues with its next future
 ///   time. Its occurrences that were waiting also get the outcome `unknown`, whether they were
-///   waiting in a queue, for an earlier occurrence, or as part of a redelivery or backfill.
+///   waiting in a queue, for an earlier occurrence, or as part of a redelivery or backfill. So do
+///   its leased occurrences.
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
 ///   same `webhook-id`.
 ///
@@ -84,7 +85,7 @@ public final class BackupRestorer {
       // Recording an outcome can store the job's next occurrence, which may be overdue too, or
       // release a waiting occurrence. Repeat until nothing changes.
       boolean past = settles(() -> forEachSlot(this::settle));
-      more = past || settles(() -> settle(options.slots().of(PARKED.encoded())));
+      more = past || settles(() -> untimedSlots().forEach(this::settle));
     }
     return unknown;
   }
@@ -92,6 +93,12 @@ public final class BackupRestorer {
   /// Makes the restored cluster start with all deliveries paused. Call this after [#run].
   public void pauseDeliveries() {
     apply(List.of(new PauseCommand.PauseDeliveries("restored from a backup", null)));
+  }
+
+  private LongStream untimedSlots() {
+    return Arrays.stream(Untimed.values())
+        .mapToLong(state -> options.slots().of(state.encoded()))
+        .distinct();
   }
 
   /// Runs `work` and returns whether it settled any occurrence.

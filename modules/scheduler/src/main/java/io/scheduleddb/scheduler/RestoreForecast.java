@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.DeliveryState;
@@ -89,7 +89,7 @@ public final class RestoreForecast {
     RestoreForecast forecast = new RestoreForecast(store, now);
     Slots slots = new Slots(slotGap.toMillis());
     forecast.scan(Long.MIN_VALUE, now);
-    forecast.scan(slots.of(QUEUED.encoded()), PARKED.encoded());
+    forecast.scan(slots.of(QUEUED.encoded()), LEASED.encoded());
     return forecast;
   }
 
@@ -124,6 +124,7 @@ public final class RestoreForecast {
     boolean misfires =
         entry.isFirst()
             && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+            && entry.state() != LEASED
             && entry.due().equals(job.nextDue());
     if (job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE) {
       add(Kind.AT_MOST_ONCE, job, 1);

@@ -19,6 +19,7 @@ import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
 import io.scheduleddb.scheduler.dispatch.CallStarter;
@@ -33,6 +34,7 @@ import io.scheduleddb.scheduler.leader.EarlyPurger;
 import io.scheduleddb.scheduler.leader.Housekeeper;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
+import io.scheduleddb.scheduler.leader.LeaseTimer;
 import io.scheduleddb.scheduler.leader.NoticeSender;
 import io.scheduleddb.scheduler.leader.PauseTimer;
 import io.scheduleddb.scheduler.leader.QueueReleaser;
@@ -59,6 +61,7 @@ import io.scheduleddb.scheduler.service.ReplicatedDeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedExecutionService;
 import io.scheduleddb.scheduler.service.ReplicatedInsightService;
 import io.scheduleddb.scheduler.service.ReplicatedJobService;
+import io.scheduleddb.scheduler.service.ReplicatedLeaseService;
 import io.scheduleddb.scheduler.service.ReplicatedNamespaceService;
 import io.scheduleddb.scheduler.service.ReplicatedNoticeService;
 import io.scheduleddb.scheduler.service.ReplicatedOverviewService;
@@ -156,6 +159,7 @@ public final class Scheduler {
     CommandSender commandSender = new CommandSender(replicator, inbox);
     DueTimes dueTimes = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
+    LeaseTokens tokens = new LeaseTokens(store.reader().leases(), replicator);
     Dispatcher dispatcher =
         dispatcher(capacity, commandSender, searches, courier, tracing, sharing);
     CommandClient commandClient = new CommandClient(replicator, store.reader());
@@ -196,6 +200,13 @@ public final class Scheduler {
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
             new ReplicatedDeliveryService(commandClient),
+            new ReplicatedLeaseService(
+                options.node(),
+                commandClient,
+                tokens,
+                stateMachine.workSignal(),
+                retryRules(dueTimes),
+                clock),
             notices(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
@@ -235,12 +246,7 @@ public final class Scheduler {
     SlotReader slotReader = new SlotReader(reader);
     DeliveryPauseWatch deliveryPause = new DeliveryPauseWatch(reader);
     FailureReporter failures = new FailureReporter();
-    RetryRules retries =
-        new RetryRules(
-            new Backoff(random),
-            new FollowingOccurrences(reader, dueTimes),
-            new ThrottledReceivers(reader),
-            reader);
+    RetryRules retries = retryRules(dueTimes);
     DueEntryProcessor processor =
         new DueEntryProcessor(
             context,
@@ -251,12 +257,22 @@ public final class Scheduler {
         List.of(
             new QueueReleaser(context, processor::isCrowded, processor::inFlight),
             new PauseTimer(context),
+            new LeaseTimer(context, retries),
             new NoticeSender(context, capacity),
             processor,
             new CalendarRescheduler(context),
             new Housekeeper(context));
     SlotGranter granter = new SlotGranter(context, slotReader, tracing, sharing::owners);
     return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, sharing);
+  }
+
+  private RetryRules retryRules(DueTimes dueTimes) {
+    JobStore.Reader reader = store.reader();
+    return new RetryRules(
+        new Backoff(random),
+        new FollowingOccurrences(reader, dueTimes),
+        new ThrottledReceivers(reader),
+        reader);
   }
 
   private InsightService insight(

@@ -46,7 +46,7 @@ final class QueueReader implements QueueStore.Reader {
       Queue queue = Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name));
       QueueTicketTable tickets = new QueueTicketTable(session);
       int max = queue.concurrency();
-      boolean crowded = max > 0 && tickets.count(name, Stage.UP, max + 1) > max;
+      boolean crowded = max > 0 && tickets.running(name, max + 1) > max;
       return new QueueStore.Standing(
           queue, tickets.turn(job, due), crowded, queues.heldUntil(name));
     });
@@ -57,11 +57,12 @@ final class QueueReader implements QueueStore.Reader {
     return read(session -> {
       QueueTicketTable tickets = new QueueTicketTable(session);
       int max = QueueStore.Load.MOST;
-      int waiting = tickets.count(queue, Stage.KEY, max) + tickets.count(queue, Stage.QUEUE, max);
+      int waiting =
+          Stage.WAITING.stream().mapToInt(stage -> tickets.count(queue, stage, max)).sum();
       Instant oldest = waiting == 0 ? null : tickets.oldest(queue, QueueStore.Load.NEXT);
       return new QueueStore.Load(
           Math.min(max, waiting),
-          tickets.count(queue, Stage.UP, max),
+          tickets.running(queue, max),
           oldest,
           new QueueTable(session).heldUntil(queue));
     });
@@ -75,7 +76,12 @@ final class QueueReader implements QueueStore.Reader {
 
   @Override
   public List<String> waiting() {
-    return read(session -> new QueueTicketTable(session).in(Stage.QUEUE, Integer.MAX_VALUE));
+    return read(session -> {
+      QueueTicketTable tickets = new QueueTicketTable(session);
+      SortedSet<String> waiting = new TreeSet<>(tickets.in(Stage.QUEUE, Integer.MAX_VALUE));
+      waiting.addAll(tickets.in(Stage.READY, Integer.MAX_VALUE));
+      return List.copyOf(waiting);
+    });
   }
 
   @Override
@@ -83,8 +89,8 @@ final class QueueReader implements QueueStore.Reader {
     return read(session -> {
       QueueTable queues = new QueueTable(session);
       QueueTicketTable tickets = new QueueTicketTable(session);
-      SortedSet<String> waiting = new TreeSet<>(tickets.in(Stage.KEY, limit));
-      waiting.addAll(tickets.in(Stage.QUEUE, limit));
+      SortedSet<String> waiting = new TreeSet<>();
+      Stage.WAITING.forEach(stage -> waiting.addAll(tickets.in(stage, limit)));
       return Stream.concat(waiting.stream(), queues.names(limit + waiting.size()).stream())
           .distinct()
           .limit(limit)

@@ -17,6 +17,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
@@ -101,6 +102,11 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public NamespaceStore.Reader namespaces() {
     return new NamespaceReader(store);
+  }
+
+  @Override
+  public LeaseStore.Reader leases() {
+    return new LeaseReader(store);
   }
 
   @Override

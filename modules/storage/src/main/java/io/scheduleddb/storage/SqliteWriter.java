@@ -15,6 +15,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.PastSpecStore;
@@ -35,6 +36,7 @@ import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobCache;
 import io.scheduleddb.storage.table.JobTable;
+import io.scheduleddb.storage.table.LeaseTable;
 import io.scheduleddb.storage.table.LedgerTable;
 import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.NamespaceTable;
@@ -81,6 +83,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final PastSpecTable pastSpecs;
   private final NamespaceTable namespaces;
   private final QueueWriter queues;
+  private final LeaseTable leases;
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
 
@@ -110,6 +113,7 @@ final class SqliteWriter implements JobStore.Writer {
     counts = new StatusCountTable(session);
     namespaces = new NamespaceTable(session, meta, counts, usage, history);
     queues = new QueueWriter(session);
+    leases = LeaseTable.forWriter(session);
     earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, history);
     purge = new Purge(session, this, keys, history);
   }
@@ -286,6 +290,7 @@ final class SqliteWriter implements JobStore.Writer {
     slots.removeAll(job.number());
     queues.removeAll(job.number());
     pastSpecs.removeAll(job.number());
+    leases.removeAll(job.number());
     usage.removeJob(job.number());
     jobs.delete(job);
     counts.add(job.number(), job.status(), -1);
@@ -389,6 +394,16 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public QueueStore.Writer queues() {
     return queues;
+  }
+
+  @Override
+  public List<Attempt> attempts(long job, Instant due) {
+    return ledger.attempts(job, due);
+  }
+
+  @Override
+  public LeaseStore.Writer leases() {
+    return leases;
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class StoreRepair {
 
   /// The tables that schedule jobs. A job that loses such a row might never run again.
   private static final List<CheckedTable> ENTRIES =
-      List.of(CheckedTables.TURN, CheckedTables.SLOT_ENTRY);
+      List.of(CheckedTables.TURN, CheckedTables.SLOT_ENTRY, CheckedTables.LEASE);
 
   /// Tables whose rows many jobs can depend on. Damaged rows in these tables are kept instead of
   /// deleted, and the operator is asked to correct them.
@@ -37,7 +37,8 @@ public final class StoreRepair {
       List.of(CheckedTables.CALENDAR, CheckedTables.NAMESPACE);
 
   private static final List<String> TABLES_BY_JOB =
-      List.of("job_label", "slot_entry", "turn", "job_calendar", "job_behind", "past_spec");
+      List.of(
+          "job_label", "slot_entry", "turn", "lease", "job_calendar", "job_behind", "past_spec");
 
   private static final String HALF_JOBS =
       """

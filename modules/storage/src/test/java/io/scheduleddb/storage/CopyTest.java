@@ -153,6 +153,11 @@ class CopyTest {
       writer.pastSpecs().startAt(1);
       writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
       writer.queues().hold("mail", at(9));
+      writer.leases().put(LeaseStoreTest.lease(number, "r-1", 70));
+      writer.leases().nextStart(NamespaceName.DEFAULT, 5);
+      if (writer.leases().tokenKey() == null) {
+        writer.leases().tokenKey("a2V5");
+      }
       QueuePlacement line = new QueuePlacement("mail", 5, "eve");
       writer
           .queues()

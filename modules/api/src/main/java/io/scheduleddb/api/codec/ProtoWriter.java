@@ -58,8 +58,12 @@ public final class ProtoWriter {
   }
 
   public void decimal(int field, double value) {
-    long bits = Double.doubleToRawLongBits(value);
-    if (bits != 0) {
+    maybeDecimal(field, Double.doubleToRawLongBits(value) == 0 ? null : value);
+  }
+
+  public void maybeDecimal(int field, @Nullable Double value) {
+    if (value != null) {
+      long bits = Double.doubleToRawLongBits(value);
       tag(field, FIXED64);
       reserve(Long.BYTES);
       for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {

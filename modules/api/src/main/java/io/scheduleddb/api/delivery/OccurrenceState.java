@@ -18,7 +18,9 @@ public sealed interface OccurrenceState {
     /// Waiting for its queue or concurrency key; see [QueueTicket].
     QUEUED(1),
     /// Waiting for another occurrence of its job to end, or for the job to be resumed.
-    PARKED(2);
+    PARKED(2),
+    /// A worker or the receiver of a callback holds a lease, and hasn't reported the result yet.
+    LEASED(3);
 
     private static final Untimed[] ALL = values();
 
@@ -48,8 +50,8 @@ public sealed interface OccurrenceState {
   default boolean leadsTo(OccurrenceState next) {
     return switch (this) {
       case Timed _ -> true;
-      case Untimed.QUEUED -> next instanceof Timed || next == Untimed.PARKED;
-      case Untimed.PARKED -> next instanceof Timed;
+      case Untimed.QUEUED -> next != Untimed.QUEUED;
+      case Untimed.PARKED, Untimed.LEASED -> next instanceof Timed;
     };
   }
 }

@@ -3,7 +3,10 @@ package io.scheduleddb.api.delivery;
 import io.scheduleddb.api.job.QueuePlacement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// An occurrence's position in its queue and among the occurrences with the same concurrency key.
 /// The ticket exists for as long as the occurrence has a slot entry.
@@ -14,6 +17,7 @@ import java.util.Objects;
 ///   order
 /// @param asked the planned start of the current attempt
 /// @param tried whether a former leader may have made a call that was never recorded
+/// @param work null unless the occurrence is queued for a worker
 public record QueueTicket(
     long job,
     Instant due,
@@ -21,9 +25,33 @@ public record QueueTicket(
     Instant since,
     Instant asked,
     Stage stage,
-    boolean tried) {
+    boolean tried,
+    @Nullable Work work) {
   /// The waiting time that is equivalent to one priority level.
   public static final Duration STEP = Duration.ofSeconds(10);
+
+  /// The order in which waiting occurrences start.
+  public static final Comparator<QueueTicket> ORDER =
+      Comparator.comparingLong(QueueTicket::rank)
+          .thenComparingLong(QueueTicket::job)
+          .thenComparing(QueueTicket::due);
+
+  /// What a worker must offer to take an occurrence.
+  ///
+  /// @param deadline when the occurrence exceeds `misfire_max_age`; null if it never does
+  public record Work(String handler, @Nullable Instant deadline) {}
+
+  /// Creates the ticket of an occurrence that doesn't wait for a worker.
+  public QueueTicket(
+      long job,
+      Instant due,
+      QueuePlacement placement,
+      Instant since,
+      Instant asked,
+      Stage stage,
+      boolean tried) {
+    this(job, due, placement, since, asked, stage, tried, null);
+  }
 
   /// An occurrence's progress through its queue.
   public enum Stage {
@@ -37,11 +65,18 @@ public record QueueTicket(
     /// Admitted: its attempt is in flight, or starts at the time of its slot entry.
     UP,
     /// Waiting for a retry. It keeps its key, so later occurrences can't overtake it.
-    RETRY;
+    RETRY,
+    /// Holding its key and waiting for a worker. The queue's limits apply when a worker asks.
+    READY,
+    /// Leased. Like an admitted occurrence, it counts toward the queue's concurrency.
+    LEASED;
+
+    /// The stages in which an occurrence is queued.
+    public static final List<Stage> WAITING = List.of(KEY, QUEUE, READY);
 
     /// Returns whether the occurrence holds its key, which blocks others.
     public boolean hasKey() {
-      return this == QUEUE || this == UP || this == RETRY;
+      return this != AHEAD && this != KEY;
     }
   }
 
@@ -65,12 +100,27 @@ public record QueueTicket(
 
   /// Returns a copy with the given placement, which differs only in priority.
   public QueueTicket in(QueuePlacement placement) {
-    return new QueueTicket(job, due, placement, since, asked, stage, tried);
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
   }
 
   /// Returns a copy at the given stage.
   public QueueTicket at(Stage stage) {
-    return new QueueTicket(job, due, placement, since, asked, stage, tried);
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
+  }
+
+  /// Returns when an occurrence that waits for a worker is missed, or null.
+  public @Nullable Instant deadline() {
+    return work == null ? null : work.deadline();
+  }
+
+  /// Returns a copy for the given work.
+  public QueueTicket with(@Nullable Work work) {
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
+  }
+
+  /// Returns a copy that has received its key, and now waits for the queue or for a worker.
+  public QueueTicket holdingKey() {
+    return at(work == null ? Stage.QUEUE : Stage.READY);
   }
 
   /// Returns what the occurrence waited for, as recorded in the ledger.
@@ -78,7 +128,7 @@ public record QueueTicket(
     String key = placement.key();
     return stage == Stage.KEY || placement.queue() == null
         ? "concurrency_key \"" + key + "\""
-        : "queue \"" + placement.queue() + "\"";
+        : (stage == Stage.READY ? "a worker of queue \"" : "queue \"") + placement.queue() + "\"";
   }
 
   /// Returns how long an attempt that starts at `at` had to wait.

@@ -15,6 +15,7 @@ public sealed interface Command
         SlotCommand,
         OccurrenceCommand,
         QueueCommand,
+        LeaseCommand,
         CalendarCommand,
         NamespaceCommand,
         CredentialCommand,

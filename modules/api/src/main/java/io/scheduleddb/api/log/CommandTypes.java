@@ -18,6 +18,7 @@ final class CommandTypes {
     add(SlotCommand.Types.ALL);
     add(OccurrenceCommand.Types.ALL);
     add(QueueCommand.Types.ALL);
+    add(LeaseCommand.Types.ALL);
     add(CalendarCommand.Types.ALL);
     add(NamespaceCommand.Types.ALL);
     add(CredentialCommand.Types.ALL);

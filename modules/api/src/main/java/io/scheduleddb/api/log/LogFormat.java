@@ -103,6 +103,7 @@ public final class LogFormat {
     return switch (verdict) {
       case OccurrenceCommand.Verdict.Final end -> end.reason() == null ? FIRST : RELEASE_0_1;
       case OccurrenceCommand.Verdict.Retry _ -> FIRST;
+      case OccurrenceCommand.Verdict.Leased _ -> RELEASE_1_1;
     };
   }
 }

@@ -10,6 +10,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import java.util.List;
@@ -90,6 +91,9 @@ public sealed interface OccurrenceCommand extends Command {
 
     /// The occurrence is retried at `at`.
     record Retry(Instant at) implements Verdict {}
+
+    /// The receiver of a callback has responded with 202, so the attempt continues as a lease.
+    record Leased(LeaseTerms terms) implements Verdict {}
   }
 
   /// The wire format and the properties of each command.
@@ -112,9 +116,9 @@ public sealed interface OccurrenceCommand extends Command {
                 .write(Types::writeRecord)
                 .readInOrder(Types::readRecord)
                 .since(it ->
-                    it.attempt().waited().isZero()
-                        ? Math.max(LogFormat.of(it.entry()), LogFormat.of(it.verdict()))
-                        : RELEASE_0_1)
+                    Math.max(
+                        it.attempt().waited().isZero() ? LogFormat.of(it.entry()) : RELEASE_0_1,
+                        LogFormat.of(it.verdict())))
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -185,11 +189,33 @@ public sealed interface OccurrenceCommand extends Command {
     static void writeRecord(ProtoWriter out, RecordAttempt record) {
       out.message(1, record.entry(), AttemptCodec::writeEntry);
       out.message(2, record.attempt(), AttemptCodec::write);
-      switch (record.verdict()) {
-        case Verdict.Final verdict -> out.message(3, verdict, Types::writeFinal);
-        case Verdict.Retry(Instant at) -> out.message(4, at, (o, time) -> o.time(1, time));
-      }
+      writeVerdict(out, record.verdict());
       out.flag(5, record.pauseJob());
+    }
+
+    /// Writes a verdict as one of the fields 3, 4 and 6 of the current message.
+    static void writeVerdict(ProtoWriter out, Verdict verdict) {
+      switch (verdict) {
+        case Verdict.Final end -> out.message(3, end, Types::writeFinal);
+        case Verdict.Retry(Instant at) -> out.message(4, at, (o, time) -> o.time(1, time));
+        case Verdict.Leased(LeaseTerms terms) -> out.message(6, terms, Types::writeTerms);
+      }
+    }
+
+    /// Reads the verdict on a lease that has failed, or returns null if the message has none.
+    static @Nullable Verdict readVerdict(ProtoFields in) {
+      Instant at = in.maybe(4, ProtoReader::nestedTime);
+      return at == null ? in.maybeMessage(3, Types::readFinal) : new Verdict.Retry(at);
+    }
+
+    private static void writeTerms(ProtoWriter out, LeaseTerms terms) {
+      out.span(1, terms.workTimeout());
+      out.maybeSpan(2, terms.heartbeatTimeout());
+    }
+
+    private static Verdict readLeased(ProtoReader reader) {
+      ProtoFields in = reader.fields();
+      return new Verdict.Leased(new LeaseTerms(in.span(1), in.maybe(2, ProtoReader::span)));
     }
 
     static RecordAttempt readRecord(ProtoReader in) {
@@ -204,6 +230,7 @@ public sealed interface OccurrenceCommand extends Command {
           case 3 -> verdict = in.message(Types::readFinal);
           case 4 -> verdict = new Verdict.Retry(in.nestedTime());
           case 5 -> pauseJob = in.flag();
+          case 6 -> verdict = in.message(Types::readLeased);
           default -> in.skip();
         }
       }

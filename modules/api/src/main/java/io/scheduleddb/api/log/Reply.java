@@ -5,11 +5,14 @@ import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The result of applying a command. A rejection is an ordinary reply, and is the same on every
 /// node.
@@ -64,6 +67,17 @@ public sealed interface Reply {
 
   /// The number of rows or executions that a purge removed.
   record Purged(int count) implements Reply {}
+
+  /// The leases that a worker has taken.
+  record LeasesTaken(List<Taken> leases) implements Reply {
+    /// @param job null if it must be read from the store. Only the node that answers the worker
+    ///   keeps the jobs, to save memory
+    public record Taken(StoredLease lease, @Nullable Job job) {}
+  }
+
+  /// The result of each report. Every report that changed nothing has [ReportResult.Ended] without
+  /// an outcome; the store shows whether it was a repetition.
+  record LeasesReported(List<ReportResult> results) implements Reply {}
 
   /// The command was applied and has no result.
   record Done() implements Reply {}

@@ -14,5 +14,6 @@ public record Services(
     OverviewService overview,
     NamespaceService namespaces,
     DeliveryService deliveries,
+    LeaseService leases,
     NoticeService notices,
     ExecutionService executions) {}

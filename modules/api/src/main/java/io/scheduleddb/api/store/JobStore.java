@@ -170,6 +170,11 @@ public interface JobStore extends AutoCloseable {
 
     QueueStore.Writer queues();
 
+    LeaseStore.Writer leases();
+
+    /// Returns the recorded attempts of an occurrence, in order.
+    List<Attempt> attempts(long job, Instant due);
+
     /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge:
     ///
     /// - finished jobs last changed before `before`, with all their data
@@ -283,6 +288,8 @@ public interface JobStore extends AutoCloseable {
     boolean hasPrecedence(long job, Instant due, Instant now);
 
     QueueStore.Reader queues();
+
+    LeaseStore.Reader leases();
 
     /// Returns up to `limit` non-empty slots from `from` to `to` (both inclusive), in order.
     List<SlotLoad> slots(long from, long to, int limit);

@@ -80,7 +80,7 @@ public interface QueueStore {
     /// Returns whether at least `count` occurrences in a queue are admitted.
     boolean hasAdmitted(String queue, int count);
 
-    /// Returns the queues that have occurrences waiting for the queue's limits, not for a key.
+    /// Returns the queues that have occurrences waiting for the queue's limits or for a worker.
     List<String> waiting();
 
     /// Returns the queues to monitor: first those with waiting occurrences (including those waiting
@@ -105,8 +105,8 @@ public interface QueueStore {
 
   /// The load of a queue. Each count is capped at [#MOST].
   ///
-  /// @param waiting the due occurrences that are waiting for the queue or their key
-  /// @param inFlight the admitted attempts, which are in flight or about to start
+  /// @param waiting the due occurrences that are waiting for the queue, their key or a worker
+  /// @param inFlight the admitted attempts, which are in flight, about to start or leased
   /// @param oldest the earliest time at which one of the next [#NEXT] occurrences began to wait;
   ///   null if none is waiting. If priorities differ, an occurrence further back in the queue may
   ///   have waited slightly longer.

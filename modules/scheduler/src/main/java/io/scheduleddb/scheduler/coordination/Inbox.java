@@ -93,6 +93,12 @@ public final class Inbox {
     /// A queue has waiting occurrences, and can start them at `at` or later.
     record Waiting(String queue, Instant at) implements ForTasks {}
 
+    /// Workers can lease from a queue, as of the log time `at`. Every node wakes its pollers.
+    record WorkReady(String queue, Instant at) implements ForTasks {}
+
+    /// A lease, or an occurrence's wait for a worker, ends at `at`.
+    record LeaseDeadline(Instant at) implements ForTasks {}
+
     /// A job was paused and resumes automatically at `until`.
     record Paused(Instant until) implements ForTasks {}
 

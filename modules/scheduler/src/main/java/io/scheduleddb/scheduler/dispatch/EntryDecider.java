@@ -98,7 +98,7 @@ final class EntryDecider {
     if (!isLate && !(decision instanceof DispatchDecision.Deliver)) {
       applyDecision(decision, entry, job, grant, index);
     } else if (job.spec().target() instanceof Target.Worker) {
-      entries.block(entry);
+      enqueue(entry, job, grant, index);
     } else if (standing != null && !QueueGate.isItsTurn(standing, job, now)) {
       enqueue(entry, job, grant, index);
     } else if (job.spec().target() instanceof Target.None) {

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.NoticeCommand;
@@ -126,6 +127,7 @@ public final class CommandSender {
           SlotCommand _,
           OccurrenceCommand _,
           QueueCommand _,
+          LeaseCommand _,
           CalendarCommand _,
           NamespaceCommand _,
           CredentialCommand _,

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.policy;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -88,7 +90,8 @@ public final class DispatchRules {
     if (decision instanceof DispatchDecision.Wait
         && ticket != null
         && ticket.stage() == QueueTicket.Stage.UP
-        && !calls.hasOtherInFlight(job.id(), entry.due())) {
+        && !calls.hasOtherInFlight(job.id(), entry.due())
+        && reader.entries(entry.job()).stream().noneMatch(other -> other.state() == LEASED)) {
       // This occurrence holds queue capacity that earlier occurrences may be waiting for. To avoid
       // a deadlock, it waits only if another call of the job is in flight.
       return new DispatchDecision.Deliver();
@@ -137,7 +140,9 @@ public final class DispatchRules {
     if (exclusion != null) {
       return skip(job, entry, Outcome.SKIPPED, exclusion + " excludes it since it was planned");
     }
-    if (isAdmitted && entry.isFirst()) {
+    // A worker has released a first attempt that has a ticket for a retry.
+    boolean isReleased = ticket != null && ticket.stage() == QueueTicket.Stage.RETRY;
+    if ((isAdmitted || isReleased) && entry.isFirst()) {
       return waited(entry, job, now);
     }
     DispatchDecision decision =
@@ -168,6 +173,7 @@ public final class DispatchRules {
   private static boolean mayBeCalledTwice(Job job) {
     Policies policies = job.spec().policies();
     return policies.delivery() == Guarantee.AT_MOST_ONCE
+        && !(job.spec().target() instanceof Target.Worker)
         && (job.spec().placement().waits() || policies.overlap() == Policies.Overlap.QUEUE);
   }
 

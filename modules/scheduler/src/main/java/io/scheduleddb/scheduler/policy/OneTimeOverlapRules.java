@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.policy;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
@@ -8,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
@@ -87,13 +89,15 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
     }
     return reader.entries(entry.job()).stream()
         .filter(other -> replaces(job, entry, other))
-        .filter(
-            other -> !other.due().equals(job.nextDue()) || calls.isInFlight(job.id(), other.due()))
+        .filter(other ->
+            !other.due().equals(job.nextDue())
+                || other.state() == LEASED
+                || calls.isInFlight(job.id(), other.due()))
         .toList();
   }
 
   private boolean blocks(SlotEntry other, SlotEntry entry, Job job, Instant now) {
-    if (calls.isInFlight(job.id(), other.due())) {
+    if (other.state() == LEASED || calls.isInFlight(job.id(), other.due())) {
       return true;
     }
     if (other.cause().origin().isRepair()) {
@@ -120,6 +124,18 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
             && entry.cause().overlap() != Overlap.ALLOW
             && calls.hasOtherInFlight(job.id(), entry.due())
             && !calls.isInFlight(job.id(), entry.due());
-    return overlaps ? new DispatchDecision.Later(now.plus(POLL)) : decision;
+    if (overlaps) {
+      return new DispatchDecision.Later(now.plus(POLL));
+    }
+    return delivers && entry.cause().overlap() != Overlap.ALLOW && hasOtherLease(entry, job)
+        ? new DispatchDecision.Wait()
+        : decision;
+  }
+
+  /// Returns whether another execution is leased, or could be leased by a worker at any moment.
+  private boolean hasOtherLease(SlotEntry entry, Job job) {
+    boolean forWorker = job.spec().target() instanceof Target.Worker;
+    return reader.entries(entry.job()).stream()
+        .anyMatch(other -> other.state() == LEASED || (forWorker && other.state() == QUEUED));
   }
 }

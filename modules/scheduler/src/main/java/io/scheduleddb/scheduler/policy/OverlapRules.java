@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.policy;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
@@ -118,7 +119,10 @@ public final class OverlapRules {
 
   private static boolean isInLongBackoff(SlotEntry open, Instant now) {
     boolean soon = open.state() == QUEUED || !open.at().isAfter(now.plus(MisfireRules.GRACE));
-    return !open.isFirst() && open.state() != PARKED && (hasUsedQuickAttempts(open) || !soon);
+    return !open.isFirst()
+        && open.state() != PARKED
+        && open.state() != LEASED
+        && (hasUsedQuickAttempts(open) || !soon);
   }
 
   /// Returns whether the occurrence has used up its first few attempts, which have short delays.

@@ -21,6 +21,7 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
       case OccurrenceState.Timed(Instant at) when at.isAfter(now) ->
           entry.isFirst() ? new ExecutionProgress.NotDue(at) : new ExecutionProgress.Retrying(at);
       case OccurrenceState.Timed _ -> due(entry, id);
+      case OccurrenceState.Untimed.LEASED -> new ExecutionProgress.Running();
       case OccurrenceState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
       case OccurrenceState.Untimed.PARKED ->
           new Waiting(

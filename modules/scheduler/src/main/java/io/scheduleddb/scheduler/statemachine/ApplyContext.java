@@ -65,6 +65,12 @@ record ApplyContext(
   /// Records that capacity was released, so that a waiting occurrence may be promoted.
   void free(QueuePlacement placement) {
     events.freed.add(placement);
+    offer(placement.name());
+  }
+
+  /// Records that workers may now be able to lease from a queue.
+  void offer(String queue) {
+    events.offered.add(queue);
   }
 
   /// Notifies the dispatcher that an entry remains, but its job's state or spec has changed.

@@ -1,9 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -24,6 +27,10 @@ final class CancellationTransitions {
       return outcome == null
           ? refused(Problem.Kind.NOT_FOUND, cancel, "doesn't exist")
           : refused(Problem.Kind.CONFLICT, cancel, "has already finished as " + outcome.text());
+    }
+    if (entry.state() == LEASED) {
+      LeaseTransitions.stop(entry, Phase.CANCELLING, context);
+      return new Reply.Done();
     }
     if (cancel.inFlight().contains(entry.due())) {
       context.effects().add(new Inbox.Message.AbortCall(entry, cancel.reason()));

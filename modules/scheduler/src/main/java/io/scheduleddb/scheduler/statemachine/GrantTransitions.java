@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -138,7 +140,12 @@ final class GrantTransitions {
   /// reporting it. There are two cases. If the slot has been granted again, the new grant specifies
   /// which entries are uncertain. If the old holder still has the slot, it may not know that it is
   /// deposed, and may start any entry that is due soon.
+  ///
+  /// A leased attempt has certainly started.
   static boolean mayHaveStarted(SlotEntry entry, ApplyContext context) {
+    if (entry.state() == LEASED) {
+      return true;
+    }
     Grant grant = context.writer().grant(entry.slot());
     if (grant == null) {
       return false;

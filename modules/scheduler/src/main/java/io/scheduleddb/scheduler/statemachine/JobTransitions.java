@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -8,6 +9,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -133,15 +136,20 @@ final class JobTransitions {
           context.has(LogFeature.REOPENED_OCCURRENCES)
               && entry.state() == PARKED
               && entry.cause().origin().isRepair();
-      boolean isInFlight = inFlight.contains(entry.due()) && !waits;
+      boolean isInFlight = inFlight.contains(entry.due()) && !waits && !isReady(job, entry);
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
+        LeaseTransitions.stop(entry, Phase.CANCELLING, context);
         context.changed(entry);
       } else {
         context.occurrences().drop(entry, Outcome.CANCELLED, reason);
       }
     }
     return open;
+  }
+
+  private static boolean isReady(Job job, SlotEntry entry) {
+    return entry.state() == QUEUED && job.spec().target() instanceof Target.Worker;
   }
 
   static Reply delete(JobCommand.DeleteJob delete, ApplyContext context) {

@@ -59,6 +59,8 @@ public final class NamespaceTransitions {
                 put.name(), put.quota(), false, context.now(), context.now(), put.notices())
             : before.with(put.quota(), put.notices(), context.now());
     namespaces.put(after);
+    WorkerTransitions.quotaChanged(
+        put.name(), before == null ? Quota.NONE : before.quota(), put.quota(), context);
     if (before != null
         && !Objects.equals(before.quota().createRate(), after.quota().createRate())) {
       namespaces.nextCreate(put.name(), 0);
@@ -115,6 +117,7 @@ public final class NamespaceTransitions {
     others.forEach(each -> remove(each, context));
     int removed = jobs.size() + others.size();
     if (removed < limit) {
+      WorkerTransitions.quotaChanged(namespace.name(), namespace.quota(), Quota.NONE, context);
       namespaces.remove(namespace.name());
       context.effects().add(new Inbox.Message.NamespacesChanged());
     }

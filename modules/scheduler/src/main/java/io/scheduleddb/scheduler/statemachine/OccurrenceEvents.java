@@ -3,10 +3,13 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +42,16 @@ final class OccurrenceEvents {
   /// The queues and keys in which an occurrence may be promoted.
   final Deque<QueuePlacement> freed = new ArrayDeque<>();
 
+  /// The queues in which the log entry may have made a lease possible.
+  final Set<String> offered = new HashSet<>();
+
+  private Instant earliestDeadline = Instant.MAX;
   private boolean publishing;
+
+  /// Notes that a lease, or the wait for one, ends at `deadline`.
+  void expiresAt(Instant deadline) {
+    earliestDeadline = deadline.isBefore(earliestDeadline) ? deadline : earliestDeadline;
+  }
 
   /// Passes the [Ended] events to their subscribers.
   void publish(ApplyContext context) {
@@ -60,5 +72,15 @@ final class OccurrenceEvents {
       publish(context);
       QueueTicketTransitions.releaseTickets(context);
     } while (!ended.isEmpty());
+  }
+
+  /// Called after the last command of a log entry.
+  void finishEntry(ApplyContext context) {
+    if (!offered.isEmpty()) {
+      WorkerTransitions.announce(offered, context);
+    }
+    if (!earliestDeadline.equals(Instant.MAX)) {
+      context.effects().add(new Inbox.Message.LeaseDeadline(earliestDeadline));
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.delivery.OccurrenceState;
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
@@ -44,6 +46,12 @@ record OccurrenceLifecycle(ApplyContext context) {
     move(job, entry, new Timed(context.now().plusMillis(1)));
   }
 
+  /// Moves a queued occurrence to `LEASED`. Neither the dispatcher nor the queue has to react.
+  void handOver(Job job, SlotEntry queued) {
+    context.writer().remove(queued);
+    restore(job, queued, queued.attempt(), LEASED);
+  }
+
   /// Stores the successor of an entry that the current command has removed.
   void restore(Job job, SlotEntry removed, int attempt, OccurrenceState next) {
     Invariant.check(removed.state().leadsTo(next), "invalid transition", removed);
@@ -83,6 +91,7 @@ record OccurrenceLifecycle(ApplyContext context) {
 
   /// Records the outcome of an occurrence whose entry has been removed, unless it already has one.
   void end(SlotEntry removed, Outcome outcome, @Nullable String reason, boolean concluded) {
+    context.writer().leases().remove(removed.job(), removed.due());
     Cause cause = removed.cause();
     String why = reason == null ? cause.reason() : reason;
     boolean recorded = context.writer().record(removed, outcome, context.now(), why);

@@ -1,12 +1,16 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
@@ -66,13 +70,24 @@ final class OccurrenceTransitions {
   static Reply attempt(OccurrenceCommand.RecordAttempt command, ApplyContext context) {
     SlotEntry entry = command.entry();
     if (!isCurrent(command.attempt(), entry, context) || !context.occurrences().remove(entry)) {
-      return new Reply.Stale();
+      return LeaseTransitions.answered(command, context);
     }
     Job job = context.writer().job(entry.job());
     if (job == null) {
       return new Reply.Stale();
     }
+    conclude(job, command, context);
+    return new Reply.Done();
+  }
+
+  /// Records an attempt whose entry has been removed, and applies its verdict.
+  static void conclude(Job job, OccurrenceCommand.RecordAttempt command, ApplyContext context) {
+    SlotEntry entry = command.entry();
     Attempt attempt = command.attempt();
+    if (command.verdict() instanceof Verdict.Leased(LeaseTerms terms)) {
+      LeaseTransitions.accepted(job, entry, attempt, terms, context);
+      return;
+    }
     context
         .writer()
         .record(
@@ -92,12 +107,12 @@ final class OccurrenceTransitions {
       case Verdict.Retry retry when job.status() != JobStatus.CANCELLED ->
           retry(job, entry, retry, context);
       case Verdict.Retry _ -> end(job, entry, Outcome.CANCELLED, job.reason(), context);
+      case Verdict.Leased _ -> throw new IllegalStateException("a lease has no result yet");
       case Verdict.Final verdict -> end(job, entry, verdict.outcome(), verdict.reason(), context);
     }
     if (pause != null) {
       pause(entry, pause, context);
     }
-    return new Reply.Done();
   }
 
   /// Returns why this attempt pauses the job, or null if it doesn't.
@@ -114,11 +129,15 @@ final class OccurrenceTransitions {
 
   private static void retry(Job job, SlotEntry entry, Verdict.Retry retry, ApplyContext context) {
     // Start later than the previous entry, so that the two entries never have the same sort key.
-    Instant least = entry.at().plusMillis(1);
+    Instant least = (entry.state() == LEASED ? context.now() : entry.at()).plusMillis(1);
     Instant at = retry.at().isBefore(least) ? least : retry.at();
     QueueTicketTransitions.suspendForRetry(entry, context);
     context.occurrences().restore(job, entry, entry.attempt() + 1, new Timed(at));
     OneTimeOverlapTransitions.startNext(job, context);
+    markInProgress(job, context);
+  }
+
+  static void markInProgress(Job job, ApplyContext context) {
     if (!job.spec().schedule().recurring() && job.status() == JobStatus.PENDING) {
       context.writer().update(job, job.moved(JobStatus.IN_PROGRESS, job.nextDue(), context.now()));
     }
@@ -251,6 +270,10 @@ final class OccurrenceTransitions {
         // occurrence only if the job is a one-time job that was replaced.
         && (entry.attempt() == 1 || !context.has(LogFeature.PAUSE_KEEPS_PROGRESS))
         && entry.at().isAfter(context.now())
+        // The report of a callback doesn't lock the job, so the leader may be starting the call.
+        && !(job.spec().target() instanceof Target.Http http
+            && http.lease() != null
+            && GrantTransitions.mayHaveBegun(entry, context))
         && !GrantTransitions.mayHaveStarted(entry, context)) {
       context.occurrences().remove(entry);
     }

@@ -73,7 +73,7 @@ final class OneTimeOverlapTransitions {
   /// retry.
   private static boolean isActive(SlotEntry entry, ApplyContext context) {
     return switch (entry.state()) {
-      case Untimed.QUEUED -> true;
+      case Untimed.QUEUED, Untimed.LEASED -> true;
       case Untimed.PARKED -> false;
       case Timed(Instant at) ->
           !at.isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))

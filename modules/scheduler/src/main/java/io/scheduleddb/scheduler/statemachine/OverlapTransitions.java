@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
@@ -8,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
@@ -70,7 +72,9 @@ final class OverlapTransitions {
       // Leave the job's newest occurrence alone. The job hasn't advanced past it, so ending it here
       // would leave the job without a next occurrence.
       boolean newest = open.due().equals(job.nextDue());
-      if (!newest && !replace.inFlight().contains(open.due())) {
+      if (open.state() == LEASED) {
+        LeaseTransitions.stop(open, Phase.REPLACING, context);
+      } else if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
         QueueTicketTransitions.inherit(open, entry, context);
         context

@@ -48,6 +48,10 @@ public final class QueuePromoter {
   private final QueueStore.Writer queues;
   private int left = MAX_RELEASED;
 
+  /// The queue that was last found to have nothing to release. A batch of reports frees one queue
+  /// many times.
+  private @Nullable String drained;
+
   QueuePromoter(ApplyContext context) {
     this.context = context;
     this.queues = context.writer().queues();
@@ -58,7 +62,10 @@ public final class QueuePromoter {
     var lines = context.events().freed;
     for (QueuePlacement free = lines.poll(); free != null; free = lines.poll()) {
       int moved = free.key() == null ? 0 : promote(free.name(), free.key());
-      proceed(free.name(), 1 + moved);
+      if (moved > 0 || !free.name().equals(drained)) {
+        drained = null;
+        proceed(free.name(), 1 + moved);
+      }
     }
   }
 
@@ -72,6 +79,7 @@ public final class QueuePromoter {
         promoter.promote(queue, key);
       }
     }
+    context.offer(queue);
     context.effects().add(new Inbox.Message.Waiting(queue, context.now()));
   }
 
@@ -86,7 +94,7 @@ public final class QueuePromoter {
       if (next == null || hasEarlierOccurrence(next, key)) {
         break;
       }
-      queues.put(next.at(Stage.QUEUE));
+      queues.put(next.holdingKey());
       moved++;
     }
     return moved;
@@ -135,6 +143,7 @@ public final class QueuePromoter {
     while (!isFull(queue)) {
       var waiting = queues.first(name, Stage.QUEUE, 1);
       if (waiting.isEmpty()) {
+        drained = name;
         return;
       }
       Instant start = start(queue);
@@ -155,7 +164,12 @@ public final class QueuePromoter {
 
   private boolean isFull(Queue queue) {
     int limit = queue.concurrency();
-    return queue.paused() || (limit > 0 && queues.count(queue.name(), Stage.UP, limit) >= limit);
+    return queue.paused() || (limit > 0 && running(queue.name(), limit) >= limit);
+  }
+
+  private int running(String queue, int limit) {
+    int admitted = queues.count(queue, Stage.UP, limit);
+    return admitted + queues.count(queue, Stage.LEASED, limit - admitted);
   }
 
   /// Returns the earliest start that the rate limit and any `Retry-After` allow.
@@ -178,22 +192,10 @@ public final class QueuePromoter {
   private void release(QueueTicket ticket, Queue queue, Instant start) {
     Job job = Objects.requireNonNull(context.writer().job(ticket.job()), "a turn without its job");
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
-    context.occurrences().remove(entry);
-    if (isTooOld(job, entry)) {
-      queues.remove(ticket);
-      context.free(ticket.placement());
-      String reason =
-          "older than misfire_max_age "
-              + job.spec().policies().misfireMaxAge()
-              + " after waiting for "
-              + ticket.reason();
-      Job after =
-          context.has(LogFeature.MISSED_NOT_COUNTED)
-              ? OccurrenceTransitions.decrementCount(job, context)
-              : job;
-      OccurrenceTransitions.end(after, entry, Outcome.MISSED, reason, context);
+    if (missIfTooOld(job, entry, ticket, context)) {
       return;
     }
+    context.occurrences().remove(entry);
     Queue.Rate rate = queue.rate();
     if (rate != null) {
       Duration gap =
@@ -208,6 +210,28 @@ public final class QueuePromoter {
     context.occurrences().restore(job, entry, entry.attempt(), next);
   }
 
+  /// Ends a queued occurrence as missed if it has exceeded `misfire_max_age`; returns whether it
+  /// did.
+  static boolean missIfTooOld(Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
+    if (!isTooOld(job, entry, context)) {
+      return false;
+    }
+    context.occurrences().remove(entry);
+    context.writer().queues().remove(ticket);
+    context.free(ticket.placement());
+    String reason =
+        "older than misfire_max_age "
+            + job.spec().policies().misfireMaxAge()
+            + " after waiting for "
+            + ticket.reason();
+    Job after =
+        context.has(LogFeature.MISSED_NOT_COUNTED)
+            ? OccurrenceTransitions.decrementCount(job, context)
+            : job;
+    OccurrenceTransitions.end(after, entry, Outcome.MISSED, reason, context);
+    return true;
+  }
+
   /// Returns the earliest start time for a released occurrence. It is later than the start time of
   /// the previous entry, so that the two never have the same sort key. That previous time can be in
   /// the future if the clock was set back while the occurrence was queued.
@@ -219,7 +243,7 @@ public final class QueuePromoter {
   /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Occurrences that were due
   /// during a pause are exempt. So is a recurring job's newest occurrence, which has only just been
   /// queued.
-  private boolean isTooOld(Job job, SlotEntry entry) {
+  private static boolean isTooOld(Job job, SlotEntry entry, ApplyContext context) {
     Instant nominal = context.now().minus(job.spec().offset());
     return entry.isFirst()
         && entry.cause().origin() == SlotEntry.Origin.SCHEDULED

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
@@ -8,8 +9,10 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
@@ -54,11 +57,17 @@ final class QueueTicketTransitions {
         || !context.occurrences().remove(entry)) {
       return new Reply.Stale();
     }
+    if (job.status() == JobStatus.CANCELLED && job.spec().target() instanceof Target.Worker) {
+      // The dispatcher never sees a worker's occurrence again, so it couldn't cancel it later.
+      OccurrenceTransitions.end(job, entry, Outcome.CANCELLED, job.reason(), context);
+      return new Reply.Done();
+    }
     QueueTicket before = context.ticket(entry);
     boolean tried =
         GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before, context);
-    QueueTicket ticket = ticketFor(job, entry, before, tried);
-    context.writer().queues().put(ticket);
+    QueueTicket ticket =
+        ticketFor(job, entry, before, tried).with(WorkerTransitions.work(job, entry, context));
+    context.writer().queues().put(ticket.stage() == Stage.KEY ? ticket : ticket.holdingKey());
     context.occurrences().restore(job, entry, entry.attempt(), QUEUED);
     if (before != null && !before.isIn(ticket.placement())) {
       context.free(before.placement());
@@ -163,12 +172,12 @@ final class QueueTicketTransitions {
   /// Requeues the waiting occurrences of a job whose queue or key has changed. An attempt in flight
   /// finishes in its old queue.
   static void move(Job before, Job after, ApplyContext context) {
-    if (before.spec().placement().equals(after.spec().placement())) {
-      return;
+    if (!before.spec().placement().equals(after.spec().placement())) {
+      context.entries(after).stream()
+          .filter(open -> open.state() != LEASED)
+          .forEach(open -> move(open, after, context));
     }
-    for (SlotEntry open : context.entries(after)) {
-      move(open, after, context);
-    }
+    WorkerTransitions.retarget(before, after, context);
   }
 
   private static void move(SlotEntry open, Job after, ApplyContext context) {
@@ -208,6 +217,7 @@ final class QueueTicketTransitions {
 
   static Reply proceed(QueueCommand.Proceed proceed, ApplyContext context) {
     new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_RELEASED);
+    context.offer(proceed.queue());
     return new Reply.Done();
   }
 

@@ -64,6 +64,7 @@ final class QueueTransitions {
       return new Reply.Stale();
     }
     context.writer().queues().hold(hold.queue(), hold.until());
+    context.offer(hold.queue());
     return new Reply.Done();
   }
 

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -33,12 +35,13 @@ final class RetryTransitions {
     }
     List<SlotEntry> waiting =
         context.entries(job).stream()
+            .filter(entry -> entry.state() != LEASED)
             .filter(entry -> !entry.isFirst() && !retry.inFlight().contains(entry.due()))
             .toList();
     if (job.status() == JobStatus.CANCELLED || waiting.isEmpty()) {
       return JobTransitions.refused(
           Problem.Kind.CONFLICT,
-          "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry));
+          "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry, context));
     }
     List<SlotEntry> movable = waiting.stream().filter(each -> isInBackoff(each, context)).toList();
     if (movable.stream().anyMatch(entry -> wouldBeLost(job, entry, context))) {
@@ -54,8 +57,9 @@ final class RetryTransitions {
     return new Reply.Changed(job);
   }
 
-  private static String whyNot(Job job, ManualRunCommand.RetryJob retry) {
-    if (job.status() != JobStatus.CANCELLED && !retry.inFlight().isEmpty()) {
+  private static String whyNot(Job job, ManualRunCommand.RetryJob retry, ApplyContext context) {
+    boolean leased = context.entries(job).stream().anyMatch(entry -> entry.state() == LEASED);
+    if (job.status() != JobStatus.CANCELLED && (leased || !retry.inFlight().isEmpty())) {
       return "an attempt is in flight";
     }
     return switch (job.status()) {

@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
@@ -33,6 +34,7 @@ import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.coordination.WorkSignal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ public final class SchedulerStateMachine implements StateMachine {
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries;
   private final ExecutionWaiters waiters = new ExecutionWaiters();
+  private final WorkSignal workSignal = new WorkSignal();
 
   /// The time of the last applied entry that had commands. It is [Instant#MAX] while that is
   /// unknown: after startup, and after installing another node's snapshot.
@@ -98,6 +101,10 @@ public final class SchedulerStateMachine implements StateMachine {
     return waiters;
   }
 
+  public WorkSignal workSignal() {
+    return workSignal;
+  }
+
   @Override
   public LogPosition applied() {
     return store.applied();
@@ -139,6 +146,7 @@ public final class SchedulerStateMachine implements StateMachine {
     }
     inbox.putAll(effects);
     waiters.committed(effects);
+    workSignal.pass(effects);
     return replies;
   }
 
@@ -163,6 +171,7 @@ public final class SchedulerStateMachine implements StateMachine {
           effects.add(new Inbox.Message.Settled(command));
         }
       }
+      context.events().finishEntry(context);
       replies.add(entryReplies);
     }
     writer.applied(entries.getLast().position());
@@ -231,6 +240,13 @@ public final class SchedulerStateMachine implements StateMachine {
       case OccurrenceCommand.DeferOccurrence defer -> OverlapTransitions.defer(defer, context);
       case OccurrenceCommand.ReplaceOccurrences replace ->
           OverlapTransitions.replace(replace, context);
+      case LeaseCommand.SetLeaseKey set -> LeaseTransitions.setKey(set, context);
+      case LeaseCommand.TakeLeases take ->
+          WorkerTransitions.take(take, take.node().equals(node), context);
+      case LeaseCommand.ReportLeases report -> LeaseReportTransitions.report(report, context);
+      case LeaseCommand.ExpireLease expire -> LeaseTransitions.expire(expire, context);
+      case LeaseCommand.ExtendLease extend -> LeaseTransitions.extend(extend, context);
+      case LeaseCommand.ExpireWaiting _ -> WorkerTransitions.expireWaiting(context);
       case QueueCommand.PutQueue put -> QueueTransitions.put(put, context);
       case QueueCommand.DeleteQueue delete -> QueueTransitions.delete(delete, context);
       case QueueCommand.PauseQueue pause -> QueueTransitions.pause(pause, context);

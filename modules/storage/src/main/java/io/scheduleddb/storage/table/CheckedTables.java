@@ -33,7 +33,18 @@ public final class CheckedTables {
       CheckedTable.of("call_claim", "slot, job, due, attempt", "slot, job, due, attempt, fence");
   public static final CheckedTable TURN =
       CheckedTable.of(
-          "turn", "job, due", "job, due, queue, key, priority, since, asked, stage, tried, rank");
+          "turn",
+          "job, due",
+          "job, due, queue, key, priority, since, asked, stage, tried, rank, handler, deadline");
+
+  public static final CheckedTable LEASE =
+      CheckedTable.of("lease", "job, due", "job, due, body")
+          .searchedBy("queue, request_id, of_worker, expires_at");
+
+  public static final CheckedTable LEASE_KEY = CheckedTable.of("lease_key", "one", "one, key");
+
+  public static final CheckedTable LEASE_RATE =
+      CheckedTable.of("lease_rate", "namespace", "namespace, next_start");
   public static final CheckedTable QUEUE =
       CheckedTable.of(
           "queue",
@@ -103,6 +114,9 @@ public final class CheckedTables {
           SLOT_GRANT,
           CALL_CLAIM,
           TURN,
+          LEASE,
+          LEASE_KEY,
+          LEASE_RATE,
           QUEUE,
           QUEUE_HOLD,
           CALENDAR,

@@ -117,6 +117,8 @@ final class EnumCodes<E extends Enum<E>> {
                 case KEY -> 1;
                 case QUEUE -> 2;
                 case UP -> 3;
+                case READY -> 5;
+                case LEASED -> 6;
                 case RETRY -> 4;
               });
 

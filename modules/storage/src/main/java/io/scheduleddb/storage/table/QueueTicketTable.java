@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -8,7 +9,9 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The tickets that record each occurrence's position in its queue.
@@ -21,6 +24,16 @@ public final class QueueTicketTable {
       SELECT + "queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
   private static final String WITH_KEY =
       SELECT + "queue = ? AND key = ? AND stage = ? ORDER BY since, job, due LIMIT ?";
+
+  /// The stage must be a literal, or SQLite won't use the partial index.
+  private static final String READY =
+      CheckedTables.TURN.select()
+          + "INDEXED BY turn_ready WHERE stage = 5 AND queue = ? AND handler = ?"
+          + " AND (rank, job, due) <= (?, ?, ?) ORDER BY rank, job, due LIMIT ?";
+
+  private static final String DEADLINES =
+      SELECT + "deadline IS NOT NULL ORDER BY deadline, job, due LIMIT ?";
+
   private static final String COUNT_IN_QUEUE =
       "SELECT count(*) FROM (SELECT 1 FROM turn WHERE queue = ? AND stage = ? LIMIT ?)";
   private static final String COUNT_WITH_KEY =
@@ -50,6 +63,7 @@ public final class QueueTicketTable {
   }
 
   public void put(QueueTicket ticket) {
+    QueueTicket.Work work = ticket.work();
     session
         .sql(PUT)
         .number(ticket.job())
@@ -62,6 +76,8 @@ public final class QueueTicketTable {
         .number(EnumCodes.STAGE.of(ticket.stage()))
         .flag(ticket.tried())
         .number(ticket.rank())
+        .text(work == null ? null : work.handler())
+        .instant(ticket.deadline())
         .checksum(CheckedTables.TURN)
         .run();
   }
@@ -95,6 +111,36 @@ public final class QueueTicketTable {
         .number(EnumCodes.STAGE.of(stage))
         .number(limit)
         .all(QueueTicketTable::read);
+  }
+
+  /// Merges the handlers' tickets. Once `limit` are found, only tickets ahead of the last are read.
+  List<QueueTicket> ready(String queue, List<String> handlers, int limit) {
+    List<QueueTicket> found = new ArrayList<>();
+    for (String handler : handlers) {
+      SqlStatement query = session.sql(READY).text(queue).text(handler);
+      if (found.size() < limit) {
+        query.number(Long.MAX_VALUE).number(0).number(0);
+      } else {
+        query
+            .number(found.getLast().rank())
+            .number(found.getLast().job())
+            .instant(found.getLast().due());
+      }
+      found.addAll(query.number(limit).all(QueueTicketTable::read));
+      found.sort(QueueTicket.ORDER);
+      found.subList(Math.min(limit, found.size()), found.size()).clear();
+    }
+    return found;
+  }
+
+  List<QueueTicket> deadlines(int limit) {
+    return session.sql(DEADLINES).number(limit).all(QueueTicketTable::read);
+  }
+
+  /// Counts the tickets that count toward the queue's concurrency, up to `limit`.
+  public int running(String queue, int limit) {
+    int admitted = count(queue, Stage.UP, limit);
+    return admitted + count(queue, Stage.LEASED, limit - admitted);
   }
 
   public int count(String queue, Stage stage, int limit) {
@@ -134,6 +180,19 @@ public final class QueueTicketTable {
     return found;
   }
 
+  /// Returns the queues of a namespace that have a ticket at this stage.
+  List<String> in(Stage stage, NamespaceName namespace) {
+    List<String> found = new ArrayList<>();
+    String name = queueAfter(namespace.isDefault() ? "" : namespace.value() + "/", stage);
+    while (name != null && (namespace.isDefault() || NamespaceName.of(name).equals(namespace))) {
+      if (NamespaceName.of(name).equals(namespace)) {
+        found.add(name);
+      }
+      name = queueAfter(name, stage);
+    }
+    return found;
+  }
+
   private @Nullable String queueAfter(String queue, Stage stage) {
     return session
         .sql(NEXT_QUEUE)
@@ -143,13 +202,12 @@ public final class QueueTicketTable {
   }
 
   /// Returns the earliest planned start among the waiting tickets, or null if none is waiting.
-  /// Considers only the first `next` tickets that wait for the queue and the first `next` tickets
-  /// that wait for a concurrency key.
+  /// Considers only the first `next` tickets of each waiting stage.
   public @Nullable Instant oldest(String queue, int next) {
-    Instant forKey = oldest(queue, Stage.KEY, next);
-    Instant forQueue = oldest(queue, Stage.QUEUE, next);
-    boolean keyFirst = forQueue == null || (forKey != null && forKey.isBefore(forQueue));
-    return keyFirst ? forKey : forQueue;
+    return Stage.WAITING.stream()
+        .flatMap(stage -> Stream.ofNullable(oldest(queue, stage, next)))
+        .min(Comparator.naturalOrder())
+        .orElse(null);
   }
 
   private @Nullable Instant oldest(String queue, Stage stage, int next) {
@@ -174,6 +232,12 @@ public final class QueueTicketTable {
         row.instant(),
         row.instant(),
         EnumCodes.STAGE.word(row.code()),
-        row.flag());
+        row.flag(),
+        readWork(row.skip(1)));
+  }
+
+  private static QueueTicket.@Nullable Work readWork(Row row) {
+    String handler = row.textOrNull();
+    return handler == null ? null : new QueueTicket.Work(handler, row.instantOrNull());
   }
 }

@@ -27,7 +27,7 @@ public final class RedeliveryTable implements RedeliveryStore {
   private static final String STARTED =
       "SELECT "
           + SlotTable.COLUMNS
-          + " FROM slot_entry WHERE job = ? AND origin >= 2 AND at < ? ORDER BY at, due";
+          + " FROM slot_entry WHERE job = ? AND origin >= 2 AND at <> ? ORDER BY at, due";
   private static final String WAITING =
       "SELECT "
           + SlotTable.COLUMNS

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -44,7 +45,8 @@ public final class SlotTable {
       """
       SELECT 1 FROM slot_entry
       WHERE job = ?1
-        AND (origin >= 2 AND due < ?2 AND at < ?4 OR origin < 2 AND at <= ?3) LIMIT 1\
+        AND (origin >= 2 AND due < ?2 AND (at < ?4 OR at = ?5)
+          OR origin < 2 AND (at <= ?3 OR at = ?5)) LIMIT 1\
       """;
   private static final String LOADS =
       """
@@ -130,6 +132,7 @@ public final class SlotTable {
             .instant(due)
             .instant(now)
             .instant(QUEUED.encoded())
+            .instant(LEASED.encoded())
             .first(Row::number)
         != null;
   }

@@ -119,7 +119,7 @@ final class EveryoneInTurn extends Promise {
       case KEY ->
           Objects.equals(placement.key(), starts.placement().key())
               && waiting.since().isBefore(starts.since());
-      case AHEAD, UP, RETRY -> false;
+      case AHEAD, UP, RETRY, READY, LEASED -> false;
     };
   }
 

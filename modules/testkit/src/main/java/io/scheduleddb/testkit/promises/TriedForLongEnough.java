@@ -33,6 +33,7 @@ final class TriedForLongEnough extends Promise {
         && logged.reply() instanceof Reply.Done
         && !history.requests().replaced()) {
       switch (record.verdict()) {
+        case Verdict.Leased _ -> {} // The attempt has no result yet.
         case Verdict.Final(Outcome outcome, _)
             when outcome == Outcome.FAILED || outcome == Outcome.TIMEOUT ->
             check(

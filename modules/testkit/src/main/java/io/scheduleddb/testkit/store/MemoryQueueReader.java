@@ -50,7 +50,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables -> {
       Queue queue = queue(tables, placement.name());
       int most = queue.concurrency();
-      int up = MemoryQueues.count(tables, MemoryQueues.in(placement.name(), Stage.UP), most + 1);
+      int up = MemoryQueues.count(tables, MemoryQueues.running(placement.name()), most + 1);
       return new QueueStore.Standing(
           queue,
           tables.turns.get(new Occurrence(job, due)),
@@ -64,11 +64,13 @@ final class MemoryQueueReader implements QueueStore.Reader {
     int most = QueueStore.Load.MOST;
     Predicate<QueueTicket> forKey = MemoryQueues.in(queue, Stage.KEY);
     Predicate<QueueTicket> forQueue = MemoryQueues.in(queue, Stage.QUEUE);
+    Predicate<QueueTicket> forWorker = MemoryQueues.in(queue, Stage.READY);
     return store.committed(tables ->
         new QueueStore.Load(
-            MemoryQueues.count(tables, forKey.or(forQueue), most),
-            MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.UP), most),
-            Stream.concat(next(tables, forKey), next(tables, forQueue))
+            MemoryQueues.count(tables, forKey.or(forQueue).or(forWorker), most),
+            MemoryQueues.count(tables, MemoryQueues.running(queue), most),
+            Stream.of(forKey, forQueue, forWorker)
+                .flatMap(which -> next(tables, which))
                 .map(QueueTicket::asked)
                 .min(Comparator.naturalOrder())
                 .orElse(null),
@@ -92,7 +94,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
   public List<String> waiting() {
     return store.committed(tables ->
         tables.turns.values().stream()
-            .filter(ticket -> ticket.stage() == Stage.QUEUE)
+            .filter(ticket -> ticket.stage() == Stage.QUEUE || ticket.stage() == Stage.READY)
             .map(ticket -> ticket.placement().name())
             .distinct()
             .sorted()
@@ -104,7 +106,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables -> {
       Stream<String> waiting =
           tables.turns.values().stream()
-              .filter(ticket -> ticket.stage() == Stage.KEY || ticket.stage() == Stage.QUEUE)
+              .filter(ticket -> Stage.WAITING.contains(ticket.stage()))
               .map(ticket -> ticket.placement().name())
               .sorted();
       return Stream.concat(waiting, tables.queues.keySet().stream().sorted())

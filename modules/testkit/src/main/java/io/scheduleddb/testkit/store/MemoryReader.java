@@ -1,5 +1,7 @@
 package io.scheduleddb.testkit.store;
 
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
@@ -21,6 +23,7 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
+import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
@@ -298,8 +301,9 @@ final class MemoryReader implements JobStore.Reader {
         job,
         entry ->
             isRepair(entry)
-                ? entry.due().isBefore(due) && entry.state() instanceof Timed
-                : !entry.at().isAfter(now));
+                ? entry.due().isBefore(due)
+                    && (entry.state() instanceof Timed || entry.state() == LEASED)
+                : !entry.at().isAfter(now) || entry.state() == LEASED);
   }
 
   private boolean open(long job, Predicate<SlotEntry> which) {
@@ -309,6 +313,11 @@ final class MemoryReader implements JobStore.Reader {
 
   private static boolean isRepair(SlotEntry entry) {
     return entry.cause().origin().isRepair();
+  }
+
+  @Override
+  public LeaseStore.Reader leases() {
+    return new MemoryLeaseReader(store);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.QueueStore;
@@ -90,6 +91,16 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public NoticeStore.Writer notices() {
     return new MemoryNotices(tables(), this);
+  }
+
+  @Override
+  public List<Attempt> attempts(long job, Instant due) {
+    return List.copyOf(tables().attempts(job, due, due).values());
+  }
+
+  @Override
+  public LeaseStore.Writer leases() {
+    return new MemoryLeases(tables(), this);
   }
 
   @Override
@@ -187,6 +198,8 @@ final class MemoryWriter implements JobStore.Writer {
     entries(job.number()).forEach(this::remove);
     List.copyOf(Tables.of(job.number(), tables.turns).keySet())
         .forEach(occurrence -> set(tables.turns, occurrence, null));
+    List.copyOf(Tables.of(job.number(), tables.leases).keySet())
+        .forEach(occurrence -> set(tables.leases, occurrence, null));
     set(tables.jobs, job.number(), null);
     set(tables.ids, job.id().value(), null);
     set(tables.prints, job.number(), null);

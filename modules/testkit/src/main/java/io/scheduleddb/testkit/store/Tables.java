@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Calendar;
@@ -63,6 +64,9 @@ final class Tables {
   final NavigableMap<String, Long> starts = new TreeMap<>();
   final NavigableMap<String, Instant> holds = new TreeMap<>();
   final NavigableMap<Occurrence, QueueTicket> turns = new TreeMap<>();
+  final NavigableMap<Occurrence, StoredLease> leases = new TreeMap<>();
+  final NavigableMap<String, String> leaseKey = new TreeMap<>();
+  final NavigableMap<String, Long> leaseStarts = new TreeMap<>();
   final NavigableMap<Notice.Place, Notice> notices = new TreeMap<>(MemoryNotices.ORDER);
   final NavigableMap<String, JobNotices> noticeDefaults = new TreeMap<>();
   final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
@@ -148,6 +152,9 @@ final class Tables {
         starts,
         holds,
         turns,
+        leases,
+        leaseKey,
+        leaseStarts,
         notices,
         noticeDefaults,
         newCluster,

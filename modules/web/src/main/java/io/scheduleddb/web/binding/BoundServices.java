@@ -9,6 +9,7 @@ import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NoticeService;
 import io.scheduleddb.api.service.OverviewService;
@@ -66,6 +67,7 @@ public final class BoundServices {
         .allow(OverviewService.class, new BoundOverviewService(jobs, services.overview()))
         .allow(DeliveryService.class, new BoundDeliveryService(jobs, services.deliveries()))
         .allow(NoticeService.class, new BoundNoticeService(jobs, services.notices(), wholeQueues))
+        .allow(LeaseService.class, new BoundLeaseService(services.leases(), binding))
         .allow(QueueService.class, jobs.masks() ? new MaskedQueueService(covered) : covered)
         .allow(
             CalendarService.class,

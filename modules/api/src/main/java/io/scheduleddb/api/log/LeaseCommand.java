@@ -1,0 +1,121 @@
+package io.scheduleddb.api.log;
+
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commands for leases. They take no locks, because the log itself orders a lease against a
+/// cancel or a pause. They are accepted even if a disk is full, because they finish work.
+public sealed interface LeaseCommand extends Command {
+
+  /// Sets the key that authenticates tokens, unless there is one.
+  record SetLeaseKey(String key) implements LeaseCommand, ClientCommand<Reply.Done> {
+    @Override
+    public String toString() {
+      return "SetLeaseKey";
+    }
+  }
+
+  /// Leases the first occurrences that wait for one of the request's handlers.
+  ///
+  /// @param node the node that answers the worker
+  record TakeLeases(LeaseRequest request, String node)
+      implements LeaseCommand, ClientCommand<Reply.LeasesTaken> {}
+
+  /// Applies reports in order.
+  record ReportLeases(List<Report> reports)
+      implements LeaseCommand, ClientCommand<Reply.LeasesReported> {
+    public ReportLeases {
+      reports = List.copyOf(reports);
+    }
+  }
+
+  /// A report whose token has been verified.
+  ///
+  /// @param retry for a failure, what the job's retry policy decides; otherwise null
+  record Report(LeaseId lease, LeaseReport.Action action, @Nullable Verdict retry) {}
+
+  /// Fails the attempt of a lease, unless a heartbeat has moved its end since the leader read it.
+  ///
+  /// @param term the leader's term. A later leader gives the holder more time
+  record ExpireLease(LeaseId lease, Instant expiresAt, long term, Verdict verdict)
+      implements LeaseCommand {}
+
+  /// Postpones the end of a lease whose holder may have been unable to reach the cluster.
+  record ExtendLease(LeaseId lease, Instant until) implements LeaseCommand {}
+
+  /// Ends a batch of the occurrences that have waited for a worker beyond `misfire_max_age`.
+  record ExpireWaiting() implements LeaseCommand {}
+
+  /// The wire format and the properties of each command.
+  final class Types {
+    static final List<CommandType.Builder<?>> ALL =
+        List.of(
+            define(100, SetLeaseKey.class)
+                .write((out, it) -> out.text(1, it.key()))
+                .read(in -> new SetLeaseKey(in.text(1))),
+            define(101, TakeLeases.class).write(Types::writeTake).read(Types::readTake),
+            define(102, ReportLeases.class)
+                .write((out, it) -> out.messages(1, it.reports(), LeaseReportCodec::write))
+                .read(in -> new ReportLeases(in.messages(1, LeaseReportCodec::read))),
+            define(103, ExpireLease.class)
+                .write((out, it) -> {
+                  out.message(1, it.lease(), LeaseReportCodec::writeId);
+                  out.time(2, it.expiresAt());
+                  OccurrenceCommand.Types.writeVerdict(out, it.verdict());
+                  out.number(7, it.term());
+                })
+                .read(in ->
+                    new ExpireLease(
+                        in.message(1, LeaseReportCodec::readId),
+                        in.time(2),
+                        in.number(7),
+                        ProtoFields.required(OccurrenceCommand.Types.readVerdict(in), "verdict"))),
+            define(104, ExtendLease.class)
+                .write((out, it) -> {
+                  out.message(1, it.lease(), LeaseReportCodec::writeId);
+                  out.time(2, it.until());
+                })
+                .read(in -> new ExtendLease(in.message(1, LeaseReportCodec::readId), in.time(2))),
+            define(105, ExpireWaiting.class).write((_, _) -> {}).read(_ -> new ExpireWaiting()));
+
+    private Types() {}
+
+    private static <C extends Command> CommandType.Builder<C> define(int field, Class<C> kind) {
+      return CommandType.define(field, kind)
+          .since(LogFormat.RELEASE_1_1)
+          .notAudited()
+          .takesNoLock()
+          .exemptFromStorageLimits()
+          .advancesNoJob();
+    }
+
+    private static void writeTake(ProtoWriter out, TakeLeases take) {
+      LeaseRequest request = take.request();
+      out.text(1, request.queue());
+      request.handlers().forEach(handler -> out.maybeText(2, handler));
+      out.maybeText(3, request.worker());
+      out.number(4, request.max());
+      out.maybeText(5, request.requestId());
+      out.text(6, take.node());
+    }
+
+    private static TakeLeases readTake(ProtoFields in) {
+      LeaseRequest request =
+          new LeaseRequest(
+              in.text(1),
+              in.all(2, ProtoReader::text),
+              in.maybeText(3),
+              in.small(4),
+              in.maybeText(5));
+      return new TakeLeases(request, in.text(6));
+    }
+  }
+}

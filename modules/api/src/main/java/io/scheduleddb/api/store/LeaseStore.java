@@ -1,0 +1,74 @@
+package io.scheduleddb.api.store;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.LeaseStatus;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.namespace.Quota;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The part of a [JobStore] that stores leases, and finds the occurrences that wait for a worker.
+public interface LeaseStore {
+  /// The queries that both the state machine and the services use.
+  interface View {
+    /// Returns the latest lease of an open occurrence, which may have ended, or null.
+    @Nullable StoredLease lease(long job, Instant due);
+
+    /// Returns the open leases of a queue that were taken with a request ID, in key order.
+    List<StoredLease> requested(String queue, String requestId);
+
+    /// Returns the first `limit` tickets that wait for one of the handlers, ordered by
+    /// [QueueTicket#rank].
+    List<QueueTicket> ready(String queue, List<String> handlers, int limit);
+
+    /// Returns the first ticket that waits for any worker of the queue, or null.
+    @Nullable QueueTicket firstReady(String queue);
+
+    /// Returns the current limits of a queue whose namespace has `quota`.
+    LeaseLimits limits(String queue, Quota quota);
+
+    /// Returns the first `limit` tickets that have a deadline, ordered by it.
+    List<QueueTicket> ticketDeadlines(int limit);
+
+    /// Returns the key that authenticates tokens, or null if the log hasn't set one yet.
+    @Nullable String tokenKey();
+  }
+
+  /// Write operations, valid only inside [JobStore#write].
+  interface Writer extends View {
+    /// Inserts or replaces the lease of an occurrence.
+    void put(StoredLease lease);
+
+    /// Removes the lease of an occurrence, if it has one.
+    void remove(long job, Instant due);
+
+    /// Returns the queues of a namespace that have occurrences waiting for a worker, by name.
+    List<String> readyQueues(NamespaceName namespace);
+
+    /// Stores the state of a namespace's rate limit (see [LeaseLimits.Pace]); 0 removes it.
+    void nextStart(NamespaceName namespace, long micros);
+
+    void tokenKey(String key);
+  }
+
+  /// Read operations. Thread-safe.
+  interface Reader extends View {
+    /// Returns the first `limit` open leases, ordered by the time at which they expire.
+    List<StoredLease> expiring(int limit);
+
+    /// Returns the open leases after `after` in key order, up to and including job `lastJob`.
+    ///
+    /// @param namespace null for all namespaces
+    List<StoredLease> open(
+        @Nullable NamespaceName namespace, LeaseStatus.Position after, long lastJob, int limit);
+
+    /// Returns up to `limit` open leases of a queue.
+    List<StoredLease> open(String queue, int limit);
+
+    /// Counts the open leases of a queue.
+    long count(String queue);
+  }
+}

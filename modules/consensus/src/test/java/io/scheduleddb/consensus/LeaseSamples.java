@@ -1,0 +1,60 @@
+package io.scheduleddb.consensus;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// Samples of the commands for leases, with every field set.
+final class LeaseSamples {
+  private LeaseSamples() {}
+
+  static void addTo(Map<String, Command> all, SlotEntry entry, Instant time) {
+    LeaseId id = new LeaseId(7, time, 2, 4_711);
+    Verdict retry = new Verdict.Retry(time.plusSeconds(5));
+    Verdict end = new Verdict.Final(Outcome.TIMEOUT, "no time left");
+    Duration minute = Duration.ofMinutes(1);
+    all.put("set-lease-key", new LeaseCommand.SetLeaseKey("a2V5"));
+    all.put(
+        "take-leases",
+        new LeaseCommand.TakeLeases(
+            new LeaseRequest("images", List.of("crop", "resize"), "host-1", 10, "r-1"), "n1"));
+    all.put(
+        "report-leases",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                new LeaseCommand.Report(id, new LeaseReport.Heartbeat(0.0, "starting", "{}"), null),
+                new LeaseCommand.Report(id, new LeaseReport.Complete("42"), null),
+                new LeaseCommand.Report(
+                    id, new LeaseReport.Fail("busy", false, minute, "1", "2"), retry),
+                new LeaseCommand.Report(
+                    id, new LeaseReport.Fail(null, true, null, null, null), end),
+                new LeaseCommand.Report(id, new LeaseReport.Release(minute, "3"), null))));
+    all.put("expire-lease", new LeaseCommand.ExpireLease(id, time, 3, retry));
+    all.put("expire-lease-final", new LeaseCommand.ExpireLease(id, time, 3, end));
+    all.put("extend-lease", new LeaseCommand.ExtendLease(id, time));
+    all.put("expire-waiting", new LeaseCommand.ExpireWaiting());
+    Attempt accepted =
+        new Attempt(
+            3,
+            "n1",
+            4_711,
+            Duration.ZERO,
+            new Attempt.Result(time, time, 202, null, null, null, null));
+    Verdict leased = new Verdict.Leased(new LeaseTerms(Duration.ofHours(2), minute));
+    all.put(
+        "record-attempt-leased",
+        new OccurrenceCommand.RecordAttempt(entry, accepted, leased, false));
+  }
+}

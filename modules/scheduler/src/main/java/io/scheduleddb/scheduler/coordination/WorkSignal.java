@@ -1,0 +1,33 @@
+package io.scheduleddb.scheduler.coordination;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Tells this node's pollers when the log has made work available. Thread-safe.
+public final class WorkSignal {
+  private volatile Consumer<String> listener = _ -> {};
+  private volatile Instant latest = Instant.MIN;
+
+  /// Sets the listener, which receives the names of queues and must not block.
+  public void listen(Consumer<String> listener) {
+    this.listener = listener;
+  }
+
+  /// Passes on the signals among the effects of a committed transaction.
+  public void pass(List<Inbox.Message> effects) {
+    for (Inbox.Message effect : effects) {
+      if (effect instanceof Inbox.Message.WorkReady(String queue, Instant at)) {
+        latest = at;
+        listener.accept(queue);
+      }
+    }
+  }
+
+  /// Returns `now`, or the log time of the last signal if this node's clock is behind it. Otherwise
+  /// a poller could wake up, find that a rate limit hasn't opened yet, and never be woken again.
+  public Instant notBeforeSignal(Instant now) {
+    Instant signalled = latest;
+    return signalled.isAfter(now) ? signalled : now;
+  }
+}

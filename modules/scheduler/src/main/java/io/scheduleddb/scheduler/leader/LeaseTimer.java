@@ -1,0 +1,159 @@
+package io.scheduleddb.scheduler.leader;
+
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.DeliveryFence;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.LeaseRetryRules;
+import io.scheduleddb.scheduler.policy.RetryRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Expires leases, and the occurrences that have waited too long for a worker.
+///
+/// The deadlines are kept only in the store. This class remembers the earliest one, and reads the
+/// store again at that time.
+///
+/// No lease may expire because the cluster was unavailable. So a lease expires only after this
+/// leader has been able to take reports for a whole `heartbeat_timeout`. An overdue lease is
+/// extended until then instead, which also keeps it from hiding other leases from this timer.
+public final class LeaseTimer implements LeaderTask {
+  private static final int BATCH_SIZE = 256;
+
+  /// How soon to check again while the log hasn't applied the last commands.
+  private static final Duration APPLY_POLL = Duration.ofMillis(50);
+
+  /// The time to report after an outage, for a lease without a `heartbeat_timeout`.
+  private static final Duration DEFAULT_GRACE = Duration.ofMinutes(1);
+
+  /// A step that is this late shows that the process or its machine was suspended.
+  private static final Duration STALL = Duration.ofSeconds(3);
+
+  private final JobStore.Reader reader;
+  private final CommandSender commandSender;
+  private final DeliveryFence fence;
+  private final LeaseRetryRules retries;
+  private final Set<Overdue> sent = new HashSet<>();
+  private long term;
+  private Instant availableSince = Instant.MIN;
+  private Instant next = Instant.MIN;
+  private Instant lastStep = Instant.MIN;
+
+  private record Overdue(LeaseId lease, Instant expiresAt) {
+    Overdue(StoredLease lease) {
+      this(lease.id(), lease.timing().expiresAt());
+    }
+  }
+
+  public LeaseTimer(LeaderContext context, RetryRules retries) {
+    this.reader = context.reader();
+    this.commandSender = context.commandSender();
+    this.fence = context.fence();
+    this.retries = new LeaseRetryRules(retries);
+  }
+
+  @Override
+  public void lead(Inbox.Message.Leading epoch, Instant now) {
+    sent.clear();
+    term = epoch.term();
+    availableSince = now;
+    lastStep = now;
+    next = now;
+  }
+
+  @Override
+  public void receive(Inbox.Message.ForTasks message, Instant now) {
+    if (message instanceof Inbox.Message.LeaseDeadline(Instant at) && at.isBefore(next)) {
+      next = at;
+    }
+  }
+
+  @Override
+  public @Nullable Instant step(Instant now) {
+    Instant expected = next.isAfter(lastStep) ? next : lastStep;
+    if (!next.equals(Instant.MAX) && (!fence.isOpen(term) || now.isAfter(expected.plus(STALL)))) {
+      availableSince = now;
+    }
+    lastStep = now;
+    if (!now.isBefore(next)) {
+      Instant leases = expireLeases(now);
+      Instant waiting = expireWaiting(now);
+      next = leases.isBefore(waiting) ? leases : waiting;
+    }
+    return next.equals(Instant.MAX) ? null : next;
+  }
+
+  @Override
+  public boolean runsWhilePaused() {
+    return true;
+  }
+
+  private Instant expireLeases(Instant now) {
+    List<StoredLease> first = reader.leases().expiring(1);
+    Instant earliest = first.isEmpty() ? Instant.MAX : first.getFirst().timing().expiresAt();
+    if (earliest.isAfter(now)) {
+      sent.clear();
+      return earliest;
+    }
+    List<StoredLease> overdue =
+        reader.leases().expiring(BATCH_SIZE).stream()
+            .filter(lease -> !lease.timing().expiresAt().isAfter(now))
+            .toList();
+    sent.retainAll(overdue.stream().map(Overdue::new).collect(Collectors.toSet()));
+    for (StoredLease lease : overdue) {
+      Command command = sent.contains(new Overdue(lease)) ? null : command(lease, now);
+      if (command != null) {
+        sent.add(new Overdue(lease));
+        commandSender.send(command);
+      }
+    }
+    return now.plus(APPLY_POLL);
+  }
+
+  /// Returns the command for an overdue lease, or null if the lease has just ended.
+  private @Nullable Command command(StoredLease lease, Instant now) {
+    Duration grace =
+        Objects.requireNonNullElse(lease.timing().terms().heartbeatTimeout(), DEFAULT_GRACE);
+    Instant graceEnd = availableSince.plus(grace).truncatedTo(ChronoUnit.MILLIS);
+    // A lease that began under this leader, after it became available, has had its full time.
+    if (now.isBefore(graceEnd)
+        && lease.timing().leasedAt().isBefore(availableSince.truncatedTo(ChronoUnit.MILLIS))) {
+      return new LeaseCommand.ExtendLease(lease.id(), graceEnd);
+    }
+    Job job = reader.job(lease.job());
+    SlotEntry entry =
+        reader.entries(lease.job()).stream()
+            .filter(each -> each.due().equals(lease.due()))
+            .findFirst()
+            .orElse(null);
+    return job == null || entry == null
+        ? null
+        : new LeaseCommand.ExpireLease(
+            lease.id(), lease.timing().expiresAt(), term, retries.expired(job.spec(), entry, now));
+  }
+
+  private Instant expireWaiting(Instant now) {
+    List<QueueTicket> first = reader.leases().ticketDeadlines(1);
+    Instant earliest =
+        first.isEmpty() ? Instant.MAX : Objects.requireNonNull(first.getFirst().deadline());
+    if (earliest.isAfter(now)) {
+      return earliest;
+    }
+    // The command has no effect if the log's time is still before the deadline, so it is repeated.
+    commandSender.sendOnce(new LeaseCommand.ExpireWaiting());
+    return now.plus(APPLY_POLL);
+  }
+}

@@ -1,0 +1,153 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.policy.LeaseRetryRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Verifies reports, logs them in batches, and explains those that changed nothing.
+record LeaseReporter(
+    CommandClient commandClient, LeaseTokens tokens, LeaseRetryRules retries, InstantSource clock) {
+  /// The reports in one command. With their checkpoints and messages, they fit into a log entry.
+  private static final int MAX_PER_COMMAND = 250;
+
+  List<ReportResult> report(List<LeaseReport> reports) {
+    // The verdict on a failure is computed from this node's store, which must have the lease.
+    if (!tokens.hasKey()
+        || reports.stream().anyMatch(report -> report.action() instanceof LeaseReport.Fail)) {
+      commandClient.catchUp(Consistency.LINEARIZABLE);
+    }
+    List<ReportResult> results = new ArrayList<>(reports.size());
+    for (int from = 0; from < reports.size(); from += MAX_PER_COMMAND) {
+      results.addAll(
+          submit(reports.subList(from, Math.min(reports.size(), from + MAX_PER_COMMAND))));
+    }
+    return results;
+  }
+
+  private List<ReportResult> submit(List<LeaseReport> reports) {
+    ReportResult[] results = new ReportResult[reports.size()];
+    List<LeaseCommand.Report> valid = new ArrayList<>(reports.size());
+    for (int i = 0; i < results.length; i++) {
+      LeaseReport.Action action = reports.get(i).action();
+      LeaseId id = tokens.verify(reports.get(i).token());
+      if (id == null) {
+        results[i] = new ReportResult.UnknownToken();
+      } else if (action instanceof LeaseReport.Release && !id.isOfWorker()) {
+        results[i] =
+            new ReportResult.Rejected(
+                Problem.of(
+                    Problem.Kind.CONFLICT,
+                    "only a worker can release a lease; report a failure instead"));
+      } else {
+        valid.add(prepared(id, action));
+      }
+    }
+    List<ReportResult> applied =
+        valid.isEmpty()
+            ? List.of()
+            : commandClient.submit(new LeaseCommand.ReportLeases(valid)).results();
+    for (int i = 0, next = 0; i < results.length; i++) {
+      if (results[i] == null) {
+        ReportResult result = applied.get(next);
+        results[i] = result instanceof ReportResult.Ended ? explain(valid.get(next)) : result;
+        next++;
+      }
+    }
+    return List.of(results);
+  }
+
+  /// Adds the verdict to a failure, and brings the report into the form that the log stores.
+  private LeaseCommand.Report prepared(LeaseId id, LeaseReport.Action action) {
+    return switch (action) {
+      case LeaseReport.Heartbeat _, LeaseReport.Complete _ ->
+          new LeaseCommand.Report(id, action, null);
+      case LeaseReport.Release(var delay, var checkpoint) ->
+          new LeaseCommand.Report(
+              id, new LeaseReport.Release(delay.truncatedTo(ChronoUnit.MILLIS), checkpoint), null);
+      case LeaseReport.Fail(var error, var isFinal, var retryAfter, var result, var checkpoint) -> {
+        Duration after = retryAfter == null ? null : retryAfter.truncatedTo(ChronoUnit.MILLIS);
+        LeaseReport.Fail fail = new LeaseReport.Fail(error, isFinal, after, result, checkpoint);
+        Job job = commandClient.reader().job(id.job());
+        SlotEntry entry = entry(id);
+        Verdict verdict =
+            job != null && entry != null && entry.attempt() == id.attempt()
+                ? retries.failed(job.spec(), entry, fail, clock.instant())
+                : null;
+        yield new LeaseCommand.Report(id, fail, verdict);
+      }
+    };
+  }
+
+  /// Tells a repetition from a report that came too late.
+  private ReportResult explain(LeaseCommand.Report report) {
+    JobStore.Reader reader = commandClient.reader();
+    LeaseId id = report.lease();
+    if (reader.job(id.job()) == null) {
+      return new ReportResult.UnknownToken();
+    }
+    SlotEntry entry = entry(id);
+    Outcome outcome = entry == null ? reader.outcome(id.job(), id.due()) : null;
+    StoredLease latest = reader.leases().lease(id.job(), id.due());
+    List<Attempt> attempts = reader.attempts(id.job(), id.due());
+    Attempt last = attempts.isEmpty() ? null : attempts.getLast();
+    boolean superseded =
+        latest != null && !latest.id().equals(id) && latest.attempt() >= id.attempt();
+    Attempt own =
+        !superseded
+                && last != null
+                && last.number() == id.attempt()
+                && (!id.isOfWorker() || last.fence() == id.fence())
+            ? last
+            : null;
+    boolean repeated =
+        switch (report.action()) {
+          case LeaseReport.Heartbeat _ -> false;
+          case LeaseReport.Complete _ -> own != null && own.result().errorType() == null;
+          case LeaseReport.Fail _ ->
+              own != null && own.result().errorType() == ErrorType.WORK_FAILED;
+          case LeaseReport.Release _ ->
+              latest != null && !superseded && latest.phase() == Phase.RELEASED;
+        };
+    if (!repeated) {
+      return new ReportResult.Ended(outcome);
+    }
+    Instant next =
+        report.action() instanceof LeaseReport.Fail && entry != null ? nextAttemptAt(entry) : null;
+    return new ReportResult.Accepted(false, outcome, next);
+  }
+
+  private Instant nextAttemptAt(SlotEntry retry) {
+    return retry.state() instanceof Timed
+        ? retry.at()
+        : clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  private @Nullable SlotEntry entry(LeaseId id) {
+    return commandClient.reader().entries(id.job()).stream()
+        .filter(entry -> entry.due().equals(id.due()))
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,145 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.LeaseStatus;
+import io.scheduleddb.api.lease.QueueLeases;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.service.LeaseService;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.coordination.WorkSignal;
+import io.scheduleddb.scheduler.policy.LeaseRetryRules;
+import io.scheduleddb.scheduler.policy.RetryRules;
+import io.scheduleddb.scheduler.statemachine.WorkerTransitions;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Takes leases and reports through the log. Any node can serve them.
+public final class ReplicatedLeaseService implements LeaseService {
+  private final String node;
+  private final CommandClient commandClient;
+  private final JobStore.Reader reader;
+  private final LeaseTokens tokens;
+  private final WorkSignal signal;
+  private final LeaseReporter reporter;
+  private final InstantSource clock;
+
+  public ReplicatedLeaseService(
+      String node,
+      CommandClient commandClient,
+      LeaseTokens tokens,
+      WorkSignal signal,
+      RetryRules retries,
+      InstantSource clock) {
+    this.node = node;
+    this.commandClient = commandClient;
+    this.reader = commandClient.reader();
+    this.tokens = tokens;
+    this.signal = signal;
+    this.reporter = new LeaseReporter(commandClient, tokens, new LeaseRetryRules(retries), clock);
+    this.clock = clock;
+  }
+
+  @Override
+  public List<GrantedLease> lease(LeaseRequest request) {
+    if (!isWorthLogging(request)) {
+      // This node may lag behind one that has answered the same request. Catching up also fails on
+      // a node that has lost contact with the leader, so that its workers move to another node.
+      commandClient.catchUp(Consistency.LINEARIZABLE);
+      if (!isWorthLogging(request)) {
+        return List.of();
+      }
+    }
+    if (!tokens.hasKey()) {
+      commandClient.submit(LeaseTokens.newKey());
+      Invariant.check(tokens.hasKey(), "the key was applied", node);
+    }
+    return commandClient.submit(new LeaseCommand.TakeLeases(request, node)).leases().stream()
+        .flatMap(taken -> Stream.ofNullable(granted(taken.lease(), taken.job())))
+        .toList();
+  }
+
+  private boolean isWorthLogging(LeaseRequest request) {
+    return (!reader.leases().ready(request.queue(), request.handlers(), 1).isEmpty()
+            && allowsLease(request.queue()))
+        || !WorkerTransitions.repeated(request, reader.leases()).isEmpty();
+  }
+
+  private boolean allowsLease(String queue) {
+    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(queue));
+    LeaseLimits limits =
+        reader.leases().limits(queue, namespace == null ? Quota.NONE : namespace.quota());
+    return limits.allowed(signal.notBeforeSignal(clock.instant())) > 0;
+  }
+
+  /// Returns null if the job has since been deleted or given another handler. Its lease then
+  /// expires.
+  private @Nullable GrantedLease granted(StoredLease lease, @Nullable Job known) {
+    Job job = known == null ? reader.job(lease.job()) : known;
+    if (job == null
+        || !(job.spec().target() instanceof Target.Worker target)
+        || !target.handler().equals(lease.holder().handler())) {
+      return null;
+    }
+    return new GrantedLease(
+        tokens.of(lease.id()),
+        job.id(),
+        target.handler(),
+        lease.due(),
+        lease.attempt(),
+        lease.fence(),
+        target.payload(),
+        lease.progress().checkpoint(),
+        lease.timing().expiresAt(),
+        lease.timing().terms(),
+        null,
+        null);
+  }
+
+  @Override
+  public void onWork(Consumer<String> listener) {
+    signal.listen(listener);
+  }
+
+  @Override
+  public List<ReportResult> report(List<LeaseReport> reports) {
+    return reporter.report(reports);
+  }
+
+  @Override
+  public ResultPage<LeaseStatus, LeaseStatus.Position> leases(
+      LeaseStatus.Filter filter,
+      LeaseStatus.@Nullable Position after,
+      int limit,
+      Consistency consistency) {
+    commandClient.catchUp(consistency);
+    return new LeaseLister(reader).page(filter, after, limit);
+  }
+
+  @Override
+  public QueueLeases leasesOf(String queue) {
+    QueueTicket first = reader.leases().firstReady(queue);
+    Instant readySince = first != null && allowsLease(queue) ? first.asked() : null;
+    long leased = reader.leases().count(queue);
+    return new QueueLeases(
+        leased, leased == 0 ? List.of() : new LeaseLister(reader).holders(queue), readySince);
+  }
+}

@@ -1,0 +1,176 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.Reply;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the reports of workers and callback receivers.
+final class LeaseReportTransitions {
+  private static final ReportResult UNCHANGED = new ReportResult.Ended(null);
+  private static final ReportResult COMPLETED =
+      new ReportResult.Accepted(true, Outcome.COMPLETED, null);
+  private static final Verdict SUCCESS = new Verdict.Final(Outcome.COMPLETED);
+
+  private LeaseReportTransitions() {}
+
+  static Reply report(LeaseCommand.ReportLeases command, ApplyContext context) {
+    List<ReportResult> results = new ArrayList<>(command.reports().size());
+    command.reports().forEach(report -> results.add(apply(report, context)));
+    return new Reply.LeasesReported(results);
+  }
+
+  private static ReportResult apply(LeaseCommand.Report report, ApplyContext context) {
+    StoredLease lease = LeaseTransitions.open(report.lease(), context);
+    return lease == null ? applyWithoutLease(report, context) : apply(report, lease, context);
+  }
+
+  private static ReportResult apply(
+      LeaseCommand.Report report, StoredLease lease, ApplyContext context) {
+    return switch (report.action()) {
+      case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) -> {
+        StoredLease.Timing timing = lease.timing().beating(context.now());
+        context
+            .writer()
+            .leases()
+            .put(lease.with(timing, lease.progress().updated(fraction, message, checkpoint)));
+        yield new ReportResult.Extended(timing.expiresAt(), lease.phase().stop());
+      }
+      case LeaseReport.Complete(var result) -> {
+        Attempt attempt = LeaseTransitions.attempt(lease, result, null, null, null, context);
+        LeaseTransitions.end(lease, Phase.FAILED, attempt, SUCCESS, false, context);
+        yield COMPLETED;
+      }
+      case LeaseReport.Fail fail ->
+          report.retry() == null
+              ? UNCHANGED
+              : fail(lease.saving(fail.checkpoint()), fail, report.retry(), context);
+      case LeaseReport.Release(var delay, var checkpoint) ->
+          release(lease.saving(checkpoint), delay, context);
+    };
+  }
+
+  private static ReportResult fail(
+      StoredLease lease, LeaseReport.Fail fail, Verdict verdict, ApplyContext context) {
+    Attempt attempt =
+        LeaseTransitions.attempt(
+            lease, fail.result(), ErrorType.WORK_FAILED, fail.error(), fail.retryAfter(), context);
+    LeaseTransitions.end(lease, Phase.FAILED, attempt, verdict, false, context);
+    SlotEntry retry = context.writer().entry(lease.job(), lease.due());
+    return retry == null
+        ? new ReportResult.Accepted(true, context.writer().outcome(lease.job(), lease.due()), null)
+        : new ReportResult.Accepted(true, null, retry.at());
+  }
+
+  /// Returns an occurrence to its queue with the same attempt number. Its ticket keeps its position
+  /// and its key, and tells the dispatcher that the misfire and overlap policies have been applied.
+  private static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
+    Job job = Objects.requireNonNull(context.writer().job(lease.job()));
+    SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
+    if (lease.phase().stop() != null) {
+      context.occurrences().remove(entry);
+      OccurrenceTransitions.end(
+          job, entry, Outcome.CANCELLED, LeaseTransitions.stopReason(lease, job), context);
+      return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
+    }
+    QueueTicket ticket = Objects.requireNonNull(context.ticket(entry));
+    context.writer().queues().put(ticket.at(Stage.RETRY));
+    context.free(ticket.placement());
+    context.writer().leases().put(lease.in(Phase.RELEASED));
+    if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
+      context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
+    }
+    Job current = Objects.requireNonNull(context.writer().job(lease.job()));
+    context.occurrences().move(current, entry, new Timed(context.now().plus(delay).plusMillis(1)));
+    return new ReportResult.Accepted(true, null, null);
+  }
+
+  /// Handles the two reports that count without an open lease: one that overtakes the record of its
+  /// call, and a completion that arrives after its attempt was given up.
+  private static ReportResult applyWithoutLease(LeaseCommand.Report report, ApplyContext context) {
+    LeaseId id = report.lease();
+    Job job = context.writer().job(id.job());
+    SlotEntry entry = job == null ? null : context.entry(job, id.due());
+    if (job == null || entry == null || entry.state() == LEASED) {
+      return UNCHANGED;
+    }
+    if (!id.isOfWorker() && entry.attempt() == id.attempt() && entry.state() instanceof Timed) {
+      // Ending an occurrence that its job hasn't advanced past would leave the job without a next
+      // one.
+      boolean awaitsAdvance =
+          job.spec().schedule().recurring()
+              && id.due().equals(job.nextDue())
+              && job.status() != JobStatus.PAUSED;
+      return awaitsAdvance
+          ? new ReportResult.Rejected(
+              Problem.of(
+                  Problem.Kind.UNAVAILABLE, "the call isn't recorded yet; send the report again"))
+          : apply(report, LeaseTransitions.openEarly(job, entry, context), context);
+    }
+    return report.action() instanceof LeaseReport.Complete(var result)
+        ? completeLate(job, entry, id, result, context)
+        : UNCHANGED;
+  }
+
+  /// Accepts a completion after the lease has expired or the call has timed out, unless the next
+  /// attempt may have begun. The success replaces the failure in the history.
+  private static ReportResult completeLate(
+      Job job, SlotEntry retry, LeaseId id, @Nullable String result, ApplyContext context) {
+    StoredLease latest = context.writer().leases().lease(id.job(), id.due());
+    StoredLease own = latest != null && latest.id().equals(id) ? latest : null;
+    boolean givenUp = own == null ? !id.isOfWorker() : own.phase() == Phase.EXPIRED;
+    boolean mayBeCalled =
+        job.spec().target() instanceof Target.Http && !retry.at().isAfter(context.now());
+    if (!givenUp || retry.isFirst() || retry.attempt() != id.attempt() + 1 || mayBeCalled) {
+      return UNCHANGED;
+    }
+    Attempt attempt =
+        own == null
+            ? lateAttempt(id, result, context)
+            : LeaseTransitions.attempt(own, result, null, null, null, context);
+    context.occurrences().remove(retry);
+    OccurrenceTransitions.conclude(
+        job, new OccurrenceCommand.RecordAttempt(retry, attempt, SUCCESS, false), context);
+    return COMPLETED;
+  }
+
+  /// Returns the recorded call of an attempt that never became a lease, as a success that ends now.
+  private static Attempt lateAttempt(LeaseId id, @Nullable String result, ApplyContext context) {
+    Attempt call =
+        context.writer().attempts(id.job(), id.due()).stream()
+            .filter(each -> each.number() == id.attempt())
+            .findFirst()
+            .orElse(null);
+    Instant started = call == null ? context.now() : call.result().startedAt();
+    Attempt.Result success =
+        new Attempt.Result(started, context.now(), 0, result, null, null, null);
+    return call == null
+        ? new Attempt(id.attempt(), "", context.position().index(), Duration.ZERO, success)
+        : new Attempt(
+            id.attempt(), call.node(), call.fence(), call.lateness(), success, call.waited());
+  }
+}

@@ -1,0 +1,220 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.MisfireRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Leases queued occurrences to workers.
+///
+/// A worker's occurrence is queued like any other, but is never admitted: its ticket stays `READY`
+/// until a worker asks. The limits of the queue and its namespace apply at that moment.
+public final class WorkerTransitions {
+  /// One response holds payloads and checkpoints of at most this many characters, or a single
+  /// lease.
+  private static final int MAX_RESPONSE_CHARACTERS = 1 << 20;
+
+  private WorkerTransitions() {}
+
+  /// Returns the open leases that an earlier request with the same ID has taken.
+  public static List<StoredLease> repeated(LeaseRequest request, LeaseStore.View leases) {
+    return request.requestId() == null
+        ? List.of()
+        : leases.requested(request.queue(), request.requestId()).stream()
+            .filter(lease -> Objects.equals(lease.holder().worker(), request.worker()))
+            .toList();
+  }
+
+  /// Takes leases.
+  ///
+  /// @param answers whether this node answers the worker, and therefore needs the jobs
+  static Reply take(LeaseCommand.TakeLeases command, boolean answers, ApplyContext context) {
+    LeaseRequest request = command.request();
+    LeaseStore.Writer leases = context.writer().leases();
+    List<Reply.LeasesTaken.Taken> taken = new ArrayList<>();
+    repeated(request, leases).forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null)));
+    if (!taken.isEmpty()) {
+      return new Reply.LeasesTaken(taken);
+    }
+    LeaseLimits limits = leases.limits(request.queue(), quota(request.queue(), context));
+    int allowed = Math.min(request.max(), limits.allowed(context.now()));
+    long characters = 0;
+    for (QueueTicket ticket :
+        allowed == 0
+            ? List.<QueueTicket>of()
+            : leases.ready(request.queue(), request.handlers(), allowed)) {
+      Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
+      if (characters > 0 && characters + job.spec().length() > MAX_RESPONSE_CHARACTERS) {
+        break;
+      }
+      StoredLease lease = lease(job, ticket, command, context);
+      if (lease != null) {
+        characters +=
+            job.spec().length() + Objects.toString(lease.progress().checkpoint(), "").length();
+        taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null));
+      }
+    }
+    charge(request.queue(), limits, taken.size(), context);
+    context.offer(request.queue());
+    return new Reply.LeasesTaken(taken);
+  }
+
+  /// Leases an occurrence. Returns null if it can no longer be leased.
+  private static @Nullable StoredLease lease(
+      Job job, QueueTicket ticket, LeaseCommand.TakeLeases command, ApplyContext context) {
+    SlotEntry entry = context.entry(job, ticket.due());
+    // Missing an earlier occurrence of this batch may have ended or moved this one.
+    if (entry == null
+        || entry.state() != QUEUED
+        || QueuePromoter.missIfTooOld(job, entry, ticket, context)) {
+      return null;
+    }
+    Target.Worker target = (Target.Worker) job.spec().target();
+    LeaseRequest request = command.request();
+    StoredLease.Holder holder =
+        new StoredLease.Holder(
+            command.node(),
+            request.queue(),
+            target.handler(),
+            request.worker(),
+            request.requestId(),
+            false);
+    StoredLease.Timing timing =
+        StoredLease.Timing.starting(
+            context.now(), target.lease(), Duration.ZERO, ticket.waited(context.now()));
+    StoredLease lease =
+        LeaseTransitions.create(job, entry, context.position().index(), holder, timing, context);
+    context.occurrences().handOver(job, entry);
+    LeaseTransitions.begin(job, lease, ticket, context);
+    return lease;
+  }
+
+  private static void charge(String queue, LeaseLimits limits, int count, ApplyContext context) {
+    if (count > 0 && limits.queueRate() != null) {
+      context.writer().queues().nextStart(queue, limits.queueRate().after(count, context.now()));
+    }
+    if (count > 0 && limits.namespaceRate() != null) {
+      context
+          .writer()
+          .leases()
+          .nextStart(NamespaceName.of(queue), limits.namespaceRate().after(count, context.now()));
+    }
+  }
+
+  /// Returns what the ticket of a queued occurrence needs for a worker, or null if its job has
+  /// none.
+  static QueueTicket.@Nullable Work work(Job job, SlotEntry entry, ApplyContext context) {
+    if (!(job.spec().target() instanceof Target.Worker worker)) {
+      return null;
+    }
+    Duration maxAge = job.spec().policies().misfireMaxAge();
+    if (maxAge == null
+        || !entry.isFirst()
+        || entry.cause().origin() != SlotEntry.Origin.SCHEDULED) {
+      return new QueueTicket.Work(worker.handler(), null);
+    }
+    Duration allowed = maxAge.compareTo(MisfireRules.GRACE) < 0 ? MisfireRules.GRACE : maxAge;
+    Instant deadline = job.spec().startOf(entry.due()).plus(allowed).plusMillis(1);
+    context.events().expiresAt(deadline);
+    return new QueueTicket.Work(worker.handler(), deadline);
+  }
+
+  /// Updates the queued occurrences of a replaced job, which may have gained, lost or changed its
+  /// handler.
+  static void retarget(Job before, Job after, ApplyContext context) {
+    if (!(before.spec().target() instanceof Target.Worker)
+        && !(after.spec().target() instanceof Target.Worker)) {
+      return;
+    }
+    for (SlotEntry entry : context.entries(after)) {
+      QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
+      if (ticket != null) {
+        QueueTicket changed = ticket.with(work(after, entry, context));
+        context.writer().queues().put(ticket.stage() == Stage.KEY ? changed : changed.holdingKey());
+        context.free(ticket.placement());
+      }
+    }
+  }
+
+  static Reply expireWaiting(ApplyContext context) {
+    for (QueueTicket ticket :
+        context.writer().leases().ticketDeadlines(QueuePromoter.MAX_RELEASED)) {
+      QueueTicket.Work work = Objects.requireNonNull(ticket.work());
+      if (Objects.requireNonNull(work.deadline()).isAfter(context.now())) {
+        break;
+      }
+      Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
+      SlotEntry entry = context.entry(job, ticket.due());
+      if (entry != null
+          && !(entry.state() == QUEUED
+              && QueuePromoter.missIfTooOld(job, entry, ticket, context))) {
+        context.writer().queues().put(ticket.with(new QueueTicket.Work(work.handler(), null)));
+      }
+    }
+    return new Reply.Done();
+  }
+
+  /// Called after each log entry. Wakes the pollers of the queues in which it may have made a lease
+  /// possible. If only a rate limit or a hold is in the way, the leader sends `Proceed` when that
+  /// ends, which brings the queue here again on every node.
+  static void announce(Set<String> offered, ApplyContext context) {
+    LeaseStore.Writer leases = context.writer().leases();
+    Set<String> queues = new TreeSet<>(offered);
+    for (NamespaceName namespace : offered.stream().map(NamespaceName::of).distinct().toList()) {
+      if (quota(namespace, context).limitsCalls()) {
+        queues.addAll(leases.readyQueues(namespace));
+      }
+    }
+    for (String queue : queues) {
+      if (leases.firstReady(queue) != null) {
+        LeaseLimits limits = leases.limits(queue, quota(queue, context));
+        Instant at = limits.opensAt();
+        if (limits.allowed(context.now()) > 0) {
+          context.effects().add(new Inbox.Message.WorkReady(queue, context.now()));
+        } else if (at != null) {
+          context.effects().add(new Inbox.Message.Waiting(queue, at));
+        }
+      }
+    }
+  }
+
+  /// Called when the quota of a namespace is changed or removed.
+  static void quotaChanged(
+      NamespaceName namespace, Quota before, Quota after, ApplyContext context) {
+    if (!Objects.equals(before.callRate(), after.callRate())) {
+      context.writer().leases().nextStart(namespace, 0);
+    }
+    context.writer().leases().readyQueues(namespace).forEach(context::offer);
+  }
+
+  private static Quota quota(String queue, ApplyContext context) {
+    return quota(NamespaceName.of(queue), context);
+  }
+
+  private static Quota quota(NamespaceName name, ApplyContext context) {
+    Namespace namespace = context.writer().namespaces().namespace(name);
+    return namespace == null ? Quota.NONE : namespace.quota();
+  }
+}

@@ -1,0 +1,76 @@
+package io.scheduleddb.testkit.store;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.LeaseStatus;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.store.LeaseStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the committed leases.
+record MemoryLeaseReader(MemoryJobStore store) implements LeaseStore.Reader {
+  private <T extends @Nullable Object> T read(Function<MemoryLeases, T> query) {
+    return store.committed(tables -> query.apply(new MemoryLeases(tables, null)));
+  }
+
+  @Override
+  public @Nullable StoredLease lease(long job, Instant due) {
+    return this.<@Nullable StoredLease>read(table -> table.lease(job, due));
+  }
+
+  @Override
+  public List<StoredLease> requested(String queue, String requestId) {
+    return read(table -> table.requested(queue, requestId));
+  }
+
+  @Override
+  public List<QueueTicket> ready(String queue, List<String> handlers, int limit) {
+    return read(table -> table.ready(queue, handlers, limit));
+  }
+
+  @Override
+  public @Nullable QueueTicket firstReady(String queue) {
+    return this.<@Nullable QueueTicket>read(table -> table.firstReady(queue));
+  }
+
+  @Override
+  public LeaseLimits limits(String queue, Quota quota) {
+    return read(table -> table.limits(queue, quota));
+  }
+
+  @Override
+  public List<QueueTicket> ticketDeadlines(int limit) {
+    return read(table -> table.ticketDeadlines(limit));
+  }
+
+  @Override
+  public @Nullable String tokenKey() {
+    return this.<@Nullable String>read(table -> table.tokenKey());
+  }
+
+  @Override
+  public List<StoredLease> expiring(int limit) {
+    return read(table -> table.expiring(limit));
+  }
+
+  @Override
+  public List<StoredLease> open(
+      @Nullable NamespaceName namespace, LeaseStatus.Position after, long lastJob, int limit) {
+    return read(table -> table.open(namespace, after, lastJob, limit));
+  }
+
+  @Override
+  public List<StoredLease> open(String queue, int limit) {
+    return read(table -> table.open(queue, limit));
+  }
+
+  @Override
+  public long count(String queue) {
+    return read(table -> table.count(queue));
+  }
+}
