@@ -35,6 +35,9 @@ spec:
           - path: /queues
             pathType: Prefix
             backend: *api
+          - path: /leases
+            pathType: Prefix
+            backend: *api
           - path: /namespaces
             pathType: Prefix
             backend: *api

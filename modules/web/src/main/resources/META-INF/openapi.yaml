@@ -40,6 +40,7 @@ security: [{}, {apiKey: []}]
 tags:
   - name: jobs
   - name: queues
+  - name: leases
   - name: notifications
   - name: executions
   - name: calendars
@@ -1325,6 +1326,199 @@ paths:
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /queues/{name}/leases:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      tags: [leases]
+      operationId: pollLeases
+      summary: Lease executions of worker jobs
+      description: |
+        Responds as soon as at least one execution can be leased, or with an empty list after `wait`. Needs the scope
+        `work`. A key that is restricted must cover all jobs of the queue.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PollRequest'}
+      responses:
+        '200':
+          description: The new leases
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GrantedLeases'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases:
+    get:
+      tags: [leases]
+      operationId: listLeases
+      summary: List open leases
+      description: |
+        Lists the leases of workers and callbacks with their progress, but without tokens and checkpoints.
+      parameters:
+        - name: queue
+          in: query
+          description: Only leases of jobs in this queue
+          schema: {$ref: '#/components/schemas/JobId'}
+        - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: One page of results
+          headers:
+            Link: {$ref: '#/components/headers/Link'}
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeasePage'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/batch:
+    post:
+      tags: [leases]
+      operationId: reportLeases
+      summary: Send several reports at once
+      description: |
+        The reports are applied in order, and each has its own result. Needs no API key.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LeaseReports'}
+      responses:
+        '200':
+          description: A result for each report
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaseReportResults'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/{token}/heartbeat:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: heartbeatLease
+      summary: Extend a lease
+      description: |
+        Extends the lease by `heartbeat_timeout`, up to its `work_timeout`. Omitted values stay as they are.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HeartbeatRequest'}
+      responses:
+        '200':
+          description: The report was accepted
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaseExtension'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/{token}/complete:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: completeLease
+      summary: Report success
+      description: |
+        Completes the execution. This is accepted even after the lease has expired, until another lease begins.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CompleteRequest'}
+      responses:
+        '200':
+          description: The report was accepted
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaseReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/{token}/fail:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: failLease
+      summary: Report a failure
+      description: |
+        Fails the attempt with the error type `work_failed`. The retry policy decides whether another attempt follows.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FailRequest'}
+      responses:
+        '200':
+          description: The report was accepted
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaseReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/{token}/release:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: releaseLease
+      summary: Return an execution to its queue
+      description: |
+        Ends the lease of a worker without using up an attempt.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReleaseRequest'}
+      responses:
+        '200':
+          description: The report was accepted
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaseReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /notifications/test:
     post:
       tags: [notifications]
@@ -2031,7 +2225,7 @@ paths:
         - name: topic
           in: path
           required: true
-          schema: {type: string, enum: [propose, read, pulse, places, reach, calls, verify, keys]}
+          schema: {type: string, enum: [propose, read, pulse, places, reach, calls, verify, keys, workers]}
       requestBody:
         required: true
         content:
@@ -2247,6 +2441,12 @@ components:
       in: query
       description: Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case
       schema: {type: string, maxLength: 500}
+    leaseToken:
+      name: token
+      in: path
+      required: true
+      description: The lease's token, which replaces the API key
+      schema: {type: string}
     ofJob:
       name: job
       in: query
@@ -3324,6 +3524,169 @@ components:
           description: |
             No call starts before this time, because a receiver sent `Retry-After`. Resuming the queue clears it
         in_flight: {type: integer, format: int64, description: 'The number of attempts that the queue has admitted. Omitted for a queue without limits, whose calls aren''t counted'}
+        leased: {type: integer, format: int64, description: 'The number of open leases. Omitted if there is none'}
+        workers:
+          type: array
+          description: Up to 100 workers that hold a lease or have polled any node in the last minute. Omitted if there is none
+          items: {$ref: '#/components/schemas/QueueWorker'}
+    PollRequest:
+      type: object
+      additionalProperties: false
+      required: [handlers]
+      properties:
+        handlers: {type: array, minItems: 1, maxItems: 100, items: {type: string}, description: The handlers that the worker can run}
+        worker: {type: string, maxLength: 128, description: 'The name under which the worker is shown'}
+        max: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The most leases to return. The default is 1'}
+        wait: {type: string, description: 'How long to wait for work, at most 50 s. The default is 20 s'}
+        request_id: {type: string, minLength: 1, maxLength: 128, description: 'A repeated request with this ID gets the same leases while they are open, and ends the original if it is still waiting on the same node'}
+      example: {worker: host-1, handlers: [resize], max: 10, wait: 20s, request_id: r-123}
+    GrantedLeases:
+      type: object
+      additionalProperties: true
+      required: [leases]
+      properties:
+        leases: {type: array, items: {$ref: '#/components/schemas/GrantedLease'}}
+    GrantedLease:
+      type: object
+      additionalProperties: true
+      required: [token, job_id, webhook_id, scheduled_at, attempt, handler, fence, expires_at, work_timeout]
+      properties:
+        token: {type: string, description: 'The only credential for reports on this lease'}
+        job_id: {type: string}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        webhook_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        scheduled_at: {type: string, format: date-time}
+        attempt: {type: integer, format: int32}
+        fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
+        handler: {type: string}
+        data: {description: 'The job''s payload, or null'}
+        checkpoint: {description: 'The last checkpoint of an earlier attempt, or null'}
+        expires_at: {type: string, format: date-time}
+        heartbeat_timeout: {type: string, description: 'Send a heartbeat after a third of this duration'}
+        work_timeout: {type: string}
+        after: {type: array, items: {}, description: 'The outcomes and results of the predecessors of a dependent job, as in `Envelope`'}
+        traceparent: {type: string, description: 'The W3C trace context of the attempt, if it is traced'}
+    LeasePage:
+      type: object
+      additionalProperties: true
+      required: [leases]
+      properties:
+        leases: {type: array, items: {$ref: '#/components/schemas/Lease'}}
+        next_cursor: {type: string}
+    Lease:
+      type: object
+      additionalProperties: true
+      required: [job_id, webhook_id, scheduled_at, attempt, fence, leased_at, expires_at]
+      properties:
+        job_id: {type: string}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        webhook_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        scheduled_at: {type: string, format: date-time}
+        attempt: {type: integer, format: int32}
+        fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
+        queue: {type: string}
+        handler: {type: string, description: 'Omitted for a callback'}
+        worker: {type: string}
+        leased_at: {type: string, format: date-time}
+        heartbeat_at: {type: string, format: date-time}
+        expires_at: {type: string, format: date-time}
+        progress: {type: number, format: double}
+        message: {type: string}
+        stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
+    HeartbeatRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
+        message: {type: string, maxLength: 1024, description: 'Describes the progress'}
+        checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
+      example: {progress: 0.4, message: 400 of 1000 rows, checkpoint: {row: 400}}
+    CompleteRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
+    FailRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
+        final: {type: boolean, description: 'Whether to skip the remaining attempts'}
+        retry_after: {type: string, description: 'A duration of at most 30 days, with the effect of a `Retry-After` header'}
+        result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
+        checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
+    ReleaseRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        delay: {type: string, description: 'How long to wait before the execution is leased again, at most 30 days. The default is 0'}
+        checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
+    LeaseExtension:
+      type: object
+      additionalProperties: true
+      required: [expires_at]
+      properties:
+        expires_at: {type: string, format: date-time}
+        stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
+    LeaseReceipt:
+      type: object
+      additionalProperties: true
+      required: [applied]
+      properties:
+        applied: {type: boolean, description: 'False if the report repeats an earlier one and changed nothing'}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        next_attempt_at: {type: string, format: date-time, description: 'When a failed execution is retried'}
+        result_truncated: {type: boolean, description: 'True if only the start of `result` was kept'}
+    LeaseReports:
+      type: object
+      additionalProperties: false
+      required: [reports]
+      properties:
+        reports: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/LeaseReport'}}
+    LeaseReport:
+      type: object
+      additionalProperties: false
+      required: [token, action]
+      properties:
+        token: {type: string}
+        action: {type: string, enum: [heartbeat, complete, fail, release], description: 'Each action accepts the fields of its own route'}
+        progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
+        message: {type: string, maxLength: 1024, description: 'Describes the progress'}
+        checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
+        result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
+        error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
+        final: {type: boolean, description: 'Whether to skip the remaining attempts'}
+        retry_after: {type: string, description: 'A duration of at most 30 days, with the effect of a `Retry-After` header'}
+        delay: {type: string, description: 'How long to wait before the execution is leased again, at most 30 days. The default is 0'}
+    LeaseReportResults:
+      type: object
+      additionalProperties: true
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/LeaseReportResult'}}
+    LeaseReportResult:
+      type: object
+      additionalProperties: true
+      required: [index, status]
+      properties:
+        index: {type: integer, format: int32}
+        status: {type: integer, format: int32, description: 'The HTTP status that the report would have had on its own'}
+        expires_at: {type: string, format: date-time}
+        stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
+        applied: {type: boolean, description: 'False if the report repeats an earlier one and changed nothing'}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        next_attempt_at: {type: string, format: date-time, description: 'When a failed execution is retried'}
+        result_truncated: {type: boolean, description: 'True if only the start of `result` was kept'}
+        problem: {$ref: '#/components/schemas/Problem'}
+    QueueWorker:
+      type: object
+      additionalProperties: true
+      required: [handlers, leased, last_seen]
+      properties:
+        worker: {type: string, description: 'Omitted for the workers that give no name'}
+        handlers: {type: array, items: {type: string}}
+        leased: {type: integer, format: int64}
+        last_seen: {type: string, format: date-time, description: 'The time of its latest poll, lease or heartbeat'}
     SecretRequest:
       type: object
       additionalProperties: false
@@ -3843,7 +4206,7 @@ components:
         retry_after_ms: {type: integer, format: int64, description: The delay that the receiver requested with `Retry-After`}
         response_time_ms: {type: integer, format: int64}
         response_excerpt: {type: string}
-        error_type: {type: string, x-extensible-enum: [timeout, connection_error, dns_error, tls_error, http_error, blocked, cancelled, unknown, lease_expired, work_failed], description: '`timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled` or `unknown`'}
+        error_type: {type: string, x-extensible-enum: [timeout, connection_error, dns_error, tls_error, http_error, blocked, cancelled, unknown, lease_expired, work_failed], description: '`timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled`, `unknown`, `lease_expired` or `work_failed`'}
         error_message: {type: string}
     Probe:
       type: object
@@ -4021,6 +4384,7 @@ components:
         status: {type: integer, format: int32}
         detail: {type: string}
         instance: {type: string}
+        outcome: {type: string, description: 'For `/problems/lease-ended`, the outcome of the execution if it has one'}
         errors:
           type: array
           items: {$ref: '#/components/schemas/ProblemError'}

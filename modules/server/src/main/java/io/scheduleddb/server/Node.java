@@ -297,6 +297,7 @@ final class Node implements AutoCloseable {
     loop.start();
     clusterService.run(replicator, replicator.membership(), hint, this::logRemoval);
     member = new ClusterMember(replicator, courier, scheduler, loop, secretKeys);
+    web.connect(link);
     web.serve(
         new NodeServices(
             scheduler.services(),

@@ -21,6 +21,8 @@ import io.scheduleddb.web.endpoint.JobReplaceEndpoints;
 import io.scheduleddb.web.endpoint.JobSchemaEndpoint;
 import io.scheduleddb.web.endpoint.JobWriteEndpoints;
 import io.scheduleddb.web.endpoint.KeyEndpoints;
+import io.scheduleddb.web.endpoint.LeaseEndpoints;
+import io.scheduleddb.web.endpoint.LeaseReportEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
 import io.scheduleddb.web.endpoint.NamespaceEndpoints;
 import io.scheduleddb.web.endpoint.NoticeEndpoints;
@@ -36,6 +38,8 @@ import io.scheduleddb.web.endpoint.TestCallEndpoints;
 import io.scheduleddb.web.endpoint.ZoneEndpoints;
 import io.scheduleddb.web.http.Endpoint;
 import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.lease.WorkerDirectory;
+import io.scheduleddb.web.resource.ReportForm;
 import java.util.List;
 import java.util.Set;
 
@@ -47,7 +51,9 @@ final class Endpoints {
       HealthEndpoints probes,
       MetricsEndpoint metrics,
       SigningKeyEndpoints signingKeys,
-      SessionEndpoints sessions) {
+      SessionEndpoints sessions,
+      LeaseEndpoints leases,
+      WorkerDirectory workers) {
     Set<String> consistency = Set.of(QueryParameters.CONSISTENCY);
     Set<String> paged = Set.of("cursor", "limit", QueryParameters.CONSISTENCY);
     return List.of(
@@ -115,12 +121,21 @@ final class Endpoints {
             CalendarEndpoints::days),
         Endpoint.delete("/calendars/{name}", CalendarEndpoints::delete),
         Endpoint.get("/calendars", paged, CalendarEndpoints::list),
-        Endpoint.get("/queues", paged, QueueEndpoints::list),
-        Endpoint.get("/queues/{name}", consistency, QueueEndpoints::queue),
+        Endpoint.get("/queues", paged, exchange -> QueueEndpoints.list(exchange, workers)),
+        Endpoint.get(
+            "/queues/{name}", consistency, exchange -> QueueEndpoints.queue(exchange, workers)),
         Endpoint.put("/queues/{name}", Set.of("dry_run"), QueueEndpoints::put),
         Endpoint.delete("/queues/{name}", QueueEndpoints::delete),
         Endpoint.post("/queues/{name}/pause", Set.of(), QueueEndpoints::pause),
         Endpoint.post("/queues/{name}/resume", Set.of(), QueueEndpoints::resume),
+        Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll).needing(Permission.WORK),
+        Endpoint.get("/leases", LeaseEndpoints.QUERY, LeaseEndpoints::list),
+        Endpoint.post("/leases/batch", Set.of(), LeaseReportEndpoints::batch)
+            .needing(Permission.NONE),
+        LeaseReportEndpoints.single(ReportForm.Kind.HEARTBEAT),
+        LeaseReportEndpoints.single(ReportForm.Kind.COMPLETE),
+        LeaseReportEndpoints.single(ReportForm.Kind.FAIL),
+        LeaseReportEndpoints.single(ReportForm.Kind.RELEASE),
         Endpoint.post("/notifications/test", Set.of(), NoticeEndpoints::test),
         Endpoint.get(
                 "/slots",
@@ -179,7 +194,10 @@ final class Endpoints {
         Endpoint.cluster("DELETE", "/cluster/nodes/{id}", ClusterEndpoints::remove),
         Endpoint.cluster("POST", "/cluster/leader", ClusterEndpoints::lead),
         Endpoint.cluster("POST", "/cluster/check", ClusterEndpoints::check),
-        Endpoint.cluster("POST", "/cluster/link/{topic}", ClusterEndpoints::link)
+        Endpoint.cluster(
+                "POST",
+                "/cluster/link/{topic}",
+                exchange -> ClusterEndpoints.link(exchange, workers))
             .needing(Permission.NODE),
         Endpoint.cluster("GET", "/cluster/snapshot", ClusterEndpoints::snapshot)
             .needing(Permission.NODE),

@@ -4,6 +4,7 @@ import io.helidon.metrics.api.MeterRegistry;
 import io.helidon.webserver.WebServer;
 import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.cluster.ClusterService;
+import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.TestClock;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -16,6 +17,7 @@ import io.scheduleddb.web.body.BodyLimits;
 import io.scheduleddb.web.connection.ConnectionDrain;
 import io.scheduleddb.web.connection.StallWatch;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
+import io.scheduleddb.web.endpoint.LeaseEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
@@ -30,6 +32,9 @@ import io.scheduleddb.web.http.RequestSlots;
 import io.scheduleddb.web.http.RequestTraces;
 import io.scheduleddb.web.http.RequestWork;
 import io.scheduleddb.web.http.Routes;
+import io.scheduleddb.web.lease.RecentWorkers;
+import io.scheduleddb.web.lease.WaitingWorkers;
+import io.scheduleddb.web.lease.WorkerDirectory;
 import io.scheduleddb.web.observe.CertificateMeters;
 import io.scheduleddb.web.observe.Gauges;
 import io.scheduleddb.web.observe.MeterFactory;
@@ -62,6 +67,9 @@ public final class RestServer implements AutoCloseable {
   private final Telemetry telemetry;
   private final StallWatch stalls;
   private final RequestSlots slots;
+  private final WaitingWorkers waitingWorkers = new WaitingWorkers();
+  private final RecentWorkers recentWorkers = new RecentWorkers();
+  private final WorkerDirectory workers = new WorkerDirectory(recentWorkers);
   private final ConnectionDrain drain = new ConnectionDrain(System::nanoTime);
   private final WebServer server;
 
@@ -82,7 +90,7 @@ public final class RestServer implements AutoCloseable {
       CertificateMeters.register(meterFactory, name, current);
     }
     checks = new NodeChecks(lifecycle, options.limits().readyLag());
-    Gauges gauges = new Gauges(meterFactory, lifecycle, checks, options.version());
+    Gauges gauges = new Gauges(meterFactory, lifecycle, checks, recentWorkers, options.version());
     AccessControl control = control(options, meterFactory);
     List<Endpoint> endpoints =
         Endpoints.all(
@@ -90,10 +98,16 @@ public final class RestServer implements AutoCloseable {
             metrics.after(gauges::read),
             new SigningKeyEndpoints(options.signingKeys(), options.publicUrl()),
             new SessionEndpoints(
-                control, options.access().identityProvider(), options.node(), options.version()));
+                control, options.access().identityProvider(), options.node(), options.version()),
+            new LeaseEndpoints(waitingWorkers, recentWorkers),
+            workers);
     Routes routes = new Routes(Stream.concat(endpoints.stream(), extraEndpoints.stream()).toList());
     stalls = new StallWatch(options.limits().readTimeout());
-    slots = new RequestSlots(options.limits().requests(), options.limits().longPolls());
+    slots =
+        new RequestSlots(
+            options.limits().requests(), Runtime.getRuntime().maxMemory(), tls != null);
+    meterFactory.gauge(
+        "scheduled_db_long_polls", "Requests that wait for work or a result", slots::longPolls);
     BodyLimits bodies = BodyLimits.of(options.limits().bodyBytes());
     RequestHandler handler =
         new RequestHandler(
@@ -163,8 +177,17 @@ public final class RestServer implements AutoCloseable {
     lifecycle.introduced(cluster);
   }
 
-  /// Starts serving API requests with the given services.
+  /// Sets the link over which this node asks the other members for their workers.
+  public void connect(PeerLink link) {
+    workers.connect(link);
+  }
+
+  /// Starts serving API requests with the given services. If they replace others, as when a test
+  /// node is reset, the long polls end and their workers are forgotten.
   public void serve(NodeServices parts) {
+    parts.services().leases().onWork(waitingWorkers::signal);
+    slots.endLongPolls();
+    recentWorkers.clear();
     lifecycle.serves(parts);
   }
 

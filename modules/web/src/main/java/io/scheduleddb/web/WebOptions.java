@@ -168,11 +168,6 @@ public record WebOptions(
       Duration stopTimeout,
       long readyLag) {
 
-    /// Returns the maximum number of long polls, which don't count as requests in flight.
-    public int longPolls() {
-      return requests * 3 / 2;
-    }
-
     public static final Limits DEFAULT =
         new Limits(
             1 << 20,

@@ -5,10 +5,14 @@ import io.scheduleddb.web.access.AccessControl;
 import io.scheduleddb.web.access.Authenticator;
 import io.scheduleddb.web.access.KeylessRequests;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
+import io.scheduleddb.web.endpoint.LeaseEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
 import io.scheduleddb.web.http.Endpoint;
+import io.scheduleddb.web.lease.RecentWorkers;
+import io.scheduleddb.web.lease.WaitingWorkers;
+import io.scheduleddb.web.lease.WorkerDirectory;
 import io.scheduleddb.web.observe.MeterFactory;
 import io.scheduleddb.web.observe.NodeChecks;
 import io.scheduleddb.web.observe.NodeLifecycle;
@@ -44,6 +48,8 @@ final class EndpointTable {
         new HealthEndpoints("n", "v", new NodeChecks(node, 0), Map.of()),
         exposition,
         new SigningKeyEndpoints(List::of, null),
-        new SessionEndpoints(control, null, "n", "v"));
+        new SessionEndpoints(control, null, "n", "v"),
+        new LeaseEndpoints(new WaitingWorkers(), new RecentWorkers()),
+        new WorkerDirectory(new RecentWorkers()));
   }
 }

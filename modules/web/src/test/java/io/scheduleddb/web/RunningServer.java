@@ -243,6 +243,10 @@ public final class RunningServer implements AutoCloseable {
       HttpRequest request, HttpResponse<String> response) {
     return RELEASED.clientIncompatibilities(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
+        // Only jobs with leases, which the first release can't create, have these error types.
+        .filter(each ->
+            !each.matches(
+                ".*/error_type: does not have a value .*\"(work_failed|lease_expired)\".*"))
         .toList();
   }
 

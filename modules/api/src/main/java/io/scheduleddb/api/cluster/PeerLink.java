@@ -58,7 +58,9 @@ public interface PeerLink extends AutoCloseable {
     VERIFY,
     /// A node asks a member which encryption keys for secrets that member has. The message is the
     /// cluster ID as text.
-    KEYS
+    KEYS,
+    /// A node asks a member which workers have polled it for some queues.
+    WORKERS
   }
 
   /// The receiving side of [#send]. Doesn't block, and rejects a message by failing the future with

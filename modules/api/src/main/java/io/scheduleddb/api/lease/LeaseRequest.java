@@ -23,4 +23,9 @@ public record LeaseRequest(
   public LeaseRequest {
     handlers = handlers.stream().distinct().sorted().toList();
   }
+
+  /// Estimates the heap that a list of handlers takes.
+  public static long heapBytes(List<String> handlers) {
+    return handlers.stream().mapToLong(each -> 48 + each.length()).sum();
+  }
 }

@@ -92,7 +92,15 @@ final class ChangePlanner {
     JsonObject before = stored == null ? JsonValue.EMPTY_JSON_OBJECT : stored.body();
     JsonObject after = preview(queue, queue.body());
     List<String> state =
-        List.of("waiting", "waiting_since", "held_until", "in_flight", "paused", "reason");
+        List.of(
+            "waiting",
+            "waiting_since",
+            "held_until",
+            "leased",
+            "workers",
+            "in_flight",
+            "paused",
+            "reason");
     return new Change(
         queue, "", JsonDocuments.without(before, state), JsonDocuments.without(after, state));
   }

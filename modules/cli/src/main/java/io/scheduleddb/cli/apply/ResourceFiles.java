@@ -34,6 +34,8 @@ final class ResourceFiles {
           "waiting",
           "waiting_since",
           "held_until",
+          "leased",
+          "workers",
           "in_flight",
           "created_at",
           "updated_at");

@@ -110,6 +110,8 @@ final class QueueCommands {
                     "waiting",
                     "waiting_since",
                     "held_until",
+                    "leased",
+                    "workers",
                     "in_flight",
                     "leased",
                     "workers",

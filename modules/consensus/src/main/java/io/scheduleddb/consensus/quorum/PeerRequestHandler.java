@@ -80,6 +80,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
         case REACH -> reach(decode(PeerAddresses::read, message));
         case CALLS -> calls(decode(PeerMessages::readCalls, message));
         case KEYS -> keys(new String(message, StandardCharsets.US_ASCII));
+        case WORKERS -> throw new IllegalArgumentException("the HTTP server handles this topic");
         case VERIFY -> verify(new String(message, StandardCharsets.US_ASCII));
       };
     } catch (ProblemException refusal) {

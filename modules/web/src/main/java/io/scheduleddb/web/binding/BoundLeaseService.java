@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// A [LeaseService] for a key that is restricted to some jobs. A worker gets whichever job of its
 /// queue is next, so the key must cover the whole queue.
 record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseService {
-  private void requireWholeQueue(String name) {
+  static void requireWholeQueue(KeyBinding binding, String name) {
     if (!binding.covers(name, Map.of())) {
       throw BoundJobs.forbidden("it doesn't cover all jobs of queue \"" + name + "\"");
     }
@@ -29,7 +29,7 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
 
   @Override
   public List<GrantedLease> lease(LeaseRequest request) {
-    requireWholeQueue(request.queue());
+    requireWholeQueue(binding, request.queue());
     return all.lease(request);
   }
 
@@ -64,7 +64,7 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
 
   @Override
   public QueueLeases leasesOf(String queue) {
-    requireWholeQueue(queue);
+    requireWholeQueue(binding, queue);
     return all.leasesOf(queue);
   }
 }

@@ -38,6 +38,11 @@ public final class BoundServices {
         : services.jobs();
   }
 
+  /// Throws unless the caller covers every job of the queue with this local name.
+  public static void requireWholeQueue(AccessRights rights, String queue) {
+    BoundLeaseService.requireWholeQueue(rights.binding(), queue);
+  }
+
   /// Returns the job as the caller may see it.
   public static Job shown(Job job, AccessRights rights) {
     return rights.seesHeaders() ? job : HeaderMask.masked(job);

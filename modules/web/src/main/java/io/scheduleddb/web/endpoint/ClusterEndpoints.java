@@ -18,6 +18,7 @@ import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
+import io.scheduleddb.web.lease.WorkerDirectory;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -175,9 +176,12 @@ public final class ClusterEndpoints {
   }
 
   /// `POST /cluster/link/{topic}`.
-  public static ApiResponse link(ApiRequest exchange) {
+  public static ApiResponse link(ApiRequest exchange, WorkerDirectory workers) {
     Topic topic = topic(exchange.rawId());
     byte[] message = exchange.content().octets();
+    if (topic == Topic.WORKERS) {
+      return ApiResponse.octets(workers.respond(message, exchange.parts().clock().instant()));
+    }
     try {
       byte[] response = exchange.parts().link().respond(topic, message).join();
       return ApiResponse.octets(response);

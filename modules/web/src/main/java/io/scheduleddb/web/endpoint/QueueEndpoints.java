@@ -3,9 +3,12 @@ package io.scheduleddb.web.endpoint;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.QueueLeases;
+import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
+import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.web.binding.SecretWarnings;
@@ -15,9 +18,16 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.lease.WorkerDirectory;
+import io.scheduleddb.web.resource.LeaseWriter;
 import io.scheduleddb.web.resource.NoticeFields;
 import io.scheduleddb.web.resource.OAuthFields;
 import io.scheduleddb.web.resource.QueueFields;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoints under `/queues`.
@@ -62,14 +72,16 @@ public final class QueueEndpoints {
     return ApiResponse.ok(settings(resumed, new JsonBuffer().open('{')).close('}'));
   }
 
-  public static ApiResponse queue(ApiRequest exchange) {
+  public static ApiResponse queue(ApiRequest exchange, WorkerDirectory workers) {
     Consistency consistency = exchange.awaitConsistency();
+    QueueService.Details shown =
+        exchange.parts().services().queues().queue(exchange.name("queue"), consistency);
     JsonBuffer out = new JsonBuffer();
-    write(exchange.parts().services().queues().queue(exchange.name("queue"), consistency), out);
+    writer(exchange, List.of(shown), workers).accept(shown, out);
     return ApiResponse.ok(out);
   }
 
-  public static ApiResponse list(ApiRequest exchange) {
+  public static ApiResponse list(ApiRequest exchange, WorkerDirectory workers) {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     QueueService queues = exchange.parts().services().queues();
@@ -82,7 +94,38 @@ public final class QueueEndpoints {
             (after, most) -> queues.queues(after, most, consistency),
             shown -> shown.queue().name());
     return ListResponse.named(
-        exchange, "queues", page, QueueEndpoints::write, shown -> shown.queue().name());
+        exchange,
+        "queues",
+        page,
+        writer(exchange, page.items(), workers),
+        shown -> shown.queue().name());
+  }
+
+  /// Returns a writer for `queues`, after asking all members once for their workers.
+  private static BiConsumer<QueueService.Details, JsonBuffer> writer(
+      ApiRequest exchange, List<QueueService.Details> queues, WorkerDirectory workers) {
+    Set<String> names = Set.copyOf(queues.stream().map(each -> each.queue().name()).toList());
+    boolean askMembers = exchange.query().consistency() != Consistency.LOCAL;
+    Map<String, List<WorkerStatus>> pollers = workers.pollers(names, exchange.parts(), askMembers);
+    LeaseService leases = exchange.parts().services().leases();
+    return (shown, out) -> {
+      String name = shown.queue().name();
+      write(shown, out);
+      write(leases.leasesOf(name), pollers.getOrDefault(name, List.of()), out);
+      out.close('}');
+    };
+  }
+
+  private static void write(QueueLeases leases, List<WorkerStatus> pollers, JsonBuffer out) {
+    if (leases.leased() > 0) {
+      out.name("leased").number(leases.leased());
+    }
+    List<WorkerStatus> all = Stream.concat(leases.holders().stream(), pollers.stream()).toList();
+    if (!all.isEmpty()) {
+      out.name("workers").open('[');
+      WorkerDirectory.merged(all).forEach(worker -> LeaseWriter.write(worker, out));
+      out.close(']');
+    }
   }
 
   private static void write(QueueService.Details shown, JsonBuffer out) {
@@ -97,7 +140,6 @@ public final class QueueEndpoints {
     if (shown.queue().isLimited()) {
       out.name("in_flight").number(load.inFlight());
     }
-    out.close('}');
   }
 
   /// Writes the rate, or nothing if it is null.

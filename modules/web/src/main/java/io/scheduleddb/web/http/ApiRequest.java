@@ -305,8 +305,19 @@ public record ApiRequest(
   ///
   /// @throws ProblemException if this node can't take another long poll
   public boolean await(CompletableFuture<?> signal, Duration timeout) {
+    return await(signal, timeout, 0);
+  }
+
+  /// Like [#await(CompletableFuture, Duration)], for a request whose parsed body takes `bodyBytes`.
+  public boolean await(CompletableFuture<?> signal, Duration timeout, long bodyBytes) {
     memory.keep(0);
-    boolean signalled = slot.await(signal, timeout);
+    // A header is kept both as bytes and as text.
+    long keptBytes = bodyBytes + 2L * request.query().rawValue().length();
+    for (Header header : request.headers()) {
+      keptBytes +=
+          128L * header.valueCount() + 2L * (header.name().length() + header.values().length());
+    }
+    boolean signalled = slot.await(signal, timeout, keptBytes);
     confirmKey();
     return signalled;
   }

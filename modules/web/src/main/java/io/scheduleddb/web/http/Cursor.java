@@ -3,6 +3,7 @@ package io.scheduleddb.web.http;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.service.ExecutionService;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -99,6 +100,15 @@ public final class Cursor {
         ? null
         : new LedgerEntry.Place(
             Instant.ofEpochMilli(value[0]), value[1], Instant.ofEpochMilli(value[2]));
+  }
+
+  /// Decodes the `cursor` parameter as a position in the list of leases. Returns null if the
+  /// parameter is absent.
+  public static LeaseStatus.@Nullable Position leasePosition(QueryParameters query) {
+    long[] value = values(query, 2);
+    return value == null
+        ? null
+        : new LeaseStatus.Position(value[0], Instant.ofEpochMilli(value[1]));
   }
 
   private static long @Nullable [] values(QueryParameters query, int count) {

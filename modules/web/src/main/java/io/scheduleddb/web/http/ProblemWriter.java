@@ -8,6 +8,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /// Writes problem details according to RFC 9457.
 public final class ProblemWriter {
@@ -27,8 +28,13 @@ public final class ProblemWriter {
   /// Builds the error response for a request to `path`. Temporary errors get a `Retry-After`
   /// header.
   static ApiResponse respond(Problem problem, String path) {
-    ApiResponse response =
-        respond(Status.create(problem.kind().status()), problem.kind().type(), problem, path);
+    return respond(problem, path, _ -> {});
+  }
+
+  /// @param extension writes additional members of the problem
+  public static ApiResponse respond(Problem problem, String path, Consumer<JsonBuffer> extension) {
+    Status status = Status.create(problem.kind().status());
+    ApiResponse response = respond(status, problem, RequestPath.masked(path), extension);
     return switch (problem.kind()) {
       case UNAUTHORIZED -> response.with(BEARER);
       case UNAVAILABLE -> response.with(RETRY_AFTER);
@@ -57,22 +63,29 @@ public final class ProblemWriter {
           case 501, 505 -> Problem.Kind.INVALID_REQUEST;
           default -> status.code() >= 500 ? Problem.Kind.INTERNAL : Problem.Kind.INVALID_REQUEST;
         };
-    return respond(status, kind.type(), Problem.of(kind, detail), "");
+    return respond(status, Problem.of(kind, detail), "", _ -> {});
   }
 
-  private static ApiResponse respond(Status status, String type, Problem problem, String path) {
+  private static ApiResponse respond(
+      Status status, Problem problem, String path, Consumer<JsonBuffer> extension) {
     JsonBuffer out = new JsonBuffer();
-    write(type, status.code(), problem, out, path);
+    write(status.code(), problem, out, path, extension);
     return ApiResponse.json(status, out).typed(TYPE).refusing(problem.kind());
   }
 
   /// Writes a problem as a JSON object. `path` is the request path, or empty to omit `instance`.
   public static void write(Problem problem, JsonBuffer out, String path) {
-    write(problem.kind().type(), problem.kind().status(), problem, out, path);
+    write(problem.kind().status(), problem, out, path, _ -> {});
   }
 
-  private static void write(String type, int status, Problem problem, JsonBuffer out, String path) {
-    out.open('{').name("type").text(type);
+  /// Writes a problem without `instance`, and with the members that `extension` writes.
+  public static void write(Problem problem, JsonBuffer out, Consumer<JsonBuffer> extension) {
+    write(problem.kind().status(), problem, out, "", extension);
+  }
+
+  private static void write(
+      int status, Problem problem, JsonBuffer out, String path, Consumer<JsonBuffer> extension) {
+    out.open('{').name("type").text(problem.kind().type());
     out.name("title").text(problem.kind().title());
     out.name("status").number(status);
     out.name("detail").text(problem.detail());
@@ -87,6 +100,7 @@ public final class ProblemWriter {
       }
       out.close(']');
     }
+    extension.accept(out);
     out.close('}');
   }
 }

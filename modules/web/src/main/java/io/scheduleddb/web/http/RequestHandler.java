@@ -99,7 +99,7 @@ public record RequestHandler(
                   .call(() -> respond(request, path, match, endpoint, slot, part, sending));
       ApiResponse apiResponse = RequestMemory.pass(made, part, sending, path);
       meters.decided(apiResponse);
-      keepAlive = keepsAlive(request, path);
+      keepAlive = !slot.isRejectedLongPoll() && keepsAlive(request, path);
       if (!keepAlive) {
         response.header(HeaderValues.CONNECTION_CLOSE);
       }

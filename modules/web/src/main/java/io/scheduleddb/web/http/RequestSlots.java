@@ -17,45 +17,59 @@ import org.jspecify.annotations.Nullable;
 /// Limits the client requests in flight. Thread-safe.
 ///
 /// A long poll trades its slot for one under a separate limit when it starts to wait, so idle
-/// pollers never keep other requests out. Each tenant gets only a share of either limit.
+/// pollers never keep other requests out. That limit depends on the heap, in which each waiting
+/// request keeps its connection's buffers and its stack. Each tenant gets only a share of either
+/// limit.
 public final class RequestSlots {
+  /// The heap that a long poll takes, in KiB, as a class histogram shows it.
+  private static final int POLL_KIB = 36;
+
+  private static final int TLS_POLL_KIB = 112;
+
+  /// The part of [#POLL_KIB] that is for the request's own headers and values.
+  private static final int INCLUDED_KIB = 2;
+
   private final Limit requests;
   private final Limit polls;
   private final Set<Slot> waiting = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
   /// @param maxRequests the most requests in flight, without long polls
-  /// @param maxPolls the most long polls
-  public RequestSlots(int maxRequests, int maxPolls) {
-    requests = new Limit("requests", maxRequests, maxRequests / 2);
-    polls = new Limit("long polls", maxPolls, maxPolls * 2 / 3);
+  /// @param heapBytes the maximum heap, two thirds of which long polls may take
+  /// @param tls whether connections use TLS
+  public RequestSlots(int maxRequests, long heapBytes, boolean tls) {
+    int kib = tls ? TLS_POLL_KIB : POLL_KIB;
+    int maxPolls = (int) Math.min(2L * maxRequests, heapBytes / 1024 * 2 / 3 / kib);
+    requests = new Limit("requests", 1, maxRequests, maxRequests / 2);
+    polls = new Limit("long polls", kib, maxPolls, Math.min(maxRequests, maxPolls * 7 / 8));
   }
 
-  private record Limit(String name, Semaphore all, TenantShares tenants) {
-    Limit(String name, int total, int share) {
-      this(name, new Semaphore(total), new TenantShares(Math.max(1, share)));
+  /// @param cost the permits that an ordinary request takes
+  private record Limit(String name, int cost, Semaphore all, TenantShares tenants) {
+    Limit(String name, int cost, int total, int share) {
+      this(name, cost, new Semaphore(total * cost), new TenantShares(Math.max(1, share) * cost));
     }
 
-    void acquire(@Nullable String tenant) {
-      if (tenant != null && !tenants.tryAcquire(tenant, 1, Duration.ZERO)) {
+    void acquire(@Nullable String tenant, int permits) {
+      if (tenant != null && !tenants.tryAcquire(tenant, permits, Duration.ZERO)) {
         throw unavailable(
             "too many %s for this namespace are in flight; the limit is %d"
-                .formatted(name, tenants.share()));
+                .formatted(name, tenants.share() / cost));
       }
-      if (!all.tryAcquire()) {
-        releaseShare(tenant);
+      if (!all.tryAcquire(permits)) {
+        releaseShare(tenant, permits);
         throw unavailable("too many " + name + " are in flight");
       }
     }
 
-    void release(@Nullable String tenant) {
-      all.release();
-      releaseShare(tenant);
+    void release(@Nullable String tenant, int permits) {
+      all.release(permits);
+      releaseShare(tenant, permits);
     }
 
-    private void releaseShare(@Nullable String tenant) {
+    private void releaseShare(@Nullable String tenant, int permits) {
       if (tenant != null) {
-        tenants.release(tenant, 1);
+        tenants.release(tenant, permits);
       }
     }
   }
@@ -77,6 +91,11 @@ public final class RequestSlots {
   /// Ends all long polls, and rejects later ones so that their clients move to another node.
   public void stop() {
     stopping = true;
+    endLongPolls();
+  }
+
+  /// Ends the long polls that are waiting now.
+  public void endLongPolls() {
     waiting.forEach(slot -> slot.ended.complete(null));
   }
 
@@ -86,11 +105,14 @@ public final class RequestSlots {
     private volatile boolean disconnected;
     private @Nullable Limit limit;
     private @Nullable String tenant;
+    private int permits;
+    private boolean rejectedLongPoll;
     private long waitedNanos;
 
     /// Counts the request against the limit, or throws if the limit has been reached.
     void acquire(@Nullable String tenant) {
-      requests.acquire(tenant);
+      requests.acquire(tenant, 1);
+      permits = 1;
       this.tenant = tenant;
       limit = requests;
     }
@@ -98,13 +120,14 @@ public final class RequestSlots {
     /// Waits until `signal` completes in any way. Returns false if `timeout` passes first, the
     /// client disconnects or the node stops. Call it only after reading the request's body.
     ///
+    /// @param keptBytes the heap that the request's headers and values take
     /// @throws ProblemException if this node can't take another long poll
-    boolean await(CompletableFuture<?> signal, Duration timeout) {
+    boolean await(CompletableFuture<?> signal, Duration timeout, long keptBytes) {
       if (!timeout.isPositive()) {
         return false;
       }
       if (!polls.equals(limit)) {
-        becomeLongPoll();
+        becomeLongPoll(polls.cost + (int) Math.max(0, keptBytes / 1024 - INCLUDED_KIB));
       }
       long start = System.nanoTime();
       try {
@@ -122,9 +145,12 @@ public final class RequestSlots {
       return !ended.isDone();
     }
 
-    private void becomeLongPoll() {
-      polls.acquire(tenant);
+    private void becomeLongPoll(int cost) {
+      rejectedLongPoll = true;
+      polls.acquire(tenant, cost);
+      rejectedLongPoll = false;
       close();
+      permits = cost;
       limit = polls;
       // The slot is added before `stopping` is read, so that `stop` can't miss it.
       waiting.add(this);
@@ -142,6 +168,12 @@ public final class RequestSlots {
       return disconnected;
     }
 
+    /// Returns whether there was no room for this long poll. Its connection must then be closed,
+    /// because an idle connection takes most of that room too.
+    boolean isRejectedLongPoll() {
+      return rejectedLongPoll;
+    }
+
     long waitedNanos() {
       return waitedNanos;
     }
@@ -152,7 +184,7 @@ public final class RequestSlots {
         waiting.remove(this);
       }
       if (limit != null) {
-        limit.release(tenant);
+        limit.release(tenant, permits);
         limit = null;
       }
     }

@@ -48,14 +48,21 @@ public final class FieldErrors {
 
   /// Throws any errors as a [ProblemException].
   public void refuse() {
+    Problem problem = problem();
+    if (problem != null) {
+      throw new ProblemException(problem);
+    }
+  }
+
+  /// Returns the errors as a problem, or null if there are none.
+  public @Nullable Problem problem() {
     if (errors.isEmpty()) {
-      return;
+      return null;
     }
     FieldError first = errors.getFirst();
     String more = errors.size() == 1 ? "" : " (and " + (errors.size() - 1) + " more)";
-    throw new ProblemException(
-        new Problem(
-            Problem.Kind.INVALID_REQUEST, first.pointer() + " " + first.detail() + more, errors));
+    return new Problem(
+        Problem.Kind.INVALID_REQUEST, first.pointer() + " " + first.detail() + more, errors);
   }
 
   /// Returns the JSON Pointer of `name` in the object at `at`.

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.JobService.Backlog;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.web.lease.RecentWorkers;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,21 @@ public final class Gauges {
   private final MeterFactory meterFactory;
   private final FollowerGauges followers;
   private final QueueGauges queues;
+  private final WorkerGauges workers;
   private final NamespaceGauges namespaces;
   private volatile @Nullable NodeReading latest;
 
   public Gauges(
-      MeterFactory meterFactory, NodeLifecycle lifecycle, NodeChecks checks, String version) {
+      MeterFactory meterFactory,
+      NodeLifecycle lifecycle,
+      NodeChecks checks,
+      RecentWorkers workers,
+      String version) {
     this.meterFactory = meterFactory;
     this.lifecycle = lifecycle;
     this.followers = new FollowerGauges(meterFactory);
     this.queues = new QueueGauges(meterFactory);
+    this.workers = new WorkerGauges(meterFactory, workers);
     this.namespaces = new NamespaceGauges(meterFactory);
     meterFactory.gauge(
         "scheduled_db_build_info",
@@ -49,6 +56,7 @@ public final class Gauges {
       latest = reading;
       followers.show(reading.view());
       queues.show(reading);
+      workers.show(reading, parts.services().leases());
       namespaces.show(parts.services().namespaces());
     }
   }

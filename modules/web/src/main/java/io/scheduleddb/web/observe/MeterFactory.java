@@ -71,7 +71,7 @@ public record MeterFactory(MeterRegistry registry) {
             .buckets(buckets));
   }
 
-  Gauge<Double> gauge(String name, String description, DoubleSupplier value) {
+  public Gauge<Double> gauge(String name, String description, DoubleSupplier value) {
     return gauge(name, description, List.of(), value);
   }
 

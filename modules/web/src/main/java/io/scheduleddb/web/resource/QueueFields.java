@@ -46,7 +46,15 @@ public final class QueueFields {
 
   /// The read-only fields, which appear only in responses.
   static final Set<String> SHOWN =
-      Set.of("namespace", "waiting", "waiting_since", "held_until", "in_flight", "reason");
+      Set.of(
+          "namespace",
+          "waiting",
+          "waiting_since",
+          "held_until",
+          "in_flight",
+          "leased",
+          "workers",
+          "reason");
 
   private static final ObjectReader<QueueFields> READER =
       new ObjectReader<>(TABLE, SHOWN).ignoringReadOnly();

@@ -1,0 +1,153 @@
+package io.scheduleddb.web.lease;
+
+import io.scheduleddb.api.lease.LeaseRequest;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// The polls that wait on this node for work. Thread-safe.
+///
+/// A signal wakes one poll for each set of handlers that waits for the queue, however many polls
+/// there are. One signal may stand for many executions, so a poll that gets leases passes it on. A
+/// poll listens for signals before it looks for work, and therefore misses none.
+public final class WaitingWorkers {
+  /// How often every queue is signalled anyway. This covers work that appears without a signal, as
+  /// when the node installs a snapshot, and a signal whose poll failed.
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
+
+  /// The polls by queue and handlers, longest waiting first.
+  private final Map<String, Map<List<String>, Set<Poll>>> polls = new HashMap<>();
+
+  private final Map<Identity, Poll> byIdentity = new HashMap<>();
+  private boolean rechecking;
+
+  /// What makes a poll the repetition of another.
+  private record Identity(String queue, @Nullable String worker, @Nullable String requestId) {}
+
+  /// Registers a poll, and ends the poll that it repeats if that one is still waiting.
+  public synchronized Poll add(LeaseRequest request) {
+    Poll poll = new Poll(request);
+    polls
+        .computeIfAbsent(request.queue(), _ -> new HashMap<>())
+        .computeIfAbsent(request.handlers(), _ -> new LinkedHashSet<>())
+        .add(poll);
+    Poll repeated = request.requestId() == null ? null : byIdentity.put(poll.identity, poll);
+    if (repeated != null) {
+      repeated.superseded = true;
+      repeated.signal.complete(null);
+    }
+    if (!rechecking) {
+      rechecking = true;
+      Thread.ofVirtual().name("lease-recheck").start(this::recheckUntilIdle);
+    }
+    return poll;
+  }
+
+  /// Signals that a queue may have work.
+  public synchronized void signal(String queue) {
+    polls.getOrDefault(queue, Map.of()).values().forEach(WaitingWorkers::wakeOne);
+  }
+
+  /// Prefers an idle poll to one that is looking for work, which may be waiting for the log.
+  private static void wakeOne(Set<Poll> group) {
+    Poll chosen = null;
+    for (Poll poll : group) {
+      if (!poll.signal.isDone() && (chosen == null || poll.idle)) {
+        chosen = poll;
+        if (poll.idle) {
+          break;
+        }
+      }
+    }
+    if (chosen != null) {
+      chosen.signal.complete(null);
+    }
+  }
+
+  private void recheckUntilIdle() {
+    try {
+      do {
+        Thread.sleep(RECHECK_INTERVAL);
+      } while (recheck());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized boolean recheck() {
+    polls.keySet().forEach(this::signal);
+    rechecking = !polls.isEmpty();
+    return rechecking;
+  }
+
+  private synchronized void remove(Poll poll) {
+    LeaseRequest request = poll.request;
+    byIdentity.remove(poll.identity, poll);
+    Map<List<String>, Set<Poll>> groups = Objects.requireNonNull(polls.get(request.queue()));
+    Set<Poll> group = Objects.requireNonNull(groups.get(request.handlers()));
+    group.remove(poll);
+    // A poll that got all that it asked for wakes two others, so a backlog reaches all workers
+    // after a few log entries instead of one entry for each worker.
+    int successors = poll.leased == request.max() ? 2 : poll.leased > 0 ? 1 : 0;
+    for (int i = poll.signal.isDone() ? -1 : 0; i < successors; i++) {
+      wakeOne(group);
+    }
+    if (group.isEmpty()) {
+      groups.remove(request.handlers());
+    }
+    if (groups.isEmpty()) {
+      polls.remove(request.queue());
+    }
+  }
+
+  /// One poll, whose methods only its request's thread calls.
+  public final class Poll implements AutoCloseable {
+    private final LeaseRequest request;
+    private final Identity identity;
+    private CompletableFuture<@Nullable Void> signal = new CompletableFuture<>();
+    private boolean idle;
+    private boolean superseded;
+    private int leased;
+
+    private Poll(LeaseRequest request) {
+      this.request = request;
+      this.identity = new Identity(request.queue(), request.worker(), request.requestId());
+    }
+
+    /// Records that the poll found no work, and returns the signal to wait for.
+    public CompletableFuture<?> idle() {
+      synchronized (WaitingWorkers.this) {
+        idle = true;
+        return signal;
+      }
+    }
+
+    /// Accepts the signal. Returns whether to look for work again, which a poll that has been
+    /// repeated must leave to its repetition.
+    public boolean resume() {
+      synchronized (WaitingWorkers.this) {
+        if (!superseded) {
+          idle = false;
+          signal = new CompletableFuture<>();
+        }
+        return !superseded;
+      }
+    }
+
+    /// Records how many leases the poll got.
+    public void leased(int count) {
+      leased = count;
+    }
+
+    @Override
+    public void close() {
+      remove(this);
+    }
+  }
+}

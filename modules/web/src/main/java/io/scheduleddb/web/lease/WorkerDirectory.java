@@ -1,0 +1,131 @@
+package io.scheduleddb.web.lease;
+
+import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.lease.WorkerStatus;
+import io.scheduleddb.api.log.ClusterView;
+import io.scheduleddb.api.service.NodeServices;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the workers that poll any node, by asking each member for its [RecentWorkers].
+/// Thread-safe.
+///
+/// The request lists queue names, one on each line. The response has four values for each worker,
+/// as [DataOutputStream] writes them: its queue, its name, its handlers separated by spaces, and
+/// the time of its latest poll in milliseconds.
+public final class WorkerDirectory {
+  /// A member that doesn't respond in time only leaves its workers out.
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+  private static final int MAX_RESPONSE_BYTES = 256 << 10;
+
+  private final RecentWorkers local;
+  private volatile @Nullable PeerLink link;
+
+  public WorkerDirectory(RecentWorkers local) {
+    this.local = local;
+  }
+
+  /// Sets the link to the other members. A test node has none.
+  public void connect(PeerLink link) {
+    this.link = link;
+  }
+
+  /// Returns the workers of those of `queues` that have any. A worker may be listed several times.
+  ///
+  /// @param askMembers false to return only the workers that poll this node
+  public Map<String, List<WorkerStatus>> pollers(
+      Set<String> queues, NodeServices node, boolean askMembers) {
+    Map<String, List<WorkerStatus>> all = local.of(queues, node.clock().instant());
+    PeerLink peers = link;
+    if (peers == null || !askMembers || queues.isEmpty()) {
+      return all;
+    }
+    byte[] request = String.join("\n", queues).getBytes(StandardCharsets.UTF_8);
+    ClusterView view = node.replicator().view();
+    List<CompletableFuture<byte[]>> responses = new ArrayList<>();
+    for (ClusterView.Member member : view.members()) {
+      String address = member.httpAddress();
+      if (address != null && !member.id().equals(view.peer())) {
+        responses.add(
+            peers
+                .send(address, PeerLink.Topic.WORKERS, request, TIMEOUT)
+                .exceptionally(_ -> new byte[0])
+                .completeOnTimeout(new byte[0], TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+      }
+    }
+    responses.forEach(response -> read(response.join(), all));
+    return all;
+  }
+
+  /// Responds to another member's request.
+  public byte[] respond(byte[] request, Instant now) {
+    Set<String> queues = Set.copyOf(new String(request, StandardCharsets.UTF_8).lines().toList());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      for (var queue : local.of(queues, now).entrySet()) {
+        for (WorkerStatus worker : merged(queue.getValue())) {
+          if (out.size() < MAX_RESPONSE_BYTES) {
+            out.writeUTF(queue.getKey());
+            out.writeUTF(worker.name());
+            out.writeUTF(String.join(" ", worker.handlers()));
+            out.writeLong(worker.lastSeen().toEpochMilli());
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static void read(byte[] response, Map<String, List<WorkerStatus>> into) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(response))) {
+      while (in.available() > 0) {
+        List<WorkerStatus> workers = into.computeIfAbsent(in.readUTF(), _ -> new ArrayList<>());
+        String name = in.readUTF();
+        List<String> handlers = List.of(in.readUTF().split(" ", -1));
+        workers.add(new WorkerStatus(name, handlers, 0, Instant.ofEpochMilli(in.readLong())));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("invalid list of workers from another node", e);
+    }
+  }
+
+  /// Combines the entries that have the same name, and returns the most recently seen workers,
+  /// ordered by name.
+  public static List<WorkerStatus> merged(List<WorkerStatus> workers) {
+    Map<String, WorkerStatus> byName = new HashMap<>();
+    workers.forEach(worker -> byName.merge(worker.name(), worker, WorkerDirectory::merged));
+    return byName.values().stream()
+        .sorted(Comparator.comparing(WorkerStatus::lastSeen).reversed())
+        .limit(WorkerStatus.MAX_PER_QUEUE)
+        .sorted(Comparator.comparing(WorkerStatus::name))
+        .toList();
+  }
+
+  private static WorkerStatus merged(WorkerStatus one, WorkerStatus other) {
+    return new WorkerStatus(
+        one.name(),
+        Stream.concat(one.handlers().stream(), other.handlers().stream()).toList(),
+        one.leased() + other.leased(),
+        one.lastSeen().isAfter(other.lastSeen()) ? one.lastSeen() : other.lastSeen());
+  }
+}

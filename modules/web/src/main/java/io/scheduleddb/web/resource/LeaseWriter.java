@@ -1,0 +1,77 @@
+package io.scheduleddb.web.resource;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseStatus;
+import io.scheduleddb.api.lease.WorkerStatus;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.web.http.LocalNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Writes leases and workers.
+///
+/// @param jobs provides the `webhook_id` of an execution
+public record LeaseWriter(JobService jobs) {
+
+  /// Writes a lease for the worker that holds it.
+  public void write(GrantedLease lease, JsonBuffer out) {
+    out.open('{').name("token").text(lease.token());
+    execution(lease.job(), lease.due(), lease.attempt(), out);
+    out.name("handler").text(lease.handler()).name("fence").number(lease.fence());
+    out.name("data").raw(Objects.requireNonNullElse(lease.payload(), "null"));
+    out.name("checkpoint").raw(Objects.requireNonNullElse(lease.checkpoint(), "null"));
+    out.name("expires_at").instant(lease.expiresAt());
+    Duration heartbeatTimeout = lease.terms().heartbeatTimeout();
+    text("heartbeat_timeout", heartbeatTimeout == null ? null : heartbeatTimeout.toString(), out);
+    out.name("work_timeout").text(lease.terms().workTimeout().toString());
+    if (lease.after() != null) {
+      out.name("after").raw(lease.after());
+    }
+    text("traceparent", lease.trace() == null ? null : lease.trace().traceparent(), out);
+    out.close('}');
+  }
+
+  /// Writes a lease for a reader.
+  public void write(LeaseStatus lease, JsonBuffer out) {
+    execution(lease.job(), lease.due(), lease.attempt(), out.open('{'));
+    String queue = lease.queue() == null ? "" : NamespaceName.local(lease.queue());
+    text("queue", queue.isEmpty() ? null : queue, out);
+    text("handler", lease.handler(), out);
+    text("worker", lease.worker(), out);
+    out.name("fence").number(lease.fence()).name("leased_at").instant(lease.leasedAt());
+    if (lease.heartbeatAt() != null) {
+      out.name("heartbeat_at").instant(lease.heartbeatAt());
+    }
+    out.name("expires_at").instant(lease.expiresAt());
+    if (lease.progress() != null) {
+      out.name("progress").number(lease.progress());
+    }
+    text("message", lease.message(), out);
+    text("stop", lease.stop() == null ? null : lease.stop().text(), out);
+    out.close('}');
+  }
+
+  private void execution(JobId job, Instant due, int attempt, JsonBuffer out) {
+    LocalNames.write("job_id", job.value(), out).name("webhook_id").text(jobs.webhookId(job, due));
+    out.name("scheduled_at").instant(due).name("attempt").number(attempt);
+  }
+
+  public static void write(WorkerStatus worker, JsonBuffer out) {
+    text("worker", worker.name().isEmpty() ? null : worker.name(), out.open('{'));
+    out.name("handlers").open('[');
+    worker.handlers().forEach(out::text);
+    out.close(']').name("leased").number(worker.leased());
+    out.name("last_seen").instant(worker.lastSeen()).close('}');
+  }
+
+  private static void text(String name, @Nullable String value, JsonBuffer out) {
+    if (value != null) {
+      out.name(name).text(value);
+    }
+  }
+}

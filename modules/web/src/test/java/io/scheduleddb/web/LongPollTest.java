@@ -1,0 +1,138 @@
+package io.scheduleddb.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.testkit.cluster.Await;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests polls that wait for work.
+final class LongPollTest {
+  private static final String POLL = "/queues/q/leases";
+  private static final String BODY = "{\"handlers\":[\"h\"],\"wait\":\"50s\"}";
+  private static final String EMPTY = "{\"leases\":[]}";
+  private static final String JOB = "{\"timestamp\":1,\"queue\":\"q\",\"handler\":\"h\"}";
+
+  /// Allows 8 long polls, and 4 for one tenant.
+  private final RunningServer server = RunningServer.withRequests(4);
+
+  private final List<Socket> sockets = new ArrayList<>();
+
+  @AfterEach
+  void stop() throws Exception {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+    server.close();
+  }
+
+  private static String request(String path, String body) {
+    return "POST %s HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+        .formatted(path, body.length(), body);
+  }
+
+  /// Sends a poll, and returns once it is waiting.
+  private Socket waiting(String path, String body) throws Exception {
+    int before = longPolls();
+    Socket socket = Wire.connect(server.rest.port());
+    sockets.add(socket);
+    Wire.send(socket, request(path, body));
+    awaitLongPolls(before + 1);
+    return socket;
+  }
+
+  private int longPolls() {
+    return (int) Scrape.of(server).value("scheduled_db_long_polls");
+  }
+
+  private void awaitLongPolls(int count) throws Exception {
+    Await.until(Duration.ofSeconds(20), () -> longPolls() == count, () -> "" + longPolls());
+  }
+
+  private static String body(Socket socket) throws Exception {
+    String head = Wire.head(socket);
+    assertTrue(head.startsWith("HTTP/1.1 200"), head);
+    int length = Integer.parseInt(head.replaceFirst("(?s).*Content-Length: (\\d+).*", "$1"));
+    return new String(socket.getInputStream().readNBytes(length), StandardCharsets.UTF_8).strip();
+  }
+
+  @Test
+  void getsAJobAndKeepsItsConnection() throws Exception {
+    Socket socket = waiting(POLL, BODY);
+    server.create(JOB);
+    assertTrue(body(socket).contains("\"token\""));
+    Wire.send(socket, request(POLL, BODY.replace("50s", "50ms")));
+    assertEquals(EMPTY, body(socket));
+    Wire.send(socket, "GET /jobs HTTP/1.1\r\nHost: h\r\n\r\n");
+    assertTrue(body(socket).contains("\"total\":1"));
+  }
+
+  @Test
+  void idlePollsWriteNothingAndTakeNoRequestSlots() throws Exception {
+    server.scheduler.services().namespaces().put(new NamespaceName("busy"), Quota.NONE);
+    long index = server.scheduler.logIndex();
+    for (int i = 0; i < 4; i++) {
+      waiting("/namespaces/busy" + POLL, BODY);
+    }
+    var beyondShare = server.post("/namespaces/busy" + POLL, BODY);
+    assertEquals(503, beyondShare.statusCode());
+    assertTrue(beyondShare.body().contains("long polls for this namespace"), beyondShare.body());
+    assertEquals("close", beyondShare.headers().firstValue("Connection").orElse(""));
+    for (int i = 0; i < 3; i++) {
+      waiting(POLL, BODY);
+    }
+    String handlers = IntStream.range(0, 100).mapToObj(i -> "h" + i).toList().toString();
+    String large = BODY.replace("[\"h\"]", handlers.replaceAll("\\w+", "\"$0\""));
+    assertEquals(503, server.post(POLL, large).statusCode(), "a large poll needs more room");
+    waiting(POLL, BODY);
+    assertEquals(503, server.post(POLL, BODY).statusCode());
+    assertEquals(200, server.get("/namespaces/busy/jobs").statusCode());
+    assertEquals(index, server.scheduler.logIndex());
+  }
+
+  @Test
+  void aBacklogReachesEveryWaitingPoll() throws Exception {
+    server.post("/queues/q/pause", "");
+    for (int i = 0; i < 5; i++) {
+      server.create(JOB);
+      waiting(POLL, BODY);
+    }
+    server.post("/queues/q/resume", "");
+    for (Socket socket : sockets) {
+      assertTrue(body(socket).contains("\"token\""));
+    }
+  }
+
+  @Test
+  void aDisconnectedPollGetsNoLease() throws Exception {
+    waiting(POLL, BODY).close();
+    awaitLongPolls(0);
+    server.create(JOB);
+    assertTrue(server.post(POLL, BODY).body().contains("\"attempt\":1"));
+  }
+
+  @Test
+  void aRepeatedPollEndsTheOneThatIsWaiting() throws Exception {
+    String body = BODY.replace("}", ",\"request_id\":\"r\"}");
+    Socket socket = waiting(POLL, body);
+    assertEquals(EMPTY, server.post(POLL, body.replace("50s", "0s")).body());
+    assertEquals(EMPTY, body(socket));
+  }
+
+  @Test
+  void aStoppingNodeEndsItsPollsAndRejectsNewOnes() throws Exception {
+    Socket socket = waiting(POLL, BODY);
+    server.stopping();
+    assertEquals(EMPTY, body(socket));
+    assertEquals(503, server.post(POLL, BODY).statusCode());
+  }
+}
