@@ -2620,6 +2620,11 @@ components:
             the time of the first execution, which starts immediately if that time has passed. The
             expression then schedules the later ones, and responses return this value as `start_date`
         delay: {type: string, description: 'How long after its creation a one-time job is due. At most 10 years'}
+        max_delay:
+          type: string
+          description: |
+            Limits how long repeated requests with `delay` can postpone a job: it is due at most this
+            long after the first of them. Requires `delay`, and must not be shorter. At most 10 years
         cron_expression:
           type: string
           minLength: 1
@@ -2637,6 +2642,11 @@ components:
           description: |
             The time between executions. `PT15M` or `15m` is an exact duration. `P1D` and `P1M` are
             calendar intervals, which keep the time of day in `time_zone`
+        fixed_delay:
+          type: string
+          description: |
+            The time from the end of one execution to the next scheduled time. The first execution is
+            due at `start_date`, or immediately. Range: 1 s to 10 years
         rrule:
           type: string
           minLength: 1
@@ -2969,9 +2979,11 @@ components:
         name: {type: string}
         type: {type: string, x-extensible-enum: [one_time, recurring], description: '`one_time` or `recurring`'}
         timestamp: {type: string, format: date-time}
+        max_delay: {type: string, example: PT30S}
         cron_expression: {type: string}
         cron_dialect: {type: string}
         interval: {type: string, example: PT30S}
+        fixed_delay: {type: string, example: PT30S}
         rrule: {type: string, description: 'The rule in canonical form'}
         anchor: {type: string, format: date-time}
         time_zone: {type: string}

@@ -214,6 +214,14 @@ public final class LogSamples {
                 Instant.ofEpochSecond(1_790_000_000),
                 "Europe/Berlin",
                 LocalDateTime.parse("2026-09-23T19:33:20"))));
+    all.put("create-job-fixed-delay", create(new Schedule.FixedDelay(Duration.ofMinutes(5))));
+    all.put(
+        "create-job-debounced",
+        create(
+            new Schedule.Once(
+                Instant.ofEpochSecond(1_790_000_060),
+                new Schedule.Debounce(
+                    Instant.ofEpochSecond(1_790_000_000), Duration.ofMinutes(5)))));
     all.put(
         "create-job-rrule-least",
         create(new Schedule.Recurrence("FREQ=DAILY", Instant.EPOCH, "UTC", null)));

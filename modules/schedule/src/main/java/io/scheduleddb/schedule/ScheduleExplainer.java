@@ -35,6 +35,12 @@ final class ScheduleExplainer {
           at.isBefore(every.anchor())
               ? List.of(start("anchor", every.anchor()))
               : List.of(every(every, at, due));
+      case Schedule.FixedDelay(Duration delay) ->
+          List.of(
+              Reason.of(
+                      Code.SCHEDULE,
+                      "each execution is due " + delay + " after the previous one has ended")
+                  .with("fixed_delay", delay.toString()));
       case Schedule.Cron cron -> {
         CronTimes times = CronExpressionCache.read(cron, job.id());
         var mismatches = CronMismatch.of(cron, times);

@@ -9,6 +9,7 @@ import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import java.time.Instant;
 import java.util.List;
@@ -82,6 +83,13 @@ public sealed interface JobCommand extends Command {
 
     public JobId id() {
       return job.spec().id();
+    }
+
+    /// Returns a copy with a different one-time schedule.
+    public ReplaceJob with(Schedule.Once once) {
+      CreateJob other =
+          new CreateJob(job.spec().with(once), once.due(), job.fingerprint(), null, job.trace());
+      return new ReplaceJob(other, from, inFlight, due, missed);
     }
   }
 

@@ -83,7 +83,9 @@ public final class LogFormat {
 
   private static int of(Schedule schedule) {
     return switch (schedule) {
-      case Schedule.Once _, Schedule.Every _ -> FIRST;
+      case Schedule.Once once -> once.debounce() == null ? FIRST : RELEASE_1_1;
+      case Schedule.Every _ -> FIRST;
+      case Schedule.FixedDelay _ -> RELEASE_1_1;
       case Schedule.Cron cron ->
           cron.dialect() == Schedule.Dialect.UNIX ? of(cron.dst()) : RELEASE_0_1;
       case Schedule.EveryPeriod every -> of(every.dst());

@@ -12,7 +12,24 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Schedule {
 
   /// Due once, at `due`.
-  record Once(Instant due) implements Schedule {}
+  ///
+  /// @param debounce non-null if a later request may join this execution while it is pending
+  record Once(Instant due, @Nullable Debounce debounce) implements Schedule {
+    /// Creates a schedule that isn't debounced.
+    public Once(Instant due) {
+      this(due, null);
+    }
+  }
+
+  /// A round of requests that postpone one execution. The round ends when that execution starts.
+  ///
+  /// @param since the time of the round's first request
+  /// @param maxDelay the latest due time, relative to `since`; null for no limit
+  record Debounce(Instant since, @Nullable Duration maxDelay) {}
+
+  /// Due `delay` after the previous scheduled execution has ended. The due times can't be computed
+  /// in advance; the state machine sets each one.
+  record FixedDelay(Duration delay) implements Schedule {}
 
   /// Due at every local time in `zone` that matches `expression`, which is kept as the client wrote
   /// it.

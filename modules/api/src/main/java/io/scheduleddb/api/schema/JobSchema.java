@@ -117,6 +117,14 @@ public final class JobSchema {
           row("delay", new FieldType.Span(Duration.ZERO, TEN_YEARS)),
           "How long after its creation a one-time job is due");
 
+  public static final JobField<Duration> MAX_DELAY =
+      add(
+          row("max_delay", new FieldType.Span(Duration.ZERO, TEN_YEARS)),
+          """
+          Limits how long repeated requests with `delay` can postpone a job: it is due at most this
+          long after the first of them. Requires `delay`, and must not be shorter\
+          """);
+
   public static final JobField<String> CRON_EXPRESSION =
       add(
           row("cron_expression", word(256))
@@ -143,6 +151,16 @@ public final class JobSchema {
           """
           The time between executions. `PT15M` or `15m` is an exact duration. `P1D` and `P1M` are
           calendar intervals, which keep the time of day in `time_zone`\
+          """);
+
+  public static final JobField<Duration> FIXED_DELAY =
+      add(
+          row("fixed_delay", new FieldType.Span(Duration.ofSeconds(1), TEN_YEARS))
+              .from(spec ->
+                  spec.schedule() instanceof Schedule.FixedDelay fixed ? fixed.delay() : null),
+          """
+          The time from the end of one execution to the next scheduled time. The first execution is
+          due at `start_date`, or immediately\
           """);
 
   public static final JobField<String> RRULE =
@@ -597,7 +615,7 @@ public final class JobSchema {
 
   /// The fields that define a schedule. A job has exactly one of them.
   public static final List<JobField<?>> SCHEDULES =
-      List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, RRULE);
+      List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, FIXED_DELAY, RRULE);
 
   /// Returns all fields in order. The fields of a group are adjacent.
   public static List<JobField<?>> fields() {
@@ -650,7 +668,7 @@ public final class JobSchema {
       case Schedule.Every every -> every.anchor();
       case Schedule.EveryPeriod every -> every.anchor();
       case Schedule.Recurrence rule -> rule.anchor();
-      case Schedule.Once _, Schedule.Cron _ -> null;
+      case Schedule.Once _, Schedule.FixedDelay _, Schedule.Cron _ -> null;
     };
   }
 

@@ -33,9 +33,10 @@ final class ScheduleCodec {
   /// Writes one of the fields 2 to 5, or nothing for a recurrence rule.
   static void write(ProtoWriter out, Schedule schedule) {
     switch (schedule) {
-      case Schedule.Once once -> out.message(2, once.due(), (o, due) -> o.time(1, due));
+      case Schedule.Once once -> out.message(2, once, ScheduleCodec::writeOnce);
       case Schedule.Cron cron -> out.message(3, cron, ScheduleCodec::writeCron);
       case Schedule.Every every -> out.message(4, every, ScheduleCodec::writeEvery);
+      case Schedule.FixedDelay fixed -> out.message(4, fixed, ScheduleCodec::writeFixedDelay);
       case Schedule.EveryPeriod every -> out.message(5, every, ScheduleCodec::writePeriod);
       case Schedule.Recurrence _ -> {}
     }
@@ -52,12 +53,36 @@ final class ScheduleCodec {
   /// Reads the current field as a schedule.
   static Schedule read(ProtoReader in) {
     return switch (in.field()) {
-      case 2 -> new Schedule.Once(in.nestedTime());
+      case 2 -> in.message(ScheduleCodec::readOnce);
       case 3 -> in.message(ScheduleCodec::readCron);
       case 4 -> in.message(ScheduleCodec::readEvery);
       case 5 -> in.message(ScheduleCodec::readPeriod);
       default -> in.message(ScheduleCodec::readRecurrence);
     };
+  }
+
+  private static void writeOnce(ProtoWriter out, Schedule.Once once) {
+    out.time(1, once.due());
+    Schedule.Debounce debounce = once.debounce();
+    if (debounce != null) {
+      out.maybeTime(2, debounce.since());
+      out.maybeSpan(3, debounce.maxDelay());
+    }
+  }
+
+  private static Schedule readOnce(ProtoReader in) {
+    Instant due = Instant.EPOCH;
+    Instant since = null;
+    Duration maxDelay = null;
+    while (in.next()) {
+      switch (in.field()) {
+        case 1 -> due = in.time();
+        case 2 -> since = in.time();
+        case 3 -> maxDelay = in.span();
+        default -> in.skip();
+      }
+    }
+    return new Schedule.Once(due, since == null ? null : new Schedule.Debounce(since, maxDelay));
   }
 
   private static void writeCron(ProtoWriter out, Schedule.Cron cron) {
@@ -92,17 +117,24 @@ final class ScheduleCodec {
     out.time(2, every.anchor());
   }
 
+  private static void writeFixedDelay(ProtoWriter out, Schedule.FixedDelay fixed) {
+    out.span(1, fixed.delay());
+    out.flag(3, true);
+  }
+
   private static Schedule readEvery(ProtoReader in) {
     Duration interval = Duration.ZERO;
     Instant anchor = Instant.EPOCH;
+    boolean afterEnd = false;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> interval = in.span();
         case 2 -> anchor = in.time();
+        case 3 -> afterEnd = in.flag();
         default -> in.skip();
       }
     }
-    return new Schedule.Every(interval, anchor);
+    return afterEnd ? new Schedule.FixedDelay(interval) : new Schedule.Every(interval, anchor);
   }
 
   @SuppressWarnings("JavaPeriodGetDays") // years, months and days are all written

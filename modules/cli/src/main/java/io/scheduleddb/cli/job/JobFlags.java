@@ -25,6 +25,7 @@ final class JobFlags {
     FIELDS.put("--name", "name");
     FIELDS.put("--cron", "cron_expression");
     FIELDS.put("--every", "interval");
+    FIELDS.put("--fixed-delay", "fixed_delay");
     FIELDS.put("--rrule", "rrule");
     FIELDS.put("--at", "timestamp");
     FIELDS.put("--in", "delay");
@@ -42,7 +43,7 @@ final class JobFlags {
   }
 
   private static final List<String> SCHEDULES =
-      List.of("--at", "--in", "--every", "--cron", "--rrule");
+      List.of("--at", "--in", "--every", "--fixed-delay", "--cron", "--rrule");
 
   private JobFlags() {}
 
@@ -51,6 +52,7 @@ final class JobFlags {
         .option("--name", "TEXT", "display name")
         .option("--cron", "EXPRESSION", "run on a cron schedule, such as '0 9 * * MON-FRI'")
         .option("--every", "DURATION", "run at a fixed interval, such as 15m")
+        .option("--fixed-delay", "DURATION", "run this long after each execution has ended")
         .option("--rrule", "RULE", "run on an RFC 5545 recurrence rule")
         .option(
             "--at",

@@ -63,6 +63,10 @@ final class JobListing {
     if (!interval.isEmpty()) {
       return "every " + TimeText.brief(interval);
     }
+    String fixedDelay = JsonFields.text(job, "fixed_delay");
+    if (!fixedDelay.isEmpty()) {
+      return TimeText.brief(fixedDelay) + " after each run";
+    }
     String rule = JsonFields.text(job, "rrule");
     return rule.isEmpty() ? "once" : rule;
   }

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.CalendarStore.Change;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -246,7 +247,8 @@ public final class CalendarRescheduler implements LeaderTask {
     long max = job.spec().bounds().maxOccurrences();
     boolean used = pending == null && max > 0 && job.occurrences() >= max;
     boolean alreadyDue = pending != null && !pending.isAfter(now);
-    if (over || used || alreadyDue || !job.spec().schedule().recurring()) {
+    boolean isFixedDelay = job.spec().schedule() instanceof Schedule.FixedDelay;
+    if (over || used || alreadyDue || isFixedDelay || !job.spec().schedule().recurring()) {
       return pending;
     }
     try {

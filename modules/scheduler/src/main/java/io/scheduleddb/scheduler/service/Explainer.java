@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
@@ -46,10 +47,12 @@ public final class Explainer {
     // outcome.
     SlotEntry entry = entry(job, at);
     Execution execution = reader.execution(job.number(), at);
-    DueStatus dueStatus = dueStatus(job.spec(), at);
+    boolean known = execution != null || entry != null;
+    boolean stored =
+        known ? origin(execution, entry) == Origin.SCHEDULED : at.equals(job.nextDue());
+    DueStatus dueStatus = dueStatus(job.spec(), at, stored);
     List<Reason> reasons = new ArrayList<>();
     boolean due = Boolean.TRUE.equals(dueStatus.due);
-    boolean known = execution != null || entry != null;
     if (due || !known) {
       reasons.addAll(dueStatus.reasons);
     }
@@ -100,9 +103,12 @@ public final class Explainer {
         : Reason.of(Code.REQUESTED, "a user requested it").with("origin", origin.text());
   }
 
-  private DueStatus dueStatus(JobSpec spec, Instant at) {
+  /// @param stored whether the store has `at` as a scheduled time, which alone decides for a fixed
+  ///   delay
+  private DueStatus dueStatus(JobSpec spec, Instant at, boolean stored) {
     try {
-      boolean due = dueTimes.isDue(spec, at);
+      boolean due =
+          spec.schedule() instanceof Schedule.FixedDelay ? stored : dueTimes.isDue(spec, at);
       List<Reason> reasons = new ArrayList<>(dueTimes.reasons(spec, at));
       if (due && spec.jitter() != null) {
         reasons.add(

@@ -175,7 +175,7 @@ public final class JobAdmission {
       throw bad(
           "/type",
           schedule.recurring()
-              ? "is one_time, but the job has a cron_expression, an interval or an rrule"
+              ? "is one_time, but the job has a recurring schedule"
               : "is recurring, but the job has a timestamp or a delay");
     }
     if (schedule instanceof Schedule.Once once) {
@@ -250,18 +250,31 @@ public final class JobAdmission {
     }
     checkEnd(spec.bounds(), now);
     Instant last = spec.bounds().last();
-    Instant due = dueTimes.next(spec, now);
+    Instant due =
+        spec.schedule() instanceof Schedule.FixedDelay
+            ? earliest(spec.bounds(), now)
+            : dueTimes.next(spec, now);
     if (due == null) {
       String field =
           switch (spec.schedule()) {
             case Schedule.Cron _ -> "/cron_expression";
             case Schedule.Recurrence _ -> "/rrule";
+            case Schedule.FixedDelay _ -> "/fixed_delay";
             case Schedule.Once _, Schedule.Every _, Schedule.EveryPeriod _ -> "/interval";
           };
       String why = last == null ? "is never due" : "is not due before last_date " + last;
       throw bad(field, spec.exclude().isNothing() ? why : why + " outside the excluded times");
     }
     return due;
+  }
+
+  /// Returns the first instant after `now` that is within the bounds, or null if there is none.
+  private static @Nullable Instant earliest(Bounds bounds, Instant now) {
+    Instant start = bounds.start();
+    Instant next = now.plusMillis(1);
+    Instant first =
+        (start != null && start.isAfter(next) ? start : next).truncatedTo(ChronoUnit.MILLIS);
+    return bounds.last() != null && first.isAfter(bounds.last()) ? null : first;
   }
 
   private static void checkEnd(Bounds bounds, Instant now) {

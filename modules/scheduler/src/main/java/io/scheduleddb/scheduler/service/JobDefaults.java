@@ -60,11 +60,14 @@ record JobDefaults(SchedulerOptions.Defaults options) {
   }
 
   /// Completes the retry policy. A job without retry settings retries long enough to outlast an
-  /// outage of the receiver. If such a job has a concurrency key, it gets the short default policy
-  /// instead, because long retries would block other jobs with that key for days.
+  /// outage of the receiver. A job with a concurrency key or a fixed delay gets the short default
+  /// policy instead, because long retries would block the following executions for days.
   private void completeRetry(JobValues all) {
     Integer attempts = options.maxAttempts();
-    boolean longRetries = attempts == null && all.get(JobSchema.CONCURRENCY_KEY) == null;
+    boolean longRetries =
+        attempts == null
+            && all.get(JobSchema.CONCURRENCY_KEY) == null
+            && all.get(JobSchema.FIXED_DELAY) == null;
     if (longRetries && !setsRetryTiming(all)) {
       all.complete(RetryPolicy.LONG_RUNNING);
       return;

@@ -5,13 +5,16 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +53,19 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
         overdue.missed());
   }
 
+  /// Returns the debounced form of a request that has a `delay` but no `max_delay`, or null if it
+  /// has none. Under the overlap policy `queue`, any number of such requests during one execution
+  /// cause only one more.
+  static JobCommand.@Nullable ReplaceJob debounced(JobDraft draft, JobCommand.ReplaceJob replace) {
+    if (draft.get(JobSchema.DELAY) == null
+        || draft.get(JobSchema.MAX_DELAY) != null
+        || replace.job().spec().policies().overlap() != Policies.Overlap.QUEUE) {
+      return null;
+    }
+    Schedule.Debounce unlimited = new Schedule.Debounce(replace.from(), null);
+    return replace.with(new Schedule.Once(replace.job().firstDue(), unlimited));
+  }
+
   /// Returns the value for the command's first due instant when the schedule is unchanged. For a
   /// recurring job, this is a placeholder, because the job keeps its current due time and may have
   /// none. For a one-time job, it is the job's timestamp, which may be in the past.
@@ -60,9 +76,9 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
   /// Returns `spec` with the stored schedule if the draft requests an equivalent one. Fields that
   /// the draft omits thus keep the defaults that were stored earlier. This matters for the DST
   /// rules, which clients see in responses, and for the anchor of an interval, which would
-  /// otherwise move each time the request is repeated.
+  /// otherwise move each time the request is repeated. A debounced job stays in its round.
   private static JobSpec keepStoredSchedule(JobDraft draft, JobSpec spec, @Nullable Job stored) {
-    if (stored == null) {
+    if (stored == null || draft.get(JobSchema.MAX_DELAY) != null) {
       return spec;
     }
     JobSpec same = spec.with(stored.spec().schedule());
@@ -70,7 +86,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
     Schedule requested =
         start == null ? spec.schedule() : new ScheduleParser(draft, start).schedule();
     boolean alike =
-        withoutDstRules(requested).equals(withoutDstRules(same.schedule()))
+        withoutDefaults(requested).equals(withoutDefaults(same.schedule()))
             && Objects.equals(ScheduleCalculator.dst(spec), ScheduleCalculator.dst(same));
     return alike ? same : spec;
   }
@@ -81,17 +97,18 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
       case Schedule.Every every -> every.anchor();
       case Schedule.EveryPeriod every -> every.anchor();
       case Schedule.Recurrence rule -> rule.anchor();
-      case Schedule.Once _, Schedule.Cron _ -> null;
+      case Schedule.Once _, Schedule.FixedDelay _, Schedule.Cron _ -> null;
     };
   }
 
-  private static Schedule withoutDstRules(Schedule schedule) {
+  private static Schedule withoutDefaults(Schedule schedule) {
     return switch (schedule) {
       case Schedule.Cron cron ->
           new Schedule.Cron(cron.expression(), cron.zone(), cron.dialect(), DstRules.UNSPECIFIED);
       case Schedule.EveryPeriod every ->
           new Schedule.EveryPeriod(every.interval(), every.anchor(), every.zone());
-      case Schedule.Once _, Schedule.Every _, Schedule.Recurrence _ -> schedule;
+      case Schedule.Once once -> new Schedule.Once(once.due());
+      case Schedule.Every _, Schedule.FixedDelay _, Schedule.Recurrence _ -> schedule;
     };
   }
 
@@ -107,6 +124,13 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
       throw JobAdmission.bad(
           "/max_occurrences",
           limit + " must be greater than the number of executions so far (" + scheduled + ")");
+    }
+    if (spec.schedule() instanceof Schedule.FixedDelay(Duration delay)
+        && stored != null
+        && stored.spec().schedule() instanceof Schedule.FixedDelay
+        && stored.lastOutcome() != null) {
+      // Changing the delay doesn't cause an immediate execution.
+      return admission.firstDue(spec, from.plus(delay).minusMillis(1));
     }
     // Ignore the explicit first run of an existing job if it is in the past.
     Instant run = spec.bounds().start();

@@ -230,6 +230,19 @@ public final class ReplicatedJobService implements JobService {
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
       pauseSettler.settle(replace.id(), pinned, from);
     }
+    JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
+    try {
+      return submit(debounced == null ? replace : debounced, pinned, index);
+    } catch (ProblemException refusal) {
+      if (debounced == null || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
+        throw refusal;
+      }
+      // Older nodes accept this request too, but can't debounce it.
+      return submit(replace, pinned, index);
+    }
+  }
+
+  private Reply submit(JobCommand.ReplaceJob replace, Precondition pinned, long index) {
     Command command = CommandClient.given(replace.id(), pinned, replace);
     return commandClient.submitAs(
         replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));

@@ -15,6 +15,7 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -177,6 +178,11 @@ public record ReplicatedRedeliveryService(
       throw new ProblemException(
           Problem.Kind.CONFLICT,
           "job \"" + id + "\" is a one-time job: trigger it, or redeliver its execution");
+    }
+    if (job.spec().schedule() instanceof Schedule.FixedDelay) {
+      throw new ProblemException(
+          Problem.Kind.CONFLICT,
+          "job \"" + id + "\" has a fixed delay, so it has no past times to backfill: trigger it");
     }
     if (job.status() == JobStatus.CANCELLED) {
       throw new ProblemException(Problem.Kind.CONFLICT, "job \"" + id + "\" is cancelled");

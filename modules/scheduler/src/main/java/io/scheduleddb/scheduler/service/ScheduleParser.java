@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.schedule.DstRules;
+import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -23,9 +24,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Parses the schedule of a draft: exactly one of `timestamp`, `delay`, `cron_expression`,
-/// `interval` and `rrule`, and the fields that belong to it. Other schedule fields are ignored if
-/// they would have no effect, and rejected otherwise. If a job of type `recurring` has both a
-/// `cron_expression` and a `timestamp`, the timestamp is its first run.
+/// `interval`, `fixed_delay` and `rrule`, and the fields that belong to it. Other schedule fields
+/// are ignored if they would have no effect, and rejected otherwise. If a job of type `recurring`
+/// has both a `cron_expression` and a `timestamp`, the timestamp is its first run.
 record ScheduleParser(JobDraft draft, Instant now) {
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
@@ -40,6 +41,13 @@ record ScheduleParser(JobDraft draft, Instant now) {
 
   Schedule schedule() {
     checkOne();
+    if (draft.get(JobSchema.DELAY) == null) {
+      rejectIfSet("/max_delay", draft.get(JobSchema.MAX_DELAY), "delay");
+    }
+    Duration fixedDelay = draft.get(JobSchema.FIXED_DELAY);
+    if (fixedDelay != null) {
+      return fixedDelay(fixedDelay);
+    }
     String cron = draft.get(JobSchema.CRON_EXPRESSION);
     if (cron != null) {
       return cron(cron);
@@ -61,7 +69,8 @@ record ScheduleParser(JobDraft draft, Instant now) {
       }
     }
     String rule =
-        "a job needs exactly one of timestamp, delay, cron_expression, interval and rrule";
+        "a job needs exactly one of timestamp, delay, cron_expression, interval, fixed_delay and"
+            + " rrule";
     if (present.isEmpty()) {
       throw JobAdmission.bad("/timestamp", "is missing; " + rule);
     }
@@ -101,7 +110,34 @@ record ScheduleParser(JobDraft draft, Instant now) {
     if (delay.isNegative() || delay.compareTo(Duration.between(now, END)) > 0) {
       throw JobAdmission.bad("/delay", delay + " must not be negative or end after the year 9999");
     }
-    return new Schedule.Once(now.plus(delay).truncatedTo(ChronoUnit.MILLIS));
+    return new Schedule.Once(now.plus(delay).truncatedTo(ChronoUnit.MILLIS), debounce(delay));
+  }
+
+  private Schedule.@Nullable Debounce debounce(Duration delay) {
+    Duration max = draft.get(JobSchema.MAX_DELAY);
+    if (max == null) {
+      return null;
+    }
+    if (max.compareTo(delay) < 0) {
+      throw JobAdmission.bad("/max_delay", max + " must be at least the delay, " + delay);
+    }
+    return new Schedule.Debounce(
+        now.truncatedTo(ChronoUnit.MILLIS), max.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  private Schedule fixedDelay(Duration delay) {
+    rejectIfSet("/anchor", draft.get(JobSchema.ANCHOR), "interval or rrule");
+    zone(); // The zone is unused, but it must be valid.
+    if (delay.toNanosPart() % 1_000_000 != 0) {
+      throw JobAdmission.bad("/fixed_delay", delay + " must be a whole number of milliseconds");
+    }
+    // The state machine sets these due times, and it never evaluates a calendar.
+    String computable = "cron_expression, interval or rrule";
+    List<String> calendars = draft.get(JobSchema.EXCLUDE_CALENDARS, List.of());
+    rejectIfSet("/exclude_calendars", calendars.isEmpty() ? null : calendars, computable);
+    Exclusions own = draft.get(JobSchema.EXCLUDE);
+    rejectIfSet("/exclude", own == null || own.size() == 0 ? null : own, computable);
+    return new Schedule.FixedDelay(delay);
   }
 
   private Schedule cron(String expression) {

@@ -221,13 +221,19 @@ final class OccurrenceTransitions {
     context.occurrences().end(entry, outcome, reason, true);
     if (!job.spec().schedule().recurring()) {
       endOnce(job, entry.due(), outcome, reason, context);
-    } else if (!job.status().isFinal() && job.nextDue() == null && context.entries(job).isEmpty()) {
+    } else {
+      endRecurring(FixedDelayTransitions.scheduleNext(job, context), context);
+    }
+    OneTimeOverlapTransitions.startNext(job, context);
+    context.events().publish(context);
+  }
+
+  private static void endRecurring(Job job, ApplyContext context) {
+    if (!job.status().isFinal() && job.nextDue() == null && context.entries(job).isEmpty()) {
       context.writer().update(job, job.moved(JobStatus.COMPLETED, null, context.now()));
     } else {
       OverlapTransitions.startParked(job.number(), context);
     }
-    OneTimeOverlapTransitions.startNext(job, context);
-    context.events().publish(context);
   }
 
   private static void endOnce(

@@ -81,6 +81,8 @@ final class PauseTransitions {
     if (job.status() != JobStatus.PAUSED || other) {
       return new Reply.Changed(job);
     }
+    // The pause may have skipped the occurrence whose end would have scheduled the next one.
+    job = FixedDelayTransitions.scheduleNext(job, context);
     Instant next = job.nextDue();
     boolean open = context.entry(job, next) != null;
     // Subtract the job's jitter offset, so that an occurrence whose delayed start is still in the

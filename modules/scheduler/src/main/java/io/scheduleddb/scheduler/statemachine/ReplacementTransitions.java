@@ -35,8 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
-  static Reply replace(JobCommand.ReplaceJob replace, ApplyContext context) {
-    Job job = context.writer().job(replace.id());
+  static Reply replace(JobCommand.ReplaceJob request, ApplyContext context) {
+    Job job = context.writer().job(request.id());
+    JobCommand.ReplaceJob replace =
+        job == null ? request : DebounceTransitions.inRound(request, job, context);
     JobSpec spec = replace.job().spec();
     if (job != null && spec.equals(job.spec())) {
       return new Reply.Stored(job, false);
@@ -126,6 +128,9 @@ final class ReplacementTransitions {
     } else if (job.status() == JobStatus.PAUSED && context.has(LogFeature.PAUSE_OUTCOMES)) {
       settlePaused(job, replace, context);
     }
+    if (FixedDelayTransitions.awaitsEnd(after, context)) {
+      return new Reply.Stored(FixedDelayTransitions.withdrawNext(after, context), false);
+    }
     if (after.status() != JobStatus.PAUSED && !open) {
       Timed start = new Timed(startOf(after.spec().startOf(first), same, context));
       context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
@@ -162,7 +167,7 @@ final class ReplacementTransitions {
         || mayHaveStarted(entry, replace, context);
   }
 
-  private static boolean mayHaveStarted(
+  static boolean mayHaveStarted(
       SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
     return replace.inFlight().contains(entry.due())
         || GrantTransitions.mayHaveStarted(entry, context);

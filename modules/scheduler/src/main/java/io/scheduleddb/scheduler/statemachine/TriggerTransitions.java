@@ -127,7 +127,7 @@ final class TriggerTransitions {
   }
 
   /// Returns the first millisecond at or after `at` at which the job has no occurrence.
-  private static Instant free(Job job, Instant at, ApplyContext context) {
+  static Instant free(Job job, Instant at, ApplyContext context) {
     Instant due = at;
     while (context.entry(job, due) != null || context.writer().outcome(job.number(), due) != null) {
       due = due.plusMillis(1);

@@ -78,6 +78,7 @@ public final class SeedRunner {
         DiskPressureHistory.run(seed, schedulers, null);
         QuotaHistory.runIfSelected(seed, schedulers, null);
         HeldCallsHistory.runIfSelected(seed, schedulers, null);
+        RelativeTimesHistory.runIfSelected(seed, schedulers, null);
       } catch (FailedHistoryException failure) {
         failed.put(seed, failure);
       } catch (RuntimeException | Error e) {

@@ -63,6 +63,7 @@ public final class Simulate {
       DiskPressureHistory.run(from, schedulers, line -> System.out.println(line));
       QuotaHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
       HeldCallsHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
+      RelativeTimesHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
       System.out.println("seed " + from + ": every promise was kept");
       return List.of();
     } catch (FailedHistoryException failure) {

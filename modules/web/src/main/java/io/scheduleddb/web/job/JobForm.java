@@ -134,7 +134,10 @@ public final class JobForm {
     boolean first = Boolean.TRUE.equals(recurring) && isSet(JobSchema.CRON_EXPRESSION);
     boolean once = (isSet(JobSchema.TIMESTAMP) && !first) || isSet(JobSchema.DELAY);
     boolean repeats =
-        isSet(JobSchema.CRON_EXPRESSION) || isSet(JobSchema.INTERVAL) || isSet(JobSchema.RRULE);
+        isSet(JobSchema.CRON_EXPRESSION)
+            || isSet(JobSchema.INTERVAL)
+            || isSet(JobSchema.FIXED_DELAY)
+            || isSet(JobSchema.RRULE);
     if (!once && !repeats) {
       requireSchedule(errors);
     }
@@ -143,7 +146,8 @@ public final class JobForm {
           "/type",
           recurring
               ? "is recurring, but timestamp and delay are for one-time jobs"
-              : "is one_time, but cron_expression, interval and rrule are for recurring jobs");
+              : "is one_time, but cron_expression, interval, fixed_delay and rrule are for"
+                  + " recurring jobs");
     }
   }
 

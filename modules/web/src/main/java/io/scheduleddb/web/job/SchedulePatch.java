@@ -8,7 +8,8 @@ import java.util.Set;
 /// new one replaces the old one.
 final class SchedulePatch {
   private static final Set<String> ONCE = Set.of("timestamp", "delay");
-  private static final Set<String> RECURRING = Set.of("cron_expression", "interval", "rrule");
+  private static final Set<String> RECURRING =
+      Set.of("cron_expression", "interval", "fixed_delay", "rrule");
 
   /// The settings of a recurring schedule that are dropped when it changes to another kind of
   /// schedule.

@@ -1,0 +1,83 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.schedule.Schedule;
+import java.time.Instant;
+
+/// Decides when a debounced job is due after another request.
+///
+/// A round lasts from the request that creates a pending occurrence until that occurrence starts.
+/// Later requests of the round postpone the occurrence, up to `max_delay`. Once it is due, it is no
+/// longer postponed, and requests only update what it will send. The decision is made here and not
+/// by the proposer, so that it holds for concurrent requests to different nodes.
+final class DebounceTransitions {
+  private DebounceTransitions() {}
+
+  /// Returns `request` with the schedule that follows from the job's current round, or unchanged if
+  /// it isn't debounced.
+  static JobCommand.ReplaceJob inRound(
+      JobCommand.ReplaceJob request, Job job, ApplyContext context) {
+    if (!(request.job().spec().schedule() instanceof Schedule.Once(Instant due, var debounce))
+        || debounce == null
+        // A request that changes only other fields repeats the stored schedule.
+        || !debounce.since().equals(request.from())
+        || request.job().spec().isDueAs(job.spec())) {
+      return request;
+    }
+    if (job.spec().schedule() instanceof Schedule.Once current
+        && isPending(job, current.due(), request, context)) {
+      if (current.due().isAfter(request.from())) {
+        return request.with(postponed(job, current, due, debounce, context));
+      }
+      if (!canBeMissed(job, current.due(), request, context)) {
+        return request.with(current);
+      }
+    }
+    return request.with(new Schedule.Once(TriggerTransitions.free(job, due, context), debounce));
+  }
+
+  /// Returns whether the job's scheduled occurrence has certainly not started.
+  private static boolean isPending(
+      Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
+    if (job.status().isFinal() || !due.equals(job.nextDue())) {
+      return false;
+    }
+    SlotEntry entry = context.entry(job, due);
+    if (entry == null) {
+      return job.status() == JobStatus.PAUSED;
+    }
+    QueueTicket ticket = context.ticket(entry);
+    return entry.attempt() == 1
+        && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+        && (ticket == null || !ticket.tried())
+        && !ReplacementTransitions.mayHaveStarted(entry, request, context);
+  }
+
+  private static Schedule.Once postponed(
+      Job job, Schedule.Once current, Instant due, Schedule.Debounce next, ApplyContext context) {
+    Instant since = current.debounce() == null ? next.since() : current.debounce().since();
+    Instant limit = next.maxDelay() == null ? due : since.plus(next.maxDelay());
+    // A shorter `max_delay` than before can put the limit in the past.
+    Instant at = limit.isAfter(due) ? due : limit.isBefore(next.since()) ? next.since() : limit;
+    return new Schedule.Once(
+        at.equals(current.due()) ? at : TriggerTransitions.free(job, at, context),
+        new Schedule.Debounce(since, next.maxDelay()));
+  }
+
+  /// Returns whether a misfire policy could still drop the due occurrence. A request must not join
+  /// such an occurrence, because the request isn't late itself.
+  private static boolean canBeMissed(
+      Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
+    Policies policies = request.job().spec().policies();
+    SlotEntry entry = context.entry(job, due);
+    boolean deferred = entry != null && entry.cause().equals(SlotEntry.Cause.DEFERRED);
+    return policies.misfireMaxAge() != null
+        || (policies.misfire() == Policies.Misfire.SKIP && !deferred)
+        || job.missedAt(due) == Policies.Misfire.SKIP;
+  }
+}

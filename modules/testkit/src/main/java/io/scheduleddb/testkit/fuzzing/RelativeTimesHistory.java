@@ -1,0 +1,239 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.promises.DelaysAreFixed;
+import io.scheduleddb.testkit.promises.RequestsAreDebounced;
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import io.scheduleddb.testkit.simulation.SimulationSettings;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import io.scheduleddb.testkit.store.MemoryJobStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A random history of the jobs whose due times depend on events: one debounced job that receives
+/// requests on any node, and jobs with a fixed delay. In every third history no node fails, which
+/// allows stricter checks.
+final class RelativeTimesHistory implements AutoCloseable {
+  private static final int EVERY_NTH_SEED = 20;
+  private static final int STEPS = 40;
+  private static final Duration DRAIN_TIME = Duration.ofSeconds(45);
+  private static final JobId DEBOUNCED = new JobId("debounced");
+
+  /// The jobs with a fixed delay: one that users leave alone, one that they pause and trigger, and
+  /// one whose delay they also change.
+  private static final List<JobId> FIXED =
+      Stream.of("untouched", "controlled", "replaced").map(JobId::new).toList();
+
+  private final Random random;
+  private final SimulatedCluster cluster;
+  private final SimulationTrace trace;
+  private final boolean calm;
+  private final Duration delay;
+  private final @Nullable Duration maxDelay;
+  private final Duration fixedDelay;
+  private final RequestsAreDebounced debouncing = new RequestsAreDebounced();
+  private final DelaysAreFixed fixedDelays = new DelaysAreFixed();
+  private int requests;
+
+  private RelativeTimesHistory(long seed, SchedulerFactory schedulers, SimulationTrace trace) {
+    this.trace = trace;
+    random = new Random(new SplittableRandom(seed).nextLong());
+    calm = random.nextInt(3) == 0;
+    delay = millis(4_000).plusMillis(1);
+    maxDelay = random.nextInt(4) == 0 ? null : delay.plus(millis(5_000));
+    fixedDelay = millis(6_000).plusSeconds(1);
+    MemoryJobStore.Files files = new MemoryJobStore.Files();
+    List<Duration> clocks =
+        Stream.generate(() -> calm ? Duration.ZERO : SimulationSettings.drawClock(random))
+            .limit(3)
+            .toList();
+    cluster =
+        new SimulatedCluster(
+            new SimulationSettings(
+                random,
+                SimulatedCluster.START,
+                Duration.ofSeconds(10),
+                clocks,
+                _ -> new MemoryJobStore(files),
+                schedulers,
+                !calm && random.nextBoolean()));
+    cluster.receiver = (_, call) -> respond(call);
+  }
+
+  /// Runs this kind of history for one in [#EVERY_NTH_SEED] seeds, and does nothing for the others.
+  ///
+  /// @param reader receives each line of the trace; null for no trace
+  static void runIfSelected(
+      long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+    if (seed % EVERY_NTH_SEED != 7) {
+      return;
+    }
+    SimulationTrace trace = new SimulationTrace(reader);
+    try (RelativeTimesHistory history = new RelativeTimesHistory(seed, schedulers, trace)) {
+      try {
+        history.play();
+      } catch (RuntimeException | AssertionError failure) {
+        throw new FailedHistoryException(seed, history.cluster.now(), failure, trace.last());
+      }
+    }
+  }
+
+  private SimulatedCourier.Response respond(Courier.Delivery call) {
+    trace.note(cluster.now(), "call", call.job(), call.due());
+    if (call.job().equals(DEBOUNCED)) {
+      debouncing.arrived(call);
+      return new SimulatedCourier.Response(200, millis(8_000));
+    }
+    return new SimulatedCourier.Response(random.nextInt(4) == 0 ? 500 : 200, millis(3_000));
+  }
+
+  private void play() {
+    if (calm) {
+      cluster.randomFaults().end();
+    }
+    cluster.advance(Duration.ofSeconds(5));
+    FIXED.forEach(id -> ask(services -> services.jobs().create(fixed(id, fixedDelay))));
+    NodeFaults faults = new NodeFaults(cluster);
+    for (int i = 0; i < STEPS; i++) {
+      request();
+      control(FIXED.get(1 + random.nextInt(2)));
+      if (!calm && random.nextBoolean()) {
+        faults.step();
+      }
+      cluster.advance(millis(2_500).plusMillis(1));
+      fixedJobs(cluster.leader(), fixedDelays::checkOpen);
+    }
+    cluster.randomFaults().end();
+    cluster.nodes().forEach(SimulatedNode::heal);
+    cluster.advance(DRAIN_TIME);
+    FIXED.forEach(
+        id -> ask(services -> services.pauses().resume(id, null, null, Precondition.none())));
+    cluster.advance(DRAIN_TIME);
+    check();
+  }
+
+  private void check() {
+    List<RequestsAreDebounced.Request> logged =
+        cluster.committed().stream()
+            .flatMap(entry -> entry.commands().stream())
+            .map(Command::unwrapped)
+            .flatMap(
+                each -> each instanceof JobCommand.ReplaceJob put ? Stream.of(put) : Stream.empty())
+            .filter(put -> put.id().equals(DEBOUNCED))
+            .map(this::asRequest)
+            .toList();
+    debouncing.checkDelivered(logged);
+    if (calm) {
+      debouncing.checkCoalesced(logged);
+    }
+    fixedJobs(
+        Objects.requireNonNull(cluster.leader()),
+        (job, store) -> {
+          fixedDelays.checkContinues(job, store);
+          if (!job.id().equals(FIXED.getLast())) {
+            fixedDelays.checkGaps(job, fixedDelay, job.id().equals(FIXED.getFirst()), store);
+          }
+        });
+  }
+
+  private RequestsAreDebounced.Request asRequest(JobCommand.ReplaceJob put) {
+    String payload = Objects.requireNonNull(put.job().spec().target().payload());
+    return new RequestsAreDebounced.Request(payload, put.from(), delay, maxDelay);
+  }
+
+  private void fixedJobs(@Nullable SimulatedNode node, BiConsumer<Job, JobStore.Reader> check) {
+    if (node != null && node.isRunning()) {
+      FIXED.stream()
+          .map(node.reader()::job)
+          .filter(Objects::nonNull)
+          .forEach(job -> check.accept(job, node.reader()));
+    }
+  }
+
+  private void request() {
+    JobValues job = values(DEBOUNCED);
+    job.set(JobSchema.DELAY, delay);
+    job.set(JobSchema.MAX_DELAY, maxDelay);
+    job.set(JobSchema.OVERLAP_POLICY, Policies.Overlap.QUEUE);
+    job.set(JobSchema.PAYLOAD, Integer.toString(++requests));
+    trace.note(cluster.now(), "request", requests);
+    ask(services -> services.jobs().replace(new JobDraft(job), Precondition.none()));
+  }
+
+  private void control(JobId id) {
+    Precondition any = Precondition.none();
+    int action = random.nextInt(10);
+    trace.note(cluster.now(), "control", id, action);
+    switch (action) {
+      case 0 -> ask(services -> services.pauses().pause(id, null, null, null, any));
+      case 1, 2, 3 -> ask(services -> services.pauses().resume(id, null, null, any));
+      case 4 -> ask(services -> services.jobs().trigger(id, null, null, null, any));
+      case 5, 6 -> {
+        if (id.equals(FIXED.getLast())) {
+          JobDraft other = fixed(id, millis(6_000).plusSeconds(1));
+          ask(services -> services.jobs().replace(other, any));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private JobDraft fixed(JobId id, Duration gap) {
+    JobValues job = values(id).set(JobSchema.FIXED_DELAY, gap).set(JobSchema.MAX_ATTEMPTS, 2L);
+    job.set(JobSchema.OVERLAP_POLICY, oneOf(Policies.Overlap.values()));
+    job.set(JobSchema.MISFIRE_POLICY, oneOf(Policies.Misfire.values()));
+    job.set(JobSchema.DELIVERY, oneOf(Policies.Guarantee.values()));
+    job.set(JobSchema.CONCURRENCY_KEY, random.nextBoolean() ? "shared" : null);
+    boolean bounded = !id.equals(FIXED.getLast()) && random.nextBoolean();
+    return new JobDraft(
+        job.set(JobSchema.MAX_OCCURRENCES, bounded ? 1L + random.nextInt(8) : null));
+  }
+
+  private static JobValues values(JobId id) {
+    return new JobValues()
+        .set(JobSchema.ID, id.value())
+        .set(JobSchema.WEBHOOK_URL, "http://" + id + ".test/");
+  }
+
+  private void ask(Function<Services, Object> request) {
+    SimulatedNode node = cluster.someNode();
+    if (node.isRunning() && !node.isFrozen()) {
+      node.ask(request);
+    }
+  }
+
+  private <T> T oneOf(T[] values) {
+    return values[random.nextInt(values.length)];
+  }
+
+  private Duration millis(int below) {
+    return Duration.ofMillis(random.nextInt(below));
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

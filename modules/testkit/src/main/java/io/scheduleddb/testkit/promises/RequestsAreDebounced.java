@@ -1,0 +1,75 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.Courier;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Every request to a debounced job is followed by a call, within the request's `max_delay`. While
+/// no node fails, a call also waits for the last request's `delay`, and no call is redundant.
+public final class RequestsAreDebounced extends Promise {
+  /// Covers the difference between two nodes' clocks, and due times that are moved to be unique.
+  private static final Duration TOLERANCE = Duration.ofSeconds(3);
+
+  /// An acknowledged request.
+  ///
+  /// @param payload unique to this request
+  /// @param at the time on the node that received it
+  public record Request(String payload, Instant at, Duration delay, @Nullable Duration maxDelay) {}
+
+  private final List<Courier.Delivery> calls = new ArrayList<>();
+
+  /// Records a call that reaches its receiver.
+  public void arrived(Courier.Delivery call) {
+    calls.add(call);
+  }
+
+  /// Checks the guarantees that hold under any faults.
+  ///
+  /// @param requests in log order
+  public void checkDelivered(List<Request> requests) {
+    for (int i = 0; i < requests.size(); i++) {
+      Request request = requests.get(i);
+      List<String> current = requests.stream().skip(i).map(Request::payload).toList();
+      Instant first =
+          calls.stream()
+              .filter(call -> current.contains(call.target().payload()))
+              .map(Courier.Delivery::due)
+              .min(Comparator.naturalOrder())
+              .orElse(null);
+      check(first != null, "no call followed a request", request);
+      Duration max = request.maxDelay();
+      check(
+          first == null || max == null || first.isBefore(request.at().plus(max).plus(TOLERANCE)),
+          "a request was postponed beyond max_delay",
+          request,
+          first);
+    }
+  }
+
+  /// Checks the guarantees that hold only if no node has failed and all clocks agree.
+  public void checkCoalesced(List<Request> requests) {
+    Map<String, Instant> executions = new HashMap<>();
+    for (Courier.Delivery call : calls) {
+      Instant other = executions.putIfAbsent(call.target().payload(), call.due());
+      check(other == null, "two executions delivered the same request", other, call.due());
+      boolean limited = requests.stream().anyMatch(each -> isLimit(each, call.due()));
+      for (Request request : requests) {
+        boolean delivered = request.payload().equals(call.target().payload());
+        boolean early =
+            request.at().isBefore(call.due())
+                && call.due().isBefore(request.at().plus(request.delay()));
+        check(!delivered || !early || limited, "a request didn't postpone its call", request);
+      }
+    }
+  }
+
+  private static boolean isLimit(Request request, Instant due) {
+    return request.maxDelay() != null && request.at().plus(request.maxDelay()).equals(due);
+  }
+}
