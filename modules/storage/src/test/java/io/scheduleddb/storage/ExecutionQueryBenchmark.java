@@ -11,7 +11,6 @@ import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.telemetry.Telemetry;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,9 +107,9 @@ public final class ExecutionQueryBenchmark {
   }
 
   private static void time(String name, Runnable query) {
-    long[] nanos = LongStream.range(0, 9).map(_ -> cpuNanos(query)).sorted().toArray();
+    long[] nanos = LongStream.range(0, 9).map(_ -> elapsedNanos(query)).sorted().toArray();
     System.out.printf(
-        "%-26s %6.1f ms CPU (median), %6.1f ms (maximum)%n", name, nanos[4] / 1e6, nanos[8] / 1e6);
+        "%-26s %6.1f ms (median), %6.1f ms (maximum)%n", name, nanos[4] / 1e6, nanos[8] / 1e6);
   }
 
   /// Alternates transactions of `batch` deliveries with and without rollups.
@@ -123,7 +122,7 @@ public final class ExecutionQueryBenchmark {
       long second = 1_000_000L * batch + round;
       int first = 1 + random.nextInt(jobs - batch);
       nanos[round % 2] +=
-          cpuNanos(() ->
+          elapsedNanos(() ->
               store.write(writer -> {
                 IntStream.range(first, first + batch)
                     .forEach(job -> deliver(writer, job, second, counts));
@@ -131,7 +130,7 @@ public final class ExecutionQueryBenchmark {
               }));
     }
     System.out.printf(
-        "%2d deliveries per transaction: %.0f µs CPU without rollups, %.0f µs with%n",
+        "%2d deliveries per transaction: %.0f µs without rollups, %.0f µs with%n",
         batch, nanos[0] / 500.0 / rounds, nanos[1] / 500.0 / rounds);
   }
 
@@ -149,9 +148,9 @@ public final class ExecutionQueryBenchmark {
     }
   }
 
-  private static long cpuNanos(Runnable work) {
-    long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+  private static long elapsedNanos(Runnable work) {
+    long start = System.nanoTime();
     work.run();
-    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+    return System.nanoTime() - start;
   }
 }
