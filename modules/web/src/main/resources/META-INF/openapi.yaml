@@ -753,6 +753,11 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExecutionDetails'}
+        '202':
+          description: The execution is leased, and stays open until its holder stops or the lease expires
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionDetails'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}

@@ -269,4 +269,14 @@ final class ExecutionEndpointsTest {
     scheduler.advance(Duration.ofMinutes(10));
     assertEquals(List.of("j:completed", "j:completed", "j:cancelled"), list("status=all"));
   }
+
+  @Test
+  void cancellingALeasedExecutionIsAcceptedWithoutWaitingForItsWorker() {
+    admin.expect(201, "POST", "/jobs", "{'id':'j','delay':'0s','queue':'q','handler':'h'}");
+    admin.expect(200, "POST", "/queues/q/leases", "{'handlers':['h'],'wait':'0s'}", "'job_id':'j'");
+    assertEquals(List.of("j:running"), list("status=running"));
+    admin.expect(202, "POST", "/jobs/j/executions/" + NOW + "/cancel", "", "'state':'running'");
+    scheduler.advance(Duration.ofMinutes(10));
+    admin.expect(200, "GET", "/jobs/j/executions/" + NOW, "", "'state':'cancelled'");
+  }
 }

@@ -1,8 +1,10 @@
 package io.scheduleddb.web.endpoint;
 
+import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.OccurrenceState;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.ExecutionService;
@@ -63,7 +65,13 @@ public final class ExecutionEndpoints {
           .services()
           .executions()
           .cancel(exchange.id(), due, reason, Precondition.none());
-      Snapshot snapshot = awaitOutcome(exchange, ABORT_WAIT);
+      Snapshot current = awaitOutcome(exchange, Duration.ZERO);
+      if (current.open() != null
+          && current.open().entry().state() == OccurrenceState.Untimed.LEASED) {
+        // The holder of a lease learns of the cancellation only with its next heartbeat.
+        return ApiResponse.json(Status.ACCEPTED_202, cancelled(exchange, current).close('}'));
+      }
+      Snapshot snapshot = current.open() == null ? current : awaitOutcome(exchange, ABORT_WAIT);
       if (snapshot.open() == null) {
         return ApiResponse.ok(cancelled(exchange, snapshot).close('}'));
       }
