@@ -4111,12 +4111,13 @@ components:
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
                               concurrency_key, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
-                              grant, under_way, scheduled, ahead, reckoned_otherwise, creation, no_record]
+                              grant, under_way, scheduled, ahead, reckoned_otherwise, creation, no_record, worker, lease]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
             `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
-            `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`
+            `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
+            `lease`
         text: {type: string}
         parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}
     SimulationRequest:

@@ -3,6 +3,7 @@ package io.scheduleddb.consensus;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -52,6 +53,11 @@ public final class RecordedProposals implements Tracing, Tracing.Proposal {
   @Override
   public Granting granting(long slot, long epoch) {
     return NONE.granting(slot, epoch);
+  }
+
+  @Override
+  public @Nullable TraceContext leased(Job job, StoredLease lease) {
+    return null;
   }
 
   @Override

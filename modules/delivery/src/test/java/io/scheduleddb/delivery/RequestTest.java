@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.delivery.egress.EgressProxies;
@@ -14,6 +16,8 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -215,5 +219,39 @@ class RequestTest {
     assertTrue(sent(Calls.with(receiver.url(""), "GET", null)).startsWith("GET / HTTP/1.1"));
     assertTrue(sent(Calls.with(receiver.url("/a#b"), "GET", null)).startsWith("GET /a HTTP/1.1"));
     assertTrue(sent(Calls.with(receiver.url("?a=b"), "GET", null)).startsWith("GET /?a=b HTTP"));
+  }
+
+  private String sentWithCheckpoint(Target.Http target) throws Exception {
+    var callback = new Courier.Callback("https://jobs.test/leases/sdbl_1", "[\"ü\"]");
+    var delivery =
+        new Courier.Delivery(
+            new JobId("job-1"),
+            false,
+            target,
+            Calls.DUE,
+            2,
+            "msg_1",
+            77,
+            null,
+            null,
+            List.of(),
+            List.of(),
+            false,
+            callback);
+    CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
+    courier.deliver(delivery, result::complete);
+    assertEquals(200, result.get(20, TimeUnit.SECONDS).httpStatus());
+    String request = receiver.requests.getLast();
+    assertEquals(List.of(callback.url()), values(request, "Scheduled-Lease"));
+    return request;
+  }
+
+  @Test
+  void theCheckpointIsInTheEnvelopeOrElseInAHeader() throws Exception {
+    String enveloped = sentWithCheckpoint(Calls.with(receiver.url("/"), "POST", "1"));
+    assertTrue(body(enveloped).endsWith(",\"data\":1,\"checkpoint\":[\"ü\"]}"), enveloped);
+    assertEquals(List.of(), values(enveloped, "Scheduled-Checkpoint"));
+    String bodiless = sentWithCheckpoint(Calls.with(receiver.url("/"), "GET", null));
+    assertEquals(List.of("WyLDvCJd"), values(bodiless, "Scheduled-Checkpoint"));
   }
 }

@@ -75,7 +75,8 @@ class SignedRequestTest {
             queue,
             secrets,
             List.of(),
-            true);
+            true,
+            null);
     byte[] bytes = OutgoingRequest.of(delivery, now, "test", signed, EgressProxies.NONE).bytes();
     String text = new String(bytes, StandardCharsets.UTF_8);
     int end = text.indexOf("\r\n\r\n");

@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.InsightService;
+import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
@@ -77,6 +78,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +100,7 @@ public final class Scheduler {
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries = new RecentDeliveries();
   private final SchedulerStateMachine stateMachine;
+  private UnaryOperator<LeaseService> leaseDecorator = UnaryOperator.identity();
 
   /// Creates a scheduler that doesn't support simulations.
   public Scheduler(
@@ -136,6 +139,11 @@ public final class Scheduler {
     return stateMachine;
   }
 
+  /// Sets a wrapper for the lease service. Call this before [#connect].
+  void decorateLeases(UnaryOperator<LeaseService> decorator) {
+    leaseDecorator = decorator;
+  }
+
   /// Connects the scheduler to its log, for a standalone node that has no secrets.
   public Running connect(
       Replicator replicator, Courier courier, Capacity capacity, Tracing tracing) {
@@ -161,7 +169,7 @@ public final class Scheduler {
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
     LeaseTokens tokens = new LeaseTokens(store.reader().leases(), replicator);
     Dispatcher dispatcher =
-        dispatcher(capacity, commandSender, searches, courier, tracing, sharing);
+        dispatcher(capacity, commandSender, searches, courier, tracing, tokens, sharing);
     CommandClient commandClient = new CommandClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission =
@@ -200,13 +208,15 @@ public final class Scheduler {
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
             new ReplicatedDeliveryService(commandClient),
-            new ReplicatedLeaseService(
-                options.node(),
-                commandClient,
-                tokens,
-                stateMachine.workSignal(),
-                retryRules(dueTimes),
-                clock),
+            leaseDecorator.apply(
+                new ReplicatedLeaseService(
+                    options.node(),
+                    commandClient,
+                    tokens,
+                    stateMachine.workSignal(),
+                    retryRules(dueTimes),
+                    tracing,
+                    clock)),
             notices(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
@@ -237,6 +247,7 @@ public final class Scheduler {
       DeferredSearches searches,
       Courier courier,
       Tracing tracing,
+      LeaseTokens tokens,
       CallSharing sharing) {
     JobStore.Reader reader = store.reader();
     DueTimes dueTimes = new DueTimes(calendars, searches);
@@ -251,7 +262,7 @@ public final class Scheduler {
         new DueEntryProcessor(
             context,
             slotReader,
-            new CallStarter(context, courier, tracing, clock),
+            new CallStarter(context, courier, tracing, tokens, clock),
             new AttemptEvaluator(context, retries, telemetry, deliveryPause, failures));
     List<LeaderTask> tasks =
         List.of(

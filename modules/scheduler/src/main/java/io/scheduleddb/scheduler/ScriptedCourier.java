@@ -11,12 +11,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
-/// A courier that makes no calls and returns scripted responses. Calls end only in [#work].
+/// A courier that makes no calls and returns scripted responses. Calls end only in [#work]. The
+/// call of a callback gets 202 immediately, and continues in [ScriptedLeases].
 final class ScriptedCourier implements Courier {
+  private static final int ACCEPTED = 202;
   private static final int UNAVAILABLE = 503;
 
   private final JobSimulation.Receiver receiver;
+  private final ScriptedLeases leases;
   private final InstantSource clock;
   private final Map<Instant, List<Instant>> calls = new HashMap<>();
   private List<Call> open = new ArrayList<>();
@@ -24,7 +28,8 @@ final class ScriptedCourier implements Courier {
 
   private record Call(Caller caller, Instant start, Instant end, int status, boolean aborted) {}
 
-  ScriptedCourier(JobSimulation.Receiver receiver, InstantSource clock) {
+  ScriptedCourier(JobSimulation.Receiver receiver, ScriptedLeases leases, InstantSource clock) {
+    this.leases = leases;
     this.receiver = receiver;
     this.clock = clock;
   }
@@ -36,14 +41,26 @@ final class ScriptedCourier implements Courier {
       return () -> {};
     }
     Instant now = clock.instant();
-    calls.computeIfAbsent(delivery.due(), _ -> new ArrayList<>(1)).add(now);
-    count++;
+    int status = attempt(delivery.due());
+    Callback callback = delivery.callback();
+    if (callback != null) {
+      String token = callback.url().substring(callback.url().lastIndexOf('/') + 1);
+      leases.begin(token, Objects.requireNonNull(delivery.target().lease()), status);
+      open.add(new Call(caller, now, now, ACCEPTED, false));
+      return () -> {};
+    }
     Duration timeout = delivery.target().timeout();
     boolean late = receiver.responseTime().compareTo(timeout) >= 0;
-    int status = count <= receiver.failures() ? UNAVAILABLE : receiver.status();
+
     Instant end = now.plus(late ? timeout : receiver.responseTime());
     open.add(new Call(caller, now, end, late ? 0 : status, false));
     return () -> abort(caller);
+  }
+
+  /// Counts an attempt of the occurrence at `due`, and returns the status that the script gives it.
+  int attempt(Instant due) {
+    calls.computeIfAbsent(due, _ -> new ArrayList<>(1)).add(clock.instant());
+    return ++count <= receiver.failures() ? UNAVAILABLE : receiver.status();
   }
 
   private void abort(Caller caller) {

@@ -5,7 +5,11 @@ import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.schema.JobDraft;
@@ -13,6 +17,7 @@ import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.JobSimulation.End;
 import io.scheduleddb.api.service.JobSimulation.Occurrence;
 import io.scheduleddb.api.service.JobSimulation.Outage;
+import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -34,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a real [Scheduler] with a clock that jumps from event to event, a private log and a
 /// scripted receiver. Confined to one thread.
@@ -57,10 +63,17 @@ final class SimulationRun {
   private final BooleanSupplier isOverdue;
   private final SingleNodeLog log;
   private final ScriptedCourier courier;
+  private final ScriptedLeases leases;
   private final Random random = new Random(1);
   private StateMachine node;
   private Scheduler.Running scheduler;
   private Instant now;
+
+  /// The poll of the simulated worker, or null if the job has no handler.
+  private @Nullable LeaseRequest poll;
+
+  /// Whether a blocking service is being called, whose commands must be applied at once.
+  private boolean isServing;
 
   /// Creates a simulation.
   ///
@@ -76,8 +89,9 @@ final class SimulationRun {
     this.script = script;
     this.isOverdue = isOverdue;
     this.now = script.from().truncatedTo(ChronoUnit.MILLIS);
-    this.log = new SingleNodeLog(() -> now);
-    this.courier = new ScriptedCourier(script.receiver(), () -> now);
+    this.log = new SingleNodeLog(() -> now, new Peer("", "", ""), this::submitted);
+    this.leases = new ScriptedLeases(script.receiver(), () -> now);
+    this.courier = new ScriptedCourier(script.receiver(), leases, () -> now);
     Scheduler first = node();
     this.node = first.stateMachine();
     this.scheduler = connected(first);
@@ -105,6 +119,15 @@ final class SimulationRun {
     CompletableFuture<Reply.Stored> stored = scheduler.services().jobs().propose(draft);
     log.work(node);
     Job job = CommandClient.await(stored::join).job();
+    if (job.spec().target() instanceof Target.Worker worker) {
+      poll =
+          new LeaseRequest(
+              job.spec().placement().name(),
+              List.of(worker.handler()),
+              null,
+              LeaseRequest.MAX_LEASES,
+              null);
+    }
     End end;
     try {
       end = play(job.number());
@@ -140,7 +163,11 @@ final class SimulationRun {
         return limit;
       }
       boolean idle = !wake.isBefore(now.plus(Dispatcher.IDLE));
-      Instant next = earlier(idle ? later(wake, idleUntil(job)) : wake, courier.next());
+      Instant next =
+          earlier(
+              idle ? later(wake, idleUntil(job)) : wake, earlier(courier.next(), leases.next()));
+      // The scheduler also knows when a lease expires.
+      next = earlier(next, scheduler.next());
       next = later(next, now.plusMillis(1));
       if (!next.isBefore(end)) {
         now = end;
@@ -154,10 +181,31 @@ final class SimulationRun {
   /// the time at which the scheduler must be stepped again.
   private Instant settle() {
     Instant wake = scheduler.step(now);
-    while (log.work(node) || courier.work()) {
+    while (log.work(node) || courier.work() || useLeases()) {
       wake = scheduler.step(now);
     }
     return wake;
+  }
+
+  private void submitted() {
+    if (isServing) {
+      log.work(node);
+    }
+  }
+
+  /// Sends the reports that are due, and leases all waiting work. Returns whether there was any.
+  private boolean useLeases() {
+    LeaseService service = scheduler.services().leases();
+    isServing = true;
+    try {
+      boolean reported = leases.report(service);
+      List<GrantedLease> granted = poll == null ? List.of() : service.lease(poll);
+      granted.forEach(
+          lease -> leases.begin(lease.token(), lease.terms(), courier.attempt(lease.due())));
+      return reported || !granted.isEmpty();
+    } finally {
+      isServing = false;
+    }
   }
 
   private End limit(long number) {

@@ -29,11 +29,6 @@ final class SingleNodeLog implements Replicator {
 
   private record Waiting(Command command, CompletableFuture<Reply> reply) {}
 
-  /// Creates a log whose owner polls [#work].
-  SingleNodeLog(InstantSource clock) {
-    this(clock, new Peer("", "", ""), () -> {});
-  }
-
   /// Creates a log.
   ///
   /// @param wake signals that there is work; it may run on any thread and must not block

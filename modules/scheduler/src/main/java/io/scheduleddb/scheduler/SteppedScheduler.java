@@ -54,6 +54,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private final Slots slots;
   private final SingleNodeLog log;
   private final TimedCourier calls;
+  private final AwaitedWorkers workers;
   private final StateMachine node;
   private final Scheduler.Running scheduler;
   private final Runnable wake;
@@ -95,6 +96,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     Random random = new Random(1);
     Scheduler created =
         new Scheduler(parts.options, store, parts.telemetry, this, random, parts.temporaryStores);
+    this.workers = new AwaitedWorkers(store.reader().leases(), wake);
+    created.decorateLeases(workers::watching);
     this.node = created.stateMachine();
     this.scheduler =
         created.connect(log, calls, () -> null, Tracing.NONE, parts.cipher, CallExchange.NONE);
@@ -122,6 +125,17 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     calls.take(url, duration);
   }
 
+  /// Makes the clock wait for workers as it does for calls; see [AwaitedWorkers]. These waits time
+  /// out by `realTime`, so [#work] must be called regularly while [#isMoving] is true.
+  public void awaitWorkers(InstantSource realTime) {
+    workers.start(realTime);
+  }
+
+  /// Returns whether the clock is being advanced.
+  public synchronized boolean isMoving() {
+    return move != null;
+  }
+
   /// Makes [#work] advance the clock. The future completes when the clock reaches its target.
   ///
   /// @throws ProblemException if the move is invalid, or another one is in progress
@@ -135,7 +149,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     if (move != null) {
       throw move.busy();
     }
-    move = new ClockMove(wanted, visible, calls.count());
+    move = new ClockMove(wanted, visible, calls.count() + workers.count());
     return move.end();
   }
 
@@ -143,6 +157,9 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   /// target. Returns as soon as further progress depends on a receiver's response or a new request.
   public void work() {
     while (!closed && settle()) {
+      if (!isMoving() || workers.isBusy(services().leases())) {
+        return;
+      }
       ClockMove activeMove = activeMove();
       if (activeMove == null) {
         return;
@@ -155,7 +172,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
 
   /// Returns the move in progress, or null if there is none or it has just ended.
   private synchronized @Nullable ClockMove activeMove() {
-    if (move != null && move.isOver(visible, calls.count())) {
+    if (move != null && move.isOver(visible, calls.count() + workers.count())) {
       move = null;
     }
     return move;

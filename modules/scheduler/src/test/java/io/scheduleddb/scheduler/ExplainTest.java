@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
@@ -11,6 +12,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
@@ -333,5 +335,19 @@ class ExplainTest {
         next.minusSeconds(3600), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.RECKONED_OTHERWISE);
     assertExplained(next, Verdict.WILL_RUN, Code.EARLIER_SCHEDULE, Code.SCHEDULED);
     assertEquals(false, explain(next).due());
+  }
+
+  @Test
+  void followsAWorkerJobFromItsQueueToItsOutcome() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    workers.create(JobSamples.once("minutely", in(5)));
+    workers.advance(10);
+    assertExplained(in(5), Verdict.OPEN, Code.SCHEDULE, Code.WORKER);
+    assertTrue(explain(in(5)).summary().contains("queue \"work\" for the handler \"run\""));
+    GrantedLease lease = workers.take();
+    assertExplained(in(5), Verdict.OPEN, Code.SCHEDULE, Code.LEASE);
+    assertTrue(explain(in(5)).summary().contains("worker \"w1\" has been working on attempt 1"));
+    workers.report(lease, LeaseFixture.COMPLETE);
+    assertTrue(explain(in(5)).summary().contains("was completed by a worker"));
   }
 }

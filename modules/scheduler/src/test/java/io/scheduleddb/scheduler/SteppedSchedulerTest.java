@@ -16,6 +16,9 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -31,11 +34,15 @@ import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +55,7 @@ class SteppedSchedulerTest {
   private final List<String> calls = new ArrayList<>();
   private final List<Courier.Caller> unanswered = new ArrayList<>();
   private Function<Courier.Delivery, Integer> receiver = _ -> 200;
+  private final Semaphore woken = new Semaphore(0);
   private final SteppedScheduler scheduler = scheduler();
 
   private SteppedScheduler scheduler() {
@@ -62,7 +70,7 @@ class SteppedSchedulerTest {
             SecretCipher.NONE,
             new Peer("dev", "", "localhost:8080"),
             null);
-    return new SteppedScheduler(parts, START, () -> {});
+    return new SteppedScheduler(parts, START, woken::release);
   }
 
   /// Responds immediately with the status that the test sets; 0 defers the response to the test.
@@ -301,5 +309,61 @@ class SteppedSchedulerTest {
     Move years = new Move(null, Duration.ofDays(3650), false, 100);
     assertThrows(ProblemException.class, () -> move(years));
     assertEquals(List.of(), calls);
+  }
+
+  /// Calls a blocking service, and applies its commands.
+  private <T> T serve(Supplier<T> request) {
+    CompletableFuture<T> response = CompletableFuture.supplyAsync(request);
+    var _ = response.whenComplete((_, _) -> woken.release());
+    while (!response.isDone()) {
+      woken.acquireUninterruptibly();
+      scheduler.work();
+    }
+    scheduler.work();
+    return response.join();
+  }
+
+  private List<GrantedLease> poll() {
+    return serve(() ->
+        scheduler
+            .services()
+            .leases()
+            .lease(new LeaseRequest("work", List.of("run"), null, 1, null)));
+  }
+
+  private void createWorkerJob(String id, Duration delay) {
+    apply(
+        LeaseFixture.with(
+            LeaseFixture.worker("run"), LeaseFixture.WORK, JobSamples.once(id, START.plus(delay))));
+  }
+
+  @Test
+  void theClockWaitsUntilAPresentWorkerHasReported() {
+    scheduler.awaitWorkers(InstantSource.fixed(Instant.EPOCH));
+    createWorkerJob("job", HOUR);
+    assertEquals(List.of(), poll());
+    CompletableFuture<Moved> moved = scheduler.move(by(DAY));
+    scheduler.work();
+    assertEquals(START.plus(HOUR), scheduler.instant());
+    LeaseReport report = new LeaseReport(poll().getFirst().token(), LeaseFixture.COMPLETE);
+    assertEquals(START.plus(HOUR), scheduler.instant());
+    serve(() -> scheduler.services().leases().report(List.of(report)));
+    assertEquals(new Moved(START.plus(DAY), 1), moved.getNow(null));
+  }
+
+  @Test
+  void theClockStopsWaitingForAWorkerThatHasVanished() {
+    AtomicReference<Instant> realTime = new AtomicReference<>(Instant.EPOCH);
+    scheduler.awaitWorkers(realTime::get);
+    createWorkerJob("job", HOUR);
+    advance(HOUR);
+    assertEquals(1, poll().size());
+    CompletableFuture<Moved> moved = scheduler.move(by(DAY));
+    scheduler.work();
+    assertFalse(moved.isDone());
+    realTime.set(Instant.EPOCH.plusSeconds(10));
+    scheduler.work();
+    assertTrue(moved.isDone());
+    assertEquals(2, poll().getFirst().attempt());
   }
 }

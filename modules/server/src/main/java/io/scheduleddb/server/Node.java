@@ -266,7 +266,7 @@ final class Node implements AutoCloseable {
   private void begin(MembershipState state, @Nullable String hint) {
     Scheduler whole =
         new Scheduler(
-            options.scheduler().inCluster(Objects.requireNonNull(state.cluster())),
+            options.scheduler(self).inCluster(Objects.requireNonNull(state.cluster())),
             store,
             web.telemetry().deliveries(),
             clock,

@@ -37,7 +37,7 @@ class SimulationTableTest {
             .takeWhile(line -> line.startsWith("|"))
             .map(line -> line.split(" *\\| *", -1))
             .toList();
-    assertEquals(9, rows.size());
+    assertEquals(12, rows.size());
     var log = new SimulatedLog(_ -> null, _ -> 0, () -> false);
     try (RestServer rest =
             RestServer.start(
@@ -79,8 +79,9 @@ class SimulationTableTest {
                 + "\"from\":\"2026-06-01T00:10:00Z\",\"to\":\"2026-06-01T03:10:00Z\",";
     return "{"
         + schedule
-        + "\"webhook_url\":\"http://h/\""
-        + (more.isEmpty() ? "" : ",")
+        + (more.contains("\"handler\"")
+            ? ""
+            : "\"webhook_url\":\"http://h/\"" + (more.isEmpty() ? "" : ","))
         + more
         + "}";
   }

@@ -15,10 +15,12 @@ import io.opentelemetry.sdk.trace.samplers.Sampler;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.telemetry.Tracing;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Exports traces with OTLP over HTTP. Spans wait in a bounded [SpanQueue], so an unavailable
@@ -139,6 +141,27 @@ public final class OtlpTracing implements Tracing {
     link(span, job.trace(), "request");
     SendingSpan.describe(span, job, entry, fence);
     return new SendingSpan(span.startSpan(), entry.at());
+  }
+
+  @Override
+  public @Nullable TraceContext leased(Job job, StoredLease lease) {
+    SpanBuilder builder =
+        tracer
+            .spanBuilder("lease")
+            .setNoParent()
+            .setSpanKind(SpanKind.PRODUCER)
+            .setAttribute(SpanAttributes.JOB, job.id().value())
+            .setAttribute(SpanAttributes.OCCURRENCE, lease.due().toString())
+            .setAttribute(SpanAttributes.ATTEMPT, (long) lease.attempt())
+            .setAttribute(SpanAttributes.FENCE, lease.fence())
+            .setAttribute(SpanAttributes.LATENESS, lease.timing().lateness().toMillis())
+            .setAttribute(SpanAttributes.QUEUE, lease.holder().queue())
+            .setAttribute(
+                SpanAttributes.HANDLER, Objects.requireNonNullElse(lease.holder().handler(), ""));
+    link(builder, job.trace(), "request");
+    Span span = builder.startSpan();
+    span.end();
+    return TraceContexts.of(span);
   }
 
   private static void link(SpanBuilder span, @Nullable TraceContext to, String what) {

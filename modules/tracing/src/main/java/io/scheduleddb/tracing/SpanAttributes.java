@@ -22,6 +22,8 @@ final class SpanAttributes {
   static final AttributeKey<Long> EPOCH = AttributeKey.longKey("scheduled_db.epoch");
   static final AttributeKey<Long> FENCE = AttributeKey.longKey("scheduled_db.fence");
   static final AttributeKey<String> JOB = AttributeKey.stringKey("scheduled_db.job");
+  static final AttributeKey<String> QUEUE = AttributeKey.stringKey("scheduled_db.queue");
+  static final AttributeKey<String> HANDLER = AttributeKey.stringKey("scheduled_db.handler");
   static final AttributeKey<String> OCCURRENCE = AttributeKey.stringKey("scheduled_db.occurrence");
   static final AttributeKey<Long> ATTEMPT = AttributeKey.longKey("scheduled_db.attempt");
   static final AttributeKey<Long> LATENESS = AttributeKey.longKey("scheduled_db.lateness_ms");

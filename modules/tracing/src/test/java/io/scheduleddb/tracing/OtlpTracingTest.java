@@ -8,7 +8,10 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogPosition;
@@ -17,6 +20,7 @@ import io.scheduleddb.testkit.receiver.CollectedSpan;
 import io.scheduleddb.testkit.receiver.Collector;
 import io.scheduleddb.tracing.TracingOptions.Kind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -230,5 +234,28 @@ class OtlpTracingTest {
       granting.granted(TracingSamples.GRANT);
     }
     assertEquals((called ? 1 : 0) + (begun ? 1 : 0), collector.spans().size());
+  }
+
+  @Test
+  void aLeaseHasASpanThatTheWorkerCanContinue() {
+    Job job = TracingSamples.job("http://a/", TracingSamples.CALLER);
+    Instant due = TracingSamples.ENTRY.due();
+    StoredLease lease =
+        new StoredLease(
+            job.number(),
+            due,
+            2,
+            99,
+            new StoredLease.Holder("n1", "images", "resize", "w1", null, false),
+            StoredLease.Timing.starting(
+                due, new LeaseTerms(Duration.ofHours(1), null), Duration.ZERO, Duration.ZERO),
+            new StoredLease.Progress(null, null, null),
+            StoredLease.Phase.OPEN);
+    TraceContext propagated = Objects.requireNonNull(tracing.leased(job, lease));
+    CollectedSpan span = only("lease");
+    assertEquals(span.id(), propagated.span());
+    assertEquals("resize", span.attribute("scheduled_db.handler"));
+    assertEquals("99", span.attribute("scheduled_db.fence"));
+    assertEquals(TracingSamples.CALLER.span(), span.links().getFirst().span());
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.delivery;
 
+import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -77,6 +78,17 @@ public interface Courier extends AutoCloseable {
     default void lost(String node) {}
   }
 
+  /// What the receiver of a job with `completion: callback` needs to report its result.
+  ///
+  /// @param url the address of the lease. It ends with the token, so it must not be logged
+  /// @param checkpoint the JSON text that an earlier attempt saved last, or null
+  record Callback(String url, @Nullable String checkpoint) {
+    @Override
+    public String toString() {
+      return LeaseTokenMask.mask(url);
+    }
+  }
+
   /// A call to make.
   ///
   /// @param due the scheduled time of the occurrence
@@ -87,6 +99,7 @@ public interface Courier extends AutoCloseable {
   /// @param signing the secrets that sign the call
   /// @param others the names of other nodes that may make the call
   /// @param confidential whether the call contains secrets
+  /// @param callback null unless a 202 response opens a lease
   record Delivery(
       JobId job,
       boolean recurring,
@@ -99,7 +112,8 @@ public interface Courier extends AutoCloseable {
       @Nullable String queue,
       List<String> signing,
       List<String> others,
-      boolean confidential) {
+      boolean confidential,
+      @Nullable Callback callback) {
     public Delivery {
       signing = List.copyOf(signing);
       others = List.copyOf(others);
@@ -117,7 +131,7 @@ public interface Courier extends AutoCloseable {
         @Nullable TraceContext trace) {
       this(
           job, recurring, target, due, attempt, webhookId, fence, trace, null, List.of(), List.of(),
-          false);
+          false, null);
     }
 
     /// Returns a copy with a different target.
@@ -134,7 +148,8 @@ public interface Courier extends AutoCloseable {
           queue,
           signing,
           others,
-          confidential);
+          confidential,
+          callback);
     }
 
     /// Returns a copy that is marked as confidential. `other` is the target with its secrets
@@ -142,7 +157,7 @@ public interface Courier extends AutoCloseable {
     public Delivery with(Target.Http other, List<String> secrets) {
       return new Delivery(
           job, recurring, other, due, attempt, webhookId, fence, trace, queue, secrets, others,
-          true);
+          true, callback);
     }
   }
 }

@@ -49,9 +49,11 @@ public final class RequestBody {
     return JSON.contains(name) || name.endsWith("+json");
   }
 
-  /// Wraps the payload in the JSON envelope. Nothing needs escaping, because the payload is already
-  /// JSON and the other values can't contain special characters.
+  /// Wraps the payload in the JSON envelope. Nothing needs escaping, because the payload and the
+  /// checkpoint are already JSON and the other values can't contain special characters.
   private static byte[] envelope(Delivery delivery, String payload, Instant now) {
+    Courier.Callback callback = delivery.callback();
+    String checkpoint = callback == null ? null : callback.checkpoint();
     String type = delivery.recurring() ? "recurring" : "one_time";
     NamespaceName namespace = delivery.job().namespace();
     String envelope =
@@ -68,6 +70,7 @@ public final class RequestBody {
             + delivery.attempt()
             + ",\"data\":"
             + payload
+            + (checkpoint == null ? "" : ",\"checkpoint\":" + checkpoint)
             + '}';
     return envelope.getBytes(StandardCharsets.UTF_8);
   }

@@ -4,8 +4,10 @@ import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -69,6 +71,15 @@ public final class RequestHeaders {
     headers.add(new Header("Scheduled-Time", JsonText.MILLIS.format(delivery.due())));
     headers.add(new Header("Scheduled-Attempt", Integer.toString(delivery.attempt())));
     headers.add(new Header("Scheduled-Fence", Long.toString(delivery.fence())));
+    Courier.Callback callback = delivery.callback();
+    if (callback != null) {
+      headers.add(new Header("Scheduled-Lease", callback.url()));
+      boolean hasEnvelope = body.length > 0 && delivery.target().body() == Target.Body.ENVELOPE;
+      if (callback.checkpoint() != null && !hasEnvelope) {
+        byte[] json = callback.checkpoint().getBytes(StandardCharsets.UTF_8);
+        headers.add(new Header("Scheduled-Checkpoint", Base64.getEncoder().encodeToString(json)));
+      }
+    }
     headers.addAll(webhook(delivery, now));
     return headers;
   }

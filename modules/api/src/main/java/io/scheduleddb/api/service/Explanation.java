@@ -136,6 +136,10 @@ public record Explanation(
     GRANT,
     /// The occurrence is due: its call is in flight or waiting for capacity.
     UNDER_WAY,
+    /// The occurrence is waiting for a worker.
+    WORKER,
+    /// A worker or the receiver of a callback holds a lease on the occurrence.
+    LEASE,
     /// The occurrence is scheduled to start on time.
     SCHEDULED,
     /// The job hasn't reached that time yet.

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogPosition;
 import java.time.Duration;
@@ -33,6 +34,11 @@ enum NoTracing
   @Override
   public Granting granting(long slot, long epoch) {
     return this;
+  }
+
+  @Override
+  public @Nullable TraceContext leased(Job job, StoredLease lease) {
+    return null;
   }
 
   @Override

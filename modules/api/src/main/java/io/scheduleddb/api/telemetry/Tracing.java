@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogPosition;
 import java.time.Duration;
@@ -47,6 +48,10 @@ public interface Tracing extends AutoCloseable {
   /// @param fence the call's `Scheduled-Fence`
   /// @param granting the span of the slot's grant; null if that wasn't traced
   Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting);
+
+  /// Records the span of a lease that a worker has taken. Returns the context to send to the
+  /// worker, or null.
+  @Nullable TraceContext leased(Job job, StoredLease lease);
 
   /// Flushes pending spans, waiting at most two seconds.
   @Override

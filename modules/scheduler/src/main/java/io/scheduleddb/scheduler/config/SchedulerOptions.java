@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///   and assumes [#MAX_FENCE_WINDOW]
 /// @param defaults the defaults for fields that a job omits
 /// @param earlyPurge whether successful history is purged early when space runs short
+/// @param apiUrl the URL at which receivers reach the API, without a trailing slash
 public record SchedulerOptions(
     String node,
     Duration slotGap,
@@ -39,7 +40,8 @@ public record SchedulerOptions(
     Duration auditRetention,
     Duration fenceWindow,
     Defaults defaults,
-    EarlyPurge earlyPurge) {
+    EarlyPurge earlyPurge,
+    String apiUrl) {
   /// The upper limit of the fence window. It is a constant because the state machine depends on it
   /// and must behave the same on every node.
   public static final Duration MAX_FENCE_WINDOW = Duration.ofSeconds(5);
@@ -90,7 +92,7 @@ public record SchedulerOptions(
     Invariant.check(maxBuffered >= 1, "max buffered entries", maxBuffered);
   }
 
-  /// Creates options with the default for early purging.
+  /// Creates options with the default for early purging, and with relative lease URLs.
   public SchedulerOptions(
       String node,
       Duration slotGap,
@@ -117,7 +119,8 @@ public record SchedulerOptions(
         auditRetention,
         fenceWindow,
         defaults,
-        EarlyPurge.AUTO);
+        EarlyPurge.AUTO,
+        "");
   }
 
   /// Returns a copy that purges no history, for a temporary store in which years may be simulated.
@@ -135,7 +138,8 @@ public record SchedulerOptions(
         auditRetention,
         fenceWindow,
         defaults,
-        EarlyPurge.OFF);
+        EarlyPurge.OFF,
+        apiUrl);
   }
 
   /// Returns a copy for a member of the given cluster.
@@ -154,7 +158,8 @@ public record SchedulerOptions(
         auditRetention,
         fenceWindow,
         new Defaults(defaults.maxAttempts, defaults.timeout, defaults.signingSecret, notices),
-        earlyPurge);
+        earlyPurge,
+        apiUrl);
   }
 
   public Slots slots() {

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.dispatch;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
@@ -26,6 +27,7 @@ public record AttemptEvaluator(
   /// The longest time for which a receiver can throttle a queue with `Retry-After`.
   private static final Duration LONGEST_HOLD = Duration.ofHours(1);
 
+  private static final int ACCEPTED = 202;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
@@ -55,7 +57,11 @@ public record AttemptEvaluator(
   OccurrenceCommand.RecordAttempt evaluate(Inbox.Message.Ended call, Attempt attempt, Instant now) {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
-    Verdict verdict = retries.verdict(flight.job().spec(), flight.entry(), result, call.sent());
+    LeaseTerms lease = flight.job().spec().target().lease();
+    Verdict verdict =
+        lease != null && result.httpStatus() == ACCEPTED && result.errorType() == null
+            ? new Verdict.Leased(lease)
+            : retries.verdict(flight.job().spec(), flight.entry(), result, call.sent());
     String replaced = context.jobLocks().calls().replaced(flight.entry());
     if (replaced != null
         && (verdict instanceof Verdict.Retry || result.errorType() == ErrorType.CANCELLED)) {

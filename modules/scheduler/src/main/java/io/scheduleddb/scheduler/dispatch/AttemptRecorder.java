@@ -95,7 +95,12 @@ final class AttemptRecorder {
       lockedForPause.put(flight.entry(), lock);
       jobLocks.hold(lock.job(), lock);
     }
-    var waiting = advancing.get(new Occurrence(flight.entry().job(), flight.entry().due()));
+    send(attempt);
+  }
+
+  /// Sends the record of a call as soon as its job has advanced.
+  void send(OccurrenceCommand.RecordAttempt attempt) {
+    var waiting = advancing.get(new Occurrence(attempt.entry().job(), attempt.entry().due()));
     if (waiting == null) {
       commandSender.send(attempt);
     } else {

@@ -6,19 +6,32 @@ import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
+import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The last stage of a due entry: builds its call and passes it to the courier. The result returns
 /// through a [CourierCallback].
 
 public record CallStarter(
-    LeaderContext context, Courier courier, Tracing tracing, InstantSource clock) {
+    LeaderContext context,
+    Courier courier,
+    Tracing tracing,
+    LeaseTokens leaseTokens,
+    InstantSource clock) {
+  /// Returns whether the key for lease tokens isn't in the log yet, and if so, submits one. That
+  /// happens once in the life of a cluster.
+  boolean lacksLeaseKey(SlotEntry entry) {
+    return leaseTokens.forCall(entry) == null;
+  }
+
   /// Starts a call that [JobLocks#start] has allowed.
   ///
   /// @param trace the span of the grant, or null if it has none
@@ -32,7 +45,7 @@ public record CallStarter(
   }
 
   /// Builds the delivery.
-  private static Courier.Delivery delivery(
+  private Courier.Delivery delivery(
       InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
@@ -48,6 +61,16 @@ public record CallStarter(
         job.spec().placement().queue(),
         List.of(),
         flight.reportsSending() ? List.of() : grant.owners(),
-        false);
+        false,
+        job.spec().target().lease() == null ? null : callback(entry));
+  }
+
+  private Courier.Callback callback(SlotEntry entry) {
+    StoredLease previous = context.reader().leases().lease(entry.job(), entry.due());
+    return new Courier.Callback(
+        context.options().apiUrl()
+            + "/leases/"
+            + Objects.requireNonNull(leaseTokens.forCall(entry)),
+        previous == null ? null : previous.progress().checkpoint());
   }
 }

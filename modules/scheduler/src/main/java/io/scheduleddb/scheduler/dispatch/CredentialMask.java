@@ -1,14 +1,15 @@
 package io.scheduleddb.scheduler.dispatch;
 
+import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.secret.SecretMask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Masks confidential header values and the OpenID Connect token, in case the receiver echoes them.
-/// Users who may not see these credentials can still read the response in the history. Stored
-/// secrets are masked separately.
+/// Masks confidential header values, the OpenID Connect token and the lease token, in case the
+/// receiver echoes them. Users who may not see these credentials can still read the response in the
+/// history. Stored secrets are masked separately.
 final class CredentialMask {
   /// Shorter values, such as `true`, aren't masked, because they occur in responses by chance.
   private static final int MIN_LENGTH = 6;
@@ -22,9 +23,10 @@ final class CredentialMask {
 
   private CredentialMask() {}
 
-  /// Returns whether the call has a confidential header or an OpenID Connect token.
+  /// Returns whether the call has a confidential header or a token.
   static boolean applies(Target.Http target) {
     return target.proof().audience() != null
+        || target.lease() != null
         || target.headers().stream().anyMatch(Target.Header::isConfidential);
   }
 
@@ -42,7 +44,7 @@ final class CredentialMask {
     }
     String hidden =
         SecretMask.hide(
-            text,
+            target.lease() == null ? text : LeaseTokenMask.mask(text),
             credentials.stream().filter(each -> each.length() >= MIN_LENGTH).distinct().toList());
     return target.proof().audience() == null ? hidden : TOKEN.matcher(hidden).replaceAll("***");
   }

@@ -63,6 +63,9 @@ public final class DueEntryProcessor implements LeaderTask {
   private final FastHosts fastHosts = new FastHosts();
   private long epoch = NO_EPOCH;
 
+  /// One of the entries that are locked until the key for lease tokens is logged, or null.
+  private @Nullable SlotEntry awaitingLeaseKey;
+
   public DueEntryProcessor(
       LeaderContext context,
       SlotReader slotReader,
@@ -110,6 +113,7 @@ public final class DueEntryProcessor implements LeaderTask {
     queues.clear();
     fastHosts.clear();
     decider.clear();
+    awaitingLeaseKey = null;
   }
 
   /// Adds an entry that was stored behind the read cursor of its slot.
@@ -117,10 +121,21 @@ public final class DueEntryProcessor implements LeaderTask {
     entries.take(entry, job);
   }
 
-  /// Starts due entries while the fence is open. Returns when to call again, or null if no entry is
-  /// waiting or a limit is reached. In the latter case, the end of a call triggers the next step.
   @Override
   public @Nullable Instant step(Instant now) {
+    if (awaitingLeaseKey != null && !starter.lacksLeaseKey(awaitingLeaseKey)) {
+      awaitingLeaseKey = null;
+      entries.unlock();
+    }
+    Instant next = startDue(now);
+    return awaitingLeaseKey == null
+        ? next
+        : DispatchEntries.earliest(next, now.plus(BUSY_LOG_POLL));
+  }
+
+  /// Starts due entries while the fence is open. Returns when to call again, or null if no entry is
+  /// waiting or a limit is reached. In the latter case, the end of a call triggers the next step.
+  private @Nullable Instant startDue(Instant now) {
     fastHosts.step(now);
     for (int evaluated = 0; claims.hasReady() || callLimiter.isFree(); evaluated++) {
       entries.refill(now);
@@ -188,6 +203,11 @@ public final class DueEntryProcessor implements LeaderTask {
     SlotEntry entry = cleared.entry();
     Job job = cleared.job();
     Grant grant = cleared.grant();
+    if (job.spec().target().lease() != null && starter.lacksLeaseKey(entry)) {
+      awaitingLeaseKey = entry;
+      entries.lock(entry);
+      return null;
+    }
     long token = tokens.next(grant);
     InFlightAttempt flight =
         new InFlightAttempt(
@@ -332,6 +352,9 @@ public final class DueEntryProcessor implements LeaderTask {
         calls.handle(entry, null);
         entries.settle(entry);
         recorder.ended(call.flight(), record);
+      } else if (call.flight().job().spec().target().lease() != null) {
+        // A heartbeat may have opened the lease before the response arrived.
+        recorder.send(record);
       }
     }
   }

@@ -173,7 +173,6 @@ public final class DispatchRules {
   private static boolean mayBeCalledTwice(Job job) {
     Policies policies = job.spec().policies();
     return policies.delivery() == Guarantee.AT_MOST_ONCE
-        && !(job.spec().target() instanceof Target.Worker)
         && (job.spec().placement().waits() || policies.overlap() == Policies.Overlap.QUEUE);
   }
 

@@ -77,6 +77,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
         spec.placement().queue(),
         List.of(),
         List.of(),
-        false);
+        false,
+        target.lease() == null ? null : new Courier.Callback(Target.Header.MASK, null));
   }
 }

@@ -11,6 +11,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
@@ -22,6 +23,7 @@ import io.scheduleddb.scheduler.policy.DueTimes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Determines the verdict for a past or future occurrence, and collects the reasons for it.
@@ -112,11 +114,13 @@ public final class OccurrenceExplainer {
     }
     Attempt last = execution.attempts().getLast();
     Attempt.Result result = last.result();
-    String ending =
-        result.httpStatus() != 0
-            ? "received HTTP " + result.httpStatus()
-            : "ended with "
-                + (result.errorType() == null ? "no response" : result.errorType().text());
+    String ending = LeaseExplainer.ending(result);
+    if (ending == null) {
+      ending =
+          result.httpStatus() != 0
+              ? "received HTTP " + result.httpStatus()
+              : "ended with " + Objects.requireNonNull(result.errorType()).text();
+    }
     reasons.add(
         Reason.of(
                 Code.ATTEMPT, "attempt %d from %s %s".formatted(last.number(), last.node(), ending))
@@ -133,6 +137,11 @@ public final class OccurrenceExplainer {
       Job job, SlotEntry entry, @Nullable Execution execution, Instant now, List<Reason> reasons) {
     queueExplainer.addPastWait(job, execution, reasons);
     attempted(execution, reasons);
+    StoredLease lease = reader.leases().lease(entry.job(), entry.due());
+    if (lease != null && lease.phase().isOpen()) {
+      reasons.add(LeaseExplainer.open(lease));
+      return Verdict.OPEN;
+    }
     boolean deliveriesPaused =
         !calls.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
     if (entry.state() == PARKED) {

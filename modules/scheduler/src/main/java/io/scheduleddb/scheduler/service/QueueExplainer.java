@@ -37,7 +37,12 @@ record QueueExplainer(QueueStore.Reader queues) {
               .with("key_concurrency", queue.keyConcurrency())
               .with("since", since));
     }
-    if (!byKey || queue.paused()) {
+    QueueTicket.Work work = ticket == null || byKey ? null : ticket.work();
+    if (ticket != null && work != null) {
+      reasons.add(LeaseExplainer.waiting(ticket, work));
+    }
+    boolean isLimited = queue.paused() || queue.isLimited() || standing.isHeld(now);
+    if ((!byKey && (work == null || isLimited)) || queue.paused()) {
       reasons.add(
           Reason.of(Code.QUEUE, "it is waiting for " + limit(placement, standing, now))
               .with("queue", placement.queue())

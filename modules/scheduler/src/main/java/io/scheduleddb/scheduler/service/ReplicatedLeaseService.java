@@ -20,6 +20,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.policy.LeaseRetryRules;
@@ -40,6 +41,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final LeaseTokens tokens;
   private final WorkSignal signal;
   private final LeaseReporter reporter;
+  private final Tracing tracing;
   private final InstantSource clock;
 
   public ReplicatedLeaseService(
@@ -48,6 +50,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       LeaseTokens tokens,
       WorkSignal signal,
       RetryRules retries,
+      Tracing tracing,
       InstantSource clock) {
     this.node = node;
     this.commandClient = commandClient;
@@ -55,6 +58,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     this.tokens = tokens;
     this.signal = signal;
     this.reporter = new LeaseReporter(commandClient, tokens, new LeaseRetryRules(retries), clock);
+    this.tracing = tracing;
     this.clock = clock;
   }
 
@@ -111,7 +115,7 @@ public final class ReplicatedLeaseService implements LeaseService {
         lease.timing().expiresAt(),
         lease.timing().terms(),
         null,
-        null);
+        tracing.leased(job, lease));
   }
 
   @Override

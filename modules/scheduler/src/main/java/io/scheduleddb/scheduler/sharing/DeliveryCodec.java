@@ -5,6 +5,7 @@ import io.scheduleddb.api.codec.NamedText;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
+import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.OAuthClient;
@@ -76,6 +77,11 @@ final class DeliveryCodec {
     delivery.signing().forEach(secret -> out.maybeText(15, secret));
     out.flag(16, target.isBinary());
     out.maybeText(17, delivery.queue());
+    Courier.Callback callback = delivery.callback();
+    if (callback != null) {
+      out.text(19, callback.url());
+      out.maybeText(20, callback.checkpoint());
+    }
   }
 
   private static Delivery read(ProtoReader in) {
@@ -95,6 +101,8 @@ final class DeliveryCodec {
     long fence = 0;
     @Nullable String trace = null;
     @Nullable String queue = null;
+    @Nullable String leaseUrl = null;
+    @Nullable String checkpoint = null;
     List<String> signing = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
@@ -119,6 +127,8 @@ final class DeliveryCodec {
         case 16 -> body = in.flag() ? Target.Body.BASE64 : body;
         case 17 -> queue = in.text();
         case 18 -> oauth = OAuthClient.parse(in.text());
+        case 19 -> leaseUrl = in.text();
+        case 20 -> checkpoint = in.text();
         default -> in.skip();
       }
     }
@@ -137,7 +147,8 @@ final class DeliveryCodec {
         queue,
         signing,
         List.of(),
-        false);
+        false,
+        leaseUrl == null ? null : new Courier.Callback(leaseUrl, checkpoint));
   }
 
   static Delivery required(@Nullable Delivery delivery) {

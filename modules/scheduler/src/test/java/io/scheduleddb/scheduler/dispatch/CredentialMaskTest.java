@@ -1,7 +1,9 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Target;
 import java.time.Duration;
 import java.util.List;
@@ -45,5 +47,23 @@ class CredentialMaskTest {
     assertEquals(
         "Bearer *** is bad", CredentialMask.hide("Bearer eyJhb.eyJpc-_.c2ln is bad", target));
     assertEquals("Bearer ***", CredentialMask.hide("Bearer eyJhb.eyJ", target));
+  }
+
+  @Test
+  void masksAnEchoedLeaseToken() {
+    Target.Http target =
+        new Target.Http(
+            "http://a.test/",
+            "POST",
+            List.of(),
+            null,
+            Target.Body.RAW,
+            Duration.ofSeconds(1),
+            Target.Proof.NONE,
+            new LeaseTerms(Duration.ofHours(1), null));
+    assertTrue(CredentialMask.applies(target));
+    assertEquals(
+        "bad /leases/sdbl_********",
+        CredentialMask.hide("bad /leases/sdbl_AAAAAAAAAAEAAAGb-_0123", target));
   }
 }

@@ -38,7 +38,8 @@ class CallPoolTest {
           null,
           List.of(),
           List.of("n1", "n2"),
-          false);
+          false,
+          null);
 
   private final List<String> recorded = new ArrayList<>();
   private final CallPool pool = new CallPool(new Leading(), SecretCipher.NONE, () -> NOW);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
@@ -40,7 +41,8 @@ class DeliveryCodecTest {
             "billing/mail",
             List.of(),
             List.of(),
-            false);
+            false,
+            new Courier.Callback("https://jobs.test/leases/sdbl_1", "{\"page\":2}"));
     ProtoWriter out = new ProtoWriter();
     DeliveryCodec.write(out, sent, SecretCipher.NONE);
     ProtoReader in = new ProtoReader(out.toBytes());

@@ -220,7 +220,24 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
         : new ConsensusOptions.Certificates(tls.node().certificate(), tls.node().raftTrust());
   }
 
+  /// Returns the options of a scheduler that makes no calls.
   public SchedulerOptions scheduler() {
+    return scheduler("");
+  }
+
+  /// Returns the options of the scheduler of the node `self`. Without `PUBLIC_URL`, receivers reach
+  /// the API at the node's advertised address, unless it listens only on the loopback interface.
+  public SchedulerOptions scheduler(Peer self) {
+    String host = configuration.http().host();
+    String address = self.httpAddress();
+    if (host.equals("localhost") || host.startsWith("127.")) {
+      address = host + address.substring(address.lastIndexOf(':'));
+    }
+    String own = (configuration.tls() == null ? "http://" : "https://") + address;
+    return scheduler(Objects.requireNonNullElse(configuration.publicUrl(), own));
+  }
+
+  private SchedulerOptions scheduler(String apiUrl) {
     Configuration.Limits limits = configuration.limits();
     return new SchedulerOptions(
         configuration.node(),
@@ -239,6 +256,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
             limits.attemptTimeout(),
             configuration.secrets().signing(),
             new SchedulerOptions.Notices(configuration.notices(), configuration.publicUrl())),
-        limits.earlyPurge());
+        limits.earlyPurge(),
+        apiUrl);
   }
 }

@@ -18,6 +18,7 @@ import io.scheduleddb.storage.StorageOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +26,9 @@ import java.util.concurrent.locks.LockSupport;
 /// The parts of a test node that a reset replaces: an initially empty store, a scheduler with its
 /// clock, and the `dispatcher` thread that runs the scheduler.
 final class DevInstance implements AutoCloseable {
+  /// How often a move of the clock checks whether its wait for a worker has timed out.
+  private static final Duration MOVE_POLL = Duration.ofMillis(100);
+
   private final Path folder;
   private final FailStop failStop;
   private final SqliteJobStore store;
@@ -55,7 +59,7 @@ final class DevInstance implements AutoCloseable {
     this.scheduler =
         new SteppedScheduler(
             new SteppedScheduler.Parts(
-                options.scheduler(),
+                options.scheduler(self),
                 store,
                 telemetry.deliveries(),
                 courier,
@@ -64,6 +68,7 @@ final class DevInstance implements AutoCloseable {
                 new TemporarySqliteStores(folder.resolve("scratch"))),
             now,
             this::wake);
+    scheduler.awaitWorkers(InstantSource.system());
     this.snapshots = new SqliteSnapshots(store, folder.resolve("copies"), scheduler);
   }
 
@@ -82,6 +87,10 @@ final class DevInstance implements AutoCloseable {
         work = false;
         scheduler.work();
         while (!work && !closed) {
+          if (scheduler.isMoving()) {
+            LockSupport.parkNanos(this, MOVE_POLL.toNanos());
+            break;
+          }
           LockSupport.park(this);
         }
       }

@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.util.function.Consumer;
@@ -32,6 +33,11 @@ record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) impl
   @Override
   public Granting granting(long slot, long epoch) {
     return NONE.granting(slot, epoch);
+  }
+
+  @Override
+  public @Nullable TraceContext leased(Job job, StoredLease lease) {
+    return null;
   }
 
   @Override

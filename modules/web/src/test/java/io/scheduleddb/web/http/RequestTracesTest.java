@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.web.RunningServer;
@@ -66,6 +67,11 @@ class RequestTracesTest {
     @Override
     public Granting granting(long slot, long epoch) {
       return NONE.granting(slot, epoch);
+    }
+
+    @Override
+    public @Nullable TraceContext leased(Job job, StoredLease lease) {
+      return null;
     }
 
     @Override
