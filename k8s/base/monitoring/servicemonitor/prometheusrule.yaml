@@ -318,6 +318,34 @@ spec:
               10% in 30 minutes.
             runbook: docs/alerts.md#scheduleddbqueuewaits
 
+        # A busy worker doesn't poll, but it holds a lease.
+        - alert: ScheduledDbNoWorkers
+          expr: |
+            max by (namespace, job, queue) (scheduled_db_queue_worker_wait_seconds) > 300
+            unless
+            max by (namespace, job, queue) (scheduled_db_queue_workers + scheduled_db_queue_leased) > 0
+            unless on (namespace, job)
+            max by (namespace, job) (scheduled_db_deliveries_paused) > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: Queue {{ $labels.queue }} of {{ $labels.job }} has no workers
+            description: An execution has been waiting for a worker for {{ $value | humanizeDuration }}.
+            runbook: docs/alerts.md#scheduleddbnoworkers
+
+        # The leases of one crashed worker expire together, which leaves the window before the alert fires.
+        - alert: ScheduledDbLeasesExpire
+          expr: |
+            quantile by (namespace, job) (0.5, increase(scheduled_db_leases_total{result="expired"}[10m])) > 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: Leases of {{ $labels.job }} keep expiring
+            description: '{{ $value | humanize }} leases have expired in the last 10 minutes.'
+            runbook: docs/alerts.md#scheduleddbleasesexpire
+
         - alert: ScheduledDbMissed
           expr: |
             quantile by (namespace, job) (0.5, increase(scheduled_db_occurrences_total{outcome="missed"}[1h])) > 0

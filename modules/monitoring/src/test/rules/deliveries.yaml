@@ -184,6 +184,44 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 75m
         exp_samples: []
+  - name: one queue has no workers, one has only busy workers, and one is polled on another node
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="p",job="scheduled-db",node="n1",queue="none"}', values: '0+15x60'}
+      - {series: 'scheduled_db_queue_workers{namespace="p",job="scheduled-db",node="n1",queue="none"}', values: '0x60'}
+      - {series: 'scheduled_db_queue_leased{namespace="p",job="scheduled-db",node="n1",queue="none"}', values: '0x60'}
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="p",job="scheduled-db",node="n1",queue="busy"}', values: '0+15x60'}
+      - {series: 'scheduled_db_queue_workers{namespace="p",job="scheduled-db",node="n1",queue="busy"}', values: '0x60'}
+      - {series: 'scheduled_db_queue_leased{namespace="p",job="scheduled-db",node="n1",queue="busy"}', values: '3x60'}
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="p",job="scheduled-db",node="n1",queue="polled"}', values: '0+15x60'}
+      - {series: 'scheduled_db_queue_workers{namespace="p",job="scheduled-db",node="n1",queue="polled"}', values: '0x60'}
+      - {series: 'scheduled_db_queue_leased{namespace="p",job="scheduled-db",node="n1",queue="polled"}', values: '0x60'}
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="p",job="scheduled-db",node="n2",queue="polled"}', values: '0+15x60'}
+      - {series: 'scheduled_db_queue_workers{namespace="p",job="scheduled-db",node="n2",queue="polled"}', values: '1x60'}
+      - {series: 'scheduled_db_queue_leased{namespace="p",job="scheduled-db",node="n2",queue="polled"}', values: '0x60'}
+    promql_expr_test:
+      - expr: count by (alertname, queue) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count by (alertname, queue) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbNoWorkers",queue="none"}', value: 1}
+  - name: leases expire once, and later continuously
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_leases_total{namespace="p",job="scheduled-db",node="n1",result="expired"}', values: '0x4 5x115 5+0.1x120'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 18m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbLeasesExpire"}', value: 1}
   - name: as many calls are under way as may be
     interval: 15s
     input_series:

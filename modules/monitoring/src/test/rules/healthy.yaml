@@ -26,6 +26,9 @@ tests:
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '3x39 stale _x3 3x196'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '20x39 stale _x3 20x196'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_queue_leased{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_queue_workers{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.4x39 stale _x3 0.4x196'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.8x39 stale _x3 0.8x196'}
@@ -47,6 +50,7 @@ tests:
       - {series: 'scheduled_db_notifications_total{namespace="prod",job="prod-scheduled-db",node="n1",result="failed"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n1",error_type="none"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n1",error_type="timeout"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_leases_total{namespace="prod",job="prod-scheduled-db",node="n1",result="expired"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n1",le="1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n1",le="5"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n1",le="+Inf"}', values: '0x39 stale _x3 0x196'}
@@ -79,6 +83,9 @@ tests:
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '3x47 stale _x3 3x188'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '20x47 stale _x3 20x188'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_queue_leased{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_queue_workers{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.4x47 stale _x3 0.4x188'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.8x47 stale _x3 0.8x188'}
@@ -100,6 +107,7 @@ tests:
       - {series: 'scheduled_db_notifications_total{namespace="prod",job="prod-scheduled-db",node="n2",result="failed"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n2",error_type="none"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n2",error_type="timeout"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_leases_total{namespace="prod",job="prod-scheduled-db",node="n2",result="expired"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n2",le="1"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n2",le="5"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n2",le="+Inf"}', values: '0x47 stale _x3 0x188'}
@@ -132,6 +140,9 @@ tests:
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '3x55 stale _x3 3x180'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '20x55 stale _x3 20x180'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_queue_leased{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_queue_workers{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.4x55 stale _x3 0.4x180'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.8x55 stale _x3 0.8x180'}
@@ -153,6 +164,7 @@ tests:
       - {series: 'scheduled_db_notifications_total{namespace="prod",job="prod-scheduled-db",node="n3",result="failed"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n3",error_type="none"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n3",error_type="timeout"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_leases_total{namespace="prod",job="prod-scheduled-db",node="n3",result="expired"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n3",le="1"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n3",le="5"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n3",le="+Inf"}', values: '0x55 stale _x3 0x180'}

@@ -81,21 +81,32 @@ class GuideIT {
     }
   }
 
-  /// Runs the tutorial in one shell, because its receiver must outlive the block that starts it.
   @Test
   @Timeout(180)
   void theTutorialPrintsWhatItShows() throws Exception {
+    // A node of its own, because the tutorial lists jobs that other pages also create.
+    try (NodeUnderTest own = new NodeUnderTest(folder.resolve("tutorial"))) {
+      runInOneShell(own, "docs/tutorial.md");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/workers.md", "docs/long-running-jobs.md"})
+  @Timeout(180)
+  void thePagesAboutLeasesPrintWhatTheyShow(String page) throws Exception {
+    runInOneShell(node, page);
+  }
+
+  /// Runs a page whose variables or receiver must outlive the block that creates them.
+  private static void runInOneShell(NodeUnderTest node, String page) throws Exception {
     Prerequisites.require(ExternalProgram.CURL, ExternalProgram.PYTHON3);
     StringBuilder commands = new StringBuilder();
     StringBuilder shown = new StringBuilder();
-    for (Block block : MarkdownPage.blocks("docs/tutorial.md")) {
+    for (Block block : MarkdownPage.blocks(page)) {
       (block.language().equals("sh") ? commands : shown).append(block.text());
     }
-    // A node of its own, because the tutorial lists jobs that other pages also create.
-    try (NodeUnderTest own = new NodeUnderTest(folder.resolve("tutorial"))) {
-      String script = here(own, commands.toString(), NodePlace.freePort());
-      MarkdownPage.assertShown("tutorial", shown.toString(), printed(own, "tutorial", script));
-    }
+    String script = here(node, commands.toString(), NodePlace.freePort());
+    MarkdownPage.assertShown(page, shown.toString(), printed(node, page, script));
   }
 
   /// Adapts commands to this test's node and a receiver on `port`, with longer waits for a busy

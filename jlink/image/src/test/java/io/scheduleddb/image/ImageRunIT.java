@@ -44,6 +44,8 @@ class ImageRunIT {
       ApiClient.Response created = api.post("/jobs", job);
       assertEquals(201, created.status(), created.body());
       assertEquals(201, api.send("PUT", "/queues/mail", LIMITS, Map.of()).status());
+      String poll = "{\"handlers\":[\"send\"],\"wait\":\"0s\"}";
+      assertEquals(200, api.post("/queues/mail/leases", poll).status());
       ApiClient.Response named =
           api.send(
               "PUT", "/namespaces/billing", "{\"max_jobs\":100,\"max_bytes\":10000000}", Map.of());

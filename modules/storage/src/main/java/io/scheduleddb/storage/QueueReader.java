@@ -91,6 +91,7 @@ final class QueueReader implements QueueStore.Reader {
       QueueTicketTable tickets = new QueueTicketTable(session);
       SortedSet<String> waiting = new TreeSet<>();
       Stage.WAITING.forEach(stage -> waiting.addAll(tickets.in(stage, limit)));
+      waiting.addAll(tickets.in(Stage.LEASED, limit));
       return Stream.concat(waiting.stream(), queues.names(limit + waiting.size()).stream())
           .distinct()
           .limit(limit)

@@ -63,6 +63,10 @@ public final class InProcessScheduler implements AutoCloseable {
   private volatile @Nullable Throwable failure;
 
   public InProcessScheduler() {
+    this(Telemetry.Deliveries.NONE);
+  }
+
+  InProcessScheduler(Telemetry.Deliveries telemetry) {
     store =
         SqliteJobStore.open(
             new StorageOptions(directory.resolve("scheduled.db"), 2, 2_048, 1_024, 4_096),
@@ -75,7 +79,7 @@ public final class InProcessScheduler implements AutoCloseable {
             new SteppedScheduler.Parts(
                 OPTIONS,
                 store,
-                Telemetry.Deliveries.NONE,
+                telemetry,
                 receiver,
                 new SimulatedCipher(),
                 new Peer("n1~a", "n1:7000", "n1:8080"),

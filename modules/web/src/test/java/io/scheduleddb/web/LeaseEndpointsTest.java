@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -256,5 +258,35 @@ final class LeaseEndpointsTest {
     Scrape busy = Scrape.of(server);
     assertEquals(1, busy.value("scheduled_db_queue_leased{queue=\"q\"}"));
     assertEquals(1, busy.value("scheduled_db_queue_workers{queue=\"q\"}"));
+  }
+
+  @Test
+  void metricsCountHowLeasesEnd() {
+    List.of("a", "b", "c").forEach(id -> create(id, ",'retry':{'max_attempts':1}"));
+    report(200, lease(), "complete", "");
+    report(200, lease(), "fail", "");
+    lease();
+    server.scheduler.advance(Duration.ofMinutes(3));
+    Scrape scrape = Scrape.of(server);
+    for (String result : List.of("completed", "failed", "expired")) {
+      assertEquals(1, scrape.value("scheduled_db_leases_total{result=\"" + result + "\"}"), result);
+    }
+  }
+
+  @Test
+  void aKeyThatIsDeletedWhileItsPollWaitsGetsNoLease() throws Exception {
+    KeyedClient worker = admin.issue("'scopes':['work']");
+    CompletableFuture<?> poll =
+        CompletableFuture.runAsync(
+            () -> worker.expect(401, "POST", POLL, "{'handlers':['h'],'wait':'50s'}"),
+            Thread::startVirtualThread);
+    Await.until(
+        Duration.ofSeconds(20),
+        () -> Scrape.of(server).value("scheduled_db_long_polls") == 1,
+        () -> "no poll is waiting");
+    admin.expect(204, "DELETE", "/keys/" + worker.id(), "");
+    create("a", "");
+    poll.join();
+    admin.expect(200, "POST", POLL, NOW, "'attempt':1");
   }
 }

@@ -2,9 +2,11 @@ package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.checker.OpenApiValidator;
 import io.scheduleddb.web.endpoint.OpenApiEndpoint;
@@ -41,7 +43,7 @@ public final class RunningServer implements AutoCloseable {
     }
   }
 
-  public final InProcessScheduler scheduler = new InProcessScheduler();
+  public final InProcessScheduler scheduler;
   public final ServiceSpy spy = new ServiceSpy();
   public final StubReplicator replicator = new StubReplicator();
   public final RestServer rest;
@@ -64,6 +66,15 @@ public final class RunningServer implements AutoCloseable {
 
   private RunningServer(WebOptions options, Tracing tracing) {
     rest = RestServer.start(options, tracing);
+    // The scheduler starts before the server is serving, so its grants are left out of the metrics.
+    scheduler =
+        new InProcessScheduler(
+            new Telemetry.Deliveries() {
+              @Override
+              public void leaseEnded(Attempt attempt) {
+                rest.telemetry().deliveries().leaseEnded(attempt);
+              }
+            });
   }
 
   private static WebOptions options(WebOptions.Access access, WebOptions.Limits limits) {

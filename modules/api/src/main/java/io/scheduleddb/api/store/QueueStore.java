@@ -83,7 +83,7 @@ public interface QueueStore {
     /// Returns the queues that have occurrences waiting for the queue's limits or for a worker.
     List<String> waiting();
 
-    /// Returns the queues to monitor: first those with waiting occurrences (including those waiting
+    /// Returns the queues to monitor: first those with occurrences that are leased or waiting (also
     /// for a key), then the others that have settings. Each group is ordered by name. The unnamed
     /// queue represents jobs without a queue.
     List<Queue> monitored(int limit);

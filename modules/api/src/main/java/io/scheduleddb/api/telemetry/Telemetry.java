@@ -27,6 +27,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// separately because they are late on purpose.
     default void attemptedAfterPause(Attempt attempt) {}
 
+    /// A lease ended with this attempt.
+    default void leaseEnded(Attempt attempt) {}
+
     /// Occurrences of a job got an outcome.
     default void recorded(Outcome outcome, int count) {}
 

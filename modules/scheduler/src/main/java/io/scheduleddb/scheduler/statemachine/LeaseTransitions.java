@@ -209,6 +209,7 @@ final class LeaseTransitions {
       Verdict verdict,
       boolean pauseJob,
       ApplyContext context) {
+    context.telemetry().leaseEnded(attempt);
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     boolean stopped = lease.phase().stop() != null && attempt.result().errorType() != null;

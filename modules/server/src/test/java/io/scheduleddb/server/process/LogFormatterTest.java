@@ -69,6 +69,13 @@ class LogFormatterTest {
   }
 
   @Test
+  void leaseTokensAreMasked() {
+    LogRecord record = record("POST /leases/sdbl_AAAAAAAAAAEAAAGb-_fKmQdg/fail");
+    assertEquals("POST /leases/sdbl_********/fail", json(record, "message"));
+    assertTrue(new TextLogFormatter(true).format(record).contains("/sdbl_********/fail"));
+  }
+
+  @Test
   void everyLineOfJsonNamesTheNode() {
     assertEquals("n1", json(record("anything"), "node"));
     assertEquals("a 7", json(record("a {0}", 7), "message"));

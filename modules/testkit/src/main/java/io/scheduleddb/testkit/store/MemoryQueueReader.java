@@ -106,7 +106,8 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables -> {
       Stream<String> waiting =
           tables.turns.values().stream()
-              .filter(ticket -> Stage.WAITING.contains(ticket.stage()))
+              .filter(ticket ->
+                  Stage.WAITING.contains(ticket.stage()) || ticket.stage() == Stage.LEASED)
               .map(ticket -> ticket.placement().name())
               .sorted();
       return Stream.concat(waiting, tables.queues.keySet().stream().sorted())

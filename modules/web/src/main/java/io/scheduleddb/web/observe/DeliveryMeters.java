@@ -19,7 +19,13 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private static final String NOTIFICATIONS_HELP =
       "Notifications that were delivered or failed permanently";
 
+  private static final String LEASES = "scheduled_db_leases";
+  private static final String LEASES_HELP = "Leases that have ended, by result";
+
   private final Counter delivered;
+  private final Counter leasesCompleted;
+  private final Counter leasesFailed;
+  private final Counter leasesExpired;
   private final Map<ErrorType, Counter> failed;
   private final Map<Outcome, Counter> outcomes;
   private final Timer lateness;
@@ -35,6 +41,9 @@ final class DeliveryMeters implements Telemetry.Deliveries {
     failed =
         meterFactory.counters(
             ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
+    leasesCompleted = meterFactory.counter(LEASES, LEASES_HELP, "result", "completed");
+    leasesFailed = meterFactory.counter(LEASES, LEASES_HELP, "result", "failed");
+    leasesExpired = meterFactory.counter(LEASES, LEASES_HELP, "result", "expired");
     outcomes =
         meterFactory.counters(
             "scheduled_db_occurrences",
@@ -105,6 +114,15 @@ final class DeliveryMeters implements Telemetry.Deliveries {
     ErrorType error = attempt.result().errorType();
     Objects.requireNonNull(error == null ? delivered : failed.get(error)).increment();
     calls.record(attempt.result().responseTime());
+  }
+
+  @Override
+  public void leaseEnded(Attempt attempt) {
+    switch (attempt.result().errorType()) {
+      case null -> leasesCompleted.increment();
+      case LEASE_EXPIRED -> leasesExpired.increment();
+      default -> leasesFailed.increment();
+    }
   }
 
   @Override

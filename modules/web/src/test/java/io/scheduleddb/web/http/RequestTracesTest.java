@@ -103,6 +103,15 @@ class RequestTracesTest {
   }
 
   @Test
+  void masksALeaseToken() throws Exception {
+    try (RunningServer server = RunningServer.withTracing(recorded)) {
+      server.post("/leases/sdbl%5Fa-token-that-is-percent-encoded/complete", "");
+    }
+    String span = recorded.all.getFirst();
+    assertTrue(span.startsWith("POST /leases/{token}/complete /leases/********/complete"), span);
+  }
+
+  @Test
   void bindsTheSpanToTheRequestThread() throws Exception {
     try (RunningServer server = RunningServer.withTracing(recorded)) {
       assertEquals(List.of(OWN), spansBoundWhileCreating(server));
