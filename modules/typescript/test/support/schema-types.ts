@@ -31,6 +31,13 @@ export function renderSchemaTypes(): string {
   return [header, ...declarations, ...queries].join('\n');
 }
 
+/** Returns a type for every schema, including those that the SDK doesn't use. */
+export function renderAllSchemaTypes(): string {
+  return Object.entries(schemas)
+    .map(([name, schema]) => declaration(name, schema, new Set()))
+    .join('\n');
+}
+
 function missing(what: string): never {
   throw new Error(`openapi.yaml lacks ${what}`);
 }

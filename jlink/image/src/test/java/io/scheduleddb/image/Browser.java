@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
+import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
+import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
@@ -27,13 +29,17 @@ import org.openqa.selenium.logging.LoggingPreferences;
 final class Browser implements AutoCloseable {
   private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
 
+  private static final int PHONE_WIDTH = 375;
+
   /// Matches a clickable element whose text or accessible name is `%s`.
   private static final String BUTTON =
       "//*[self::button or self::a or self::label or self::input]"
-          + "[normalize-space(.)=\"%1$s\" or @aria-label=\"%1$s\"]";
+          + "[normalize-space(.)=\"%1$s\" or @aria-label=\"%1$s\"][not(@aria-disabled='true')]";
 
+  /// Matches an input whose label starts with `%s`.
   private static final String FIELD =
-      "//*[@aria-label=\"%1$s\"]"
+      "//*[self::input or self::textarea or self::select][@aria-label=\"%1$s\"]"
+          + " | //*[@id=//label[starts-with(normalize-space(.),\"%1$s\")]/@for]"
           + " | //label[starts-with(normalize-space(.),\"%1$s\")]//*[self::input or self::textarea]";
 
   private final String url;
@@ -84,6 +90,12 @@ final class Browser implements AutoCloseable {
     return load("/ui?namespace=" + namespace + "#/" + page);
   }
 
+  /// Goes to another page without reloading the dashboard, as a link does.
+  Browser go(String page) {
+    driver.executeScript("location.hash = arguments[0]", "#/" + page);
+    return this;
+  }
+
   private Browser load(String address) {
     driver.get("about:blank");
     driver.get(url + address);
@@ -101,6 +113,18 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
+  /// Opens a collapsed section.
+  Browser expand(String title) throws Exception {
+    use("//summary[starts-with(normalize-space(.),\"" + title + "\")]", WebElement::click);
+    return this;
+  }
+
+  /// Presses keys in the element that has the focus.
+  Browser press(CharSequence... keys) {
+    driver.switchTo().activeElement().sendKeys(keys);
+    return this;
+  }
+
   /// Clicks a button in the open dialog.
   Browser confirm(String name) throws Exception {
     use("//dialog" + BUTTON.formatted(name), WebElement::click);
@@ -115,11 +139,10 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
-  /// Sets a field that doesn't accept plain typing, such as a date and time.
+  /// Sets a field to a value that can't be typed, such as a date and time.
   Browser set(String field, String value) throws Exception {
     String script =
-        "const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;"
-            + "set.call(arguments[0], arguments[1]);"
+        "arguments[0].value = arguments[1];"
             + "arguments[0].dispatchEvent(new Event('input', {bubbles: true}));";
     use(FIELD.formatted(field), input -> driver.executeScript(script, input, value));
     return this;
@@ -144,11 +167,25 @@ final class Browser implements AutoCloseable {
     return value.toString();
   }
 
+  /// Returns the text of the code block whose copy button names it `label`.
+  String code(String label) throws Exception {
+    StringBuilder code = new StringBuilder();
+    use(
+        "//pre[@data-label=\"" + label + "\"]",
+        block -> code.append(block.getDomProperty("textContent")));
+    return code.toString();
+  }
+
+  /// Runs the body of an asynchronous JavaScript function in the page and returns its result.
+  @Nullable Object run(String script) {
+    return driver.executeScript("return (async () => {" + script + "})()");
+  }
+
   /// Selects the option of a menu whose label starts with this text.
   Browser select(String field, String option) throws Exception {
     use(
-        "//select[@aria-label=\"%s\"]/option[starts-with(normalize-space(.),\"%s\")]"
-            .formatted(field, option),
+        "(%s)/option[starts-with(normalize-space(.),\"%s\")]"
+            .formatted(FIELD.formatted(field), option),
         WebElement::click);
     return this;
   }
@@ -165,6 +202,28 @@ final class Browser implements AutoCloseable {
   Browser inZone(String zone) {
     driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
     return this;
+  }
+
+  /// Narrows the page to the width of a phone, or restores the width of the window.
+  Browser asPhone(boolean isPhone) {
+    int width = isPhone ? PHONE_WIDTH : 0;
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 0, "deviceScaleFactor", 0, "mobile", false));
+    return this;
+  }
+
+  /// Returns the buttons, links and inputs that are cut off at the side of the page.
+  List<?> controlsOutsideThePage() {
+    return (List<?>)
+        Objects.requireNonNull(
+            run(
+                """
+                return [...document.querySelectorAll('main :is(a, button, input, select)')]
+                    .filter(each => !each.closest('svg') && each.checkVisibility())
+                    .filter(each => each.getBoundingClientRect().right > innerWidth)
+                    .map(each => each.outerHTML);
+                """));
   }
 
   private void await(Await.Condition<Exception> condition, String what) throws Exception {
@@ -197,7 +256,14 @@ final class Browser implements AutoCloseable {
               driver.findElements(By.xpath(path)).stream()
                   .filter(element -> element.isDisplayed() && element.isEnabled())
                   .findFirst();
-          shown.ifPresent(action);
+          try {
+            shown.ifPresent(action);
+          } catch (ElementClickInterceptedException covered) {
+            // The driver scrolls an element only to the edge, where a form's footer covers it.
+            driver.executeScript(
+                "arguments[0].scrollIntoView({block: 'center'})", shown.orElseThrow());
+            return false;
+          }
           return shown.isPresent();
         },
         path);

@@ -8,9 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.receiver.Behavior;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +27,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class DashboardEditingIT {
   private static final String PAYLOAD = "{\"order\":1234567890123456789,\"price\":19.90}";
+
+  /// Changes every input and changes it back. An input can't hold every value, such as a carriage
+  /// return, so only those are used whose stored text is safe from that.
+  private static final String RETYPE_EVERY_INPUT =
+      """
+      const inputs = 'form :is(input, textarea):not([type=checkbox], #field-description)';
+      for (const input of document.querySelectorAll(inputs)) {
+        const original = input.value;
+        for (const value of [input.type === 'datetime-local' ? '2040-01-01T00:00' : '7', original]) {
+          input.value = value;
+          input.dispatchEvent(new Event('input'));
+          await Promise.resolve();
+        }
+      }
+      """;
 
   @TempDir private static Path folder;
   private static NodeUnderTest node;
@@ -89,7 +108,8 @@ class DashboardEditingIT {
          "labels":{"owner":"Ada Lovelace","old":"x"}}\
         """
             .formatted(PAYLOAD));
-    browser.open("jobs/exact?edit=1").type("Name", "Exact").click("Remove label 1");
+    browser.open("jobs/exact?edit=1").type("Name", "Exact");
+    browser.expand("Labels").click("Remove label 1");
     browser.click("Add label").type("Label 2 key", "team").type("Label 2 value", "R and D: east");
     save();
     browser.sees("1234567890123456789").sees("19.90").sees("(UTC+01:00)");
@@ -113,7 +133,7 @@ class DashboardEditingIT {
     String payload = "{\"2\":1.0e400,\"1\":null,\"text\":\"a, \\\"b\\\": {c}\"}";
     browser.open("jobs/quartz?edit=1").sees("9:00:00").type("Payload", payload);
     save();
-    browser.click("Clone").type("Id", "copy").click("Create").sees("The job was created.");
+    browser.click("Clone").type("ID", "copy").click("Create").sees("The job was created.");
     for (String id : new String[] {"quartz", "copy"}) {
       assertStored(id, "\"payload\":" + payload);
       assertStored(id, "\"X-Team\":\"a\"");
@@ -130,7 +150,7 @@ class DashboardEditingIT {
             .formatted(node.receiver.url("/")));
     browser.open("jobs/binary?edit=1").type("Name", "Binary");
     save();
-    browser.sees("AP8NCg==").click("Clone").type("Id", "bytes").click("Create");
+    browser.sees("AP8NCg==").click("Clone").type("ID", "bytes").click("Create");
     browser.sees("The job was created.");
     assertEquals("AP8NCg==", field("/jobs/binary", "payload_base64"));
     assertEquals("AP8NCg==", field("/jobs/bytes", "payload_base64"));
@@ -138,14 +158,14 @@ class DashboardEditingIT {
 
   @Test
   void aSkippedTimeIsRejectedAndARepeatedOneOffersBothInstants() throws Exception {
-    browser.open("jobs/new").type("Id", "dst").type("Payload", PAYLOAD);
+    browser.open("jobs/new").click("No call").type("ID", "dst").type("Payload", PAYLOAD);
     browser.set("When", "2037-03-29T02:30:00").click("Create").sees("doesn't exist in Europe/");
     browser.set("When", "2037-10-25T02:30:00").select("This time occurs twice", "After");
     browser.click("Create").sees("The job was created.");
     assertStored("dst", "\"timestamp\":\"2037-10-25T01:30:00");
     assertStored("dst", "\"payload\":" + PAYLOAD);
 
-    browser.click("Edit").click("Interval").type("When", "1h");
+    browser.click("Edit").click("Interval").type("Interval", "1h");
     save();
     assertEquals("PT1H", field("/jobs/dst", "interval"));
   }
@@ -169,16 +189,18 @@ class DashboardEditingIT {
   @Test
   void queueAndNamespaceFormsKeepConcurrentChanges() throws Exception {
     send("PUT", "/queues/mail", "{\"concurrency\":5}");
-    browser.open("queues").click("mail", "Limit").type("Maximum concurrent calls", "7");
+    browser.open("queues").click("mail", "Edit").type("Concurrent calls", "7");
+    browser.type("Calls", "20").type("Per", "1m");
     send("PUT", "/queues/mail", "{\"concurrency\":6,\"key_concurrency\":3}");
-    browser.confirm("Save").sees("changed the limit to 6").confirm("Save").sees("was saved.");
+    browser.click("Save").sees("set \"Concurrent calls\" to 6").click("Save");
+    browser.sees("was saved.").sees("20 calls per minute");
     String queue = api.get("/queues/mail").body();
     assertTrue(queue.contains("\"concurrency\":7,\"key_concurrency\":3"), queue);
 
     send("PUT", "/namespaces/team", "{\"max_jobs\":5}");
     browser.open("namespaces/team").type("Jobs", "7");
     send("PUT", "/namespaces/team", "{\"max_jobs\":6,\"concurrency\":3}");
-    browser.click("Save").sees("Someone else set 6 jobs").click("Save");
+    browser.click("Save").sees("Someone else set \"Jobs\" to 6").click("Save");
     browser.sees("7 jobs").sees("3 concurrent calls");
   }
 
@@ -215,5 +237,113 @@ class DashboardEditingIT {
     assertStored("notifies", rule);
     browser.sees("Slack: ").sees("1 notification could not be delivered.");
     browser.open("").sees("Latest failures").sees("1 notification could not be delivered.");
+  }
+
+  @Test
+  void theFormHasAnInputForEveryFieldOfTheSchema() throws Exception {
+    browser.open("jobs/new").expand("Long-running work").select("Completion", "callback");
+    Object inputs =
+        browser.run(
+            """
+            const ids = new Set();
+            for (const tab of document.querySelectorAll('.part button')) {
+              tab.click();
+              await new Promise(resolve => setTimeout(resolve));
+              document.querySelectorAll('form [id$=-help]').forEach(each => ids.add(each.id));
+            }
+            return [...ids];
+            """);
+    List<String> missing = new ArrayList<>();
+    for (Object described : (List<?>) Objects.requireNonNull(field("/job-schema", "fields"))) {
+      Map<?, ?> field = (Map<?, ?>) described;
+      String path =
+          (field.containsKey("group") ? field.get("group") + "-" : "") + field.get("name");
+      if (!((List<?>) Objects.requireNonNull(inputs)).contains("field-" + path + "-help")) {
+        missing.add(path);
+      }
+    }
+    // The tabs for the kind of schedule set these.
+    missing.removeAll(List.of("type", "manual"));
+    assertEquals(List.of(), missing);
+  }
+
+  @Test
+  void theJsonViewAcceptsEveryNotationAndReportsUnknownFields() throws Exception {
+    String job =
+        """
+        {"id":"raw","interval":"1h","time_zone":"Asia/Tokyo","start_date":"2037-01-01T09:00:00",
+         "on_failure":"none","payload":%s%s}\
+        """;
+    browser.open("jobs/new").click("JSON");
+    browser
+        .set("Job as JSON", job.formatted(PAYLOAD, ",\"colour\":1"))
+        .click("Form")
+        .sees("colour");
+    browser.set("Job as JSON", job.formatted(PAYLOAD, "")).click("Form").click("No call");
+    browser.type("Name", "Raw").click("Create").sees("The job was created.");
+    assertStored("raw", "\"start_date\":\"2037-01-01T00:00:00");
+    assertStored("raw", "\"on_failure\":{\"url\":\"none\"");
+    assertStored("raw", "\"payload\":" + PAYLOAD);
+  }
+
+  /// Run it with `-Ddashboard.seed` and `-Ddashboard.jobs` to try other jobs.
+  @Test
+  void openingAndSavingGeneratedJobsChangesNothingElse() throws Exception {
+    long seed = Long.getLong("dashboard.seed", 1);
+    GeneratedJobs jobs = new GeneratedJobs(seed);
+    List<String> files = new ArrayList<>();
+    browser.open("unknown").sees("Page not found");
+    for (int i = 0; i < Integer.getInteger("dashboard.jobs", 9); i++) {
+      String id = "generated-" + i;
+      String job = jobs.next();
+      send("PUT", "/jobs/" + id, job);
+      String before = stored(id);
+      browser.go("jobs/" + id + "?edit=1").sees("What to run").run(RETYPE_EVERY_INPUT);
+      if (i % 2 == 0) {
+        browser.click("JSON").click("Form");
+      }
+      // A new payload object is saved with PUT, and any other change with PATCH.
+      boolean replaces = i % 3 == 0 && before.contains(GeneratedJobs.PAYLOAD_MARK);
+      String field = replaces ? "Payload" : "Name";
+      String mark = replaces ? GeneratedJobs.PAYLOAD_MARK : GeneratedJobs.NAME;
+      browser
+          .set(field, browser.value(field).replace(mark, "edited"))
+          .click("Save")
+          .sees("History");
+      assertEquals(before.replace(mark, "edited"), stored(id), "seed " + seed + ": " + job);
+      files.add(browser.click("YAML").code("the job"));
+    }
+    Files.writeString(folder.resolve("generated.yaml"), String.join("\n---\n", files));
+    String changes = shell("scheduled-db apply --dry-run -f generated.yaml");
+    assertEquals(
+        files.size(), changes.lines().filter(line -> line.contains(" unchanged")).count(), changes);
+  }
+
+  @Test
+  void theCopiedCommandsRecreateTheJob() throws Exception {
+    send("PUT", "/jobs/copied", GeneratedJobs.withAwkwardText());
+    String before = stored("copied");
+    browser.open("jobs/copied");
+    for (String command : List.of(browser.code("the job"), browser.click("CLI").code("the job"))) {
+      assertTrue(api.delete("/jobs/copied").isOk());
+      shell(command);
+      assertEquals(before, stored("copied"), command);
+    }
+  }
+
+  /// Returns a job as lists show it, which is without the DST rules that it didn't set.
+  private static String stored(String id) throws Exception {
+    String page = api.get("/jobs?sort=-created&limit=1&q=" + id).body();
+    assertTrue(page.contains("\"id\":\"" + id + "\""), page);
+    return page.substring(0, page.lastIndexOf(",\"created_at\":"));
+  }
+
+  private static String shell(String commands) throws Exception {
+    Path script = Files.writeString(folder.resolve("commands.sh"), commands);
+    Process shell =
+        UserShell.of("sh " + script, folder, node.node.url()).redirectErrorStream(true).start();
+    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, shell.waitFor(), output);
+    return output;
   }
 }

@@ -80,7 +80,7 @@ class DashboardIT {
             + receiver.url("/broken")
             + "\"}");
     NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"status\":\"failed\""));
-    browser.open("failures").type("Label", "customer:42").sees("1 attempt");
+    browser.open("failures").type("Label", "customer:42").sees("answered 500");
     receiver.on("/broken", Behavior.status(204));
     browser.click("Redeliver all").sees("Redeliver 1 execution?").confirm("Redeliver");
     browser.sees("1 execution queued for redelivery.");
@@ -132,11 +132,12 @@ class DashboardIT {
         .open("jobs/new")
         .click("Rule")
         .type(
-            "When", "FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1;BYHOUR=18;BYMINUTE=0;BYSECOND=0")
+            "Recurrence rule",
+            "FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1;BYHOUR=18;BYMINUTE=0;BYSECOND=0")
         .type("Time zone", "Europe/Madrid")
         .type("URL to call", receiver.url("/close"))
         .type("Name", "Month-end close")
-        .type("Id", "month-end")
+        .type("ID", "month-end")
         .sees("6:00:00 PM")
         .click("Create")
         .sees("The job was created.");
@@ -150,7 +151,7 @@ class DashboardIT {
           "{\"id\":\"wave-%d\",\"delay\":\"2h\",\"webhook_url\":\"%s\"}"
               .formatted(i, receiver.url("/campain")));
     }
-    browser.open("jobs").type("Search by id, name or URL", "CAMPAIN").sees("3 found");
+    browser.open("jobs").type("Search by ID, name or URL", "CAMPAIN").sees("3 found");
     browser.click("Cancel").confirm("Cancel").sees("3 cancelled.");
     assertTrue(api.get("/jobs/wave-2").body().contains("\"status\":\"cancelled\""));
   }
@@ -189,8 +190,10 @@ class DashboardIT {
   }
 
   @Test
-  void everyPageIsAccessibleAndLogsNoErrors() throws Exception {
+  void everyPageIsAccessibleFitsAPhoneAndLogsNoErrors() throws Exception {
     create("{\"id\":\"shown\",\"interval\":\"1h\",\"webhook_url\":\"" + receiver.url("/") + "\"}");
+    Object execution = api.post("/jobs/shown/trigger", "{}").json().get("scheduled_at");
+    NodeUnderTest.until(() -> api.get("/jobs/shown/executions").body().contains("completed"));
     List<String> pages =
         List.of(
             "now",
@@ -198,18 +201,25 @@ class DashboardIT {
             "jobs?q=shown",
             "jobs/shown",
             "jobs/new",
-            "failures",
+            "executions",
+            "executions/shown/" + execution,
             "queues",
+            "queues/empty",
             "calendars",
+            "secrets",
             "namespaces",
             "namespaces?new=1",
             "cluster");
     var _ = browser.consoleErrors(); // Discards the entries of earlier tests.
     List<String> violations = new ArrayList<>();
+    browser.open("unknown").sees("Page not found");
     for (String page : pages) {
-      browser.open(page).sees("Scheduled-DB").stopsSeeing("Loading");
-      for (String scheme : List.of("light", "dark")) {
-        browser.theme(scheme);
+      browser.go(page).stopsSeeing("Loading");
+      browser.run("document.querySelectorAll('details').forEach(each => each.open = true)");
+      // Each theme is checked at one width, and the last one restores the width of the window.
+      for (String scheme : List.of("dark", "light")) {
+        browser.theme(scheme).asPhone(scheme.equals("dark"));
+        browser.controlsOutsideThePage().forEach(each -> violations.add(page + ": " + each));
         browser
             .accessibilityViolations()
             .forEach(each -> violations.add(page + ", " + scheme + ": " + each));
@@ -235,7 +245,20 @@ class DashboardIT {
       other.type("API key", key).click("Sign in").sees("There are no jobs yet.");
       other.sees("office (read only)");
       assertFalse(other.has("New job"));
-      other.click("Sign out").sees("API key");
+      assertFalse(other.has("API keys"));
+      other.asPhone(true).click("Menu").click("Sign out").sees("Sign in");
     }
+  }
+
+  @Test
+  void theFirstPageTransfersLessThan150Kilobytes() throws Exception {
+    browser.open("now").sees("Latest failures").stopsSeeing("Loading");
+    Object bytes =
+        browser.run(
+            """
+            return performance.getEntries()
+                .reduce((sum, each) => sum + (each.encodedBodySize ?? 0), 0);
+            """);
+    assertTrue(bytes instanceof Long size && size > 20_000 && size < 150_000, bytes + " bytes");
   }
 }

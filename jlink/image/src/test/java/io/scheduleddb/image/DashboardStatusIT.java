@@ -12,6 +12,10 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The dashboard shows retries, the delivery pause and connection loss.
+/// The dashboard shows retries and connection loss, and lets an administrator manage the cluster.
 @Timeout(300)
 class DashboardStatusIT {
   private static final String ADMIN_KEY = "the-key-of-the-administrator";
@@ -96,9 +100,9 @@ class DashboardStatusIT {
 
   @Test
   void aFailedFilterOrAnUnknownAddressShowsNoUnrelatedData() throws Exception {
-    browser.open("failures").sees("Latest executions").type("Job", "missing");
-    assertFalse(browser.sees("\"missing\"").text().contains("Latest executions"));
-    browser.open("keys").sees("Page not found");
+    browser.open("failures").sees("No executions match.").type("Job", "missing");
+    assertFalse(browser.sees("\"missing\"").text().contains("No executions match."));
+    browser.open("unknown").sees("Page not found");
   }
 
   @Test
@@ -114,5 +118,34 @@ class DashboardStatusIT {
       node.start().awaitHealthy(WAIT_TIMEOUT);
     }
     browser.stopsSeeing("No connection").sees(" found");
+  }
+
+  @Test
+  void anAdministratorCreatesRotatesAndDeletesAKeyAndFindsThatInTheAuditLog() throws Exception {
+    browser.open("keys").click("New key").type("Name", "deploy").click("write");
+    browser.expand("Restrictions").type("Queues", "mail").click("Create");
+    String first = browser.code("the key");
+    browser.confirm("Done").sees("Queues: mail");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    assertTrue(sessionOf(first).contains("\"scopes\":[\"read\",\"write\"]"), sessionOf(first));
+
+    browser.click("deploy", "Rotate").type("Keep the old value", "0s").confirm("Rotate");
+    String second = browser.code("the key");
+    assertFalse(sessionOf(first).contains("deploy"));
+    assertTrue(sessionOf(second).contains("deploy"));
+    browser.confirm("Done").click("deploy", "Delete").confirm("Delete").sees("No API keys.");
+
+    browser.click("Audit log").sees("DELETE /keys/{id}").click("POST /keys/{id}/rotate");
+    browser.stopsSeeing("DELETE /keys/{id}").sees("POST /keys/{id}/rotate");
+    assertEquals(List.of(), browser.accessibilityViolations());
+  }
+
+  private static String sessionOf(String key) throws Exception {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url() + "/session"));
+      return client
+          .send(request.header("Authorization", "Bearer " + key).build(), BodyHandlers.ofString())
+          .body();
+    }
   }
 }

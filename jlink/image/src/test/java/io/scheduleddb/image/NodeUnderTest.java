@@ -8,6 +8,7 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /// A node of the image with a receiver and a client, for fault injection tests.
@@ -20,7 +21,14 @@ final class NodeUnderTest implements AutoCloseable {
   final ApiClient api;
 
   NodeUnderTest(Path folder) throws Exception {
-    node = ServerProcess.started(IMAGE, folder, Map.of("SLOT_GAP", "1s", "SHUTDOWN_TIMEOUT", "1s"));
+    this(folder, Map.of());
+  }
+
+  NodeUnderTest(Path folder, Map<String, String> extraSettings) throws Exception {
+    Map<String, String> settings =
+        new HashMap<>(Map.of("SLOT_GAP", "1s", "SHUTDOWN_TIMEOUT", "1s"));
+    settings.putAll(extraSettings);
+    node = ServerProcess.started(IMAGE, folder, settings);
     api = new ApiClient(node.awaitHealthy(WAIT_TIMEOUT).url());
   }
 

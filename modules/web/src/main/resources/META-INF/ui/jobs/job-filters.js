@@ -1,0 +1,61 @@
+// The filter bar of the Jobs page.
+import { html, useEffect, useRef, useState } from '../standalone.module.js';
+import { FilterBar, SelectFilter, TextFilter } from '../components/filters.js';
+import { statusLabel } from '../components/status.js';
+import { dateTime } from '../lib/format.js';
+import { isAll } from '../lib/namespace.js';
+
+const SEARCH_DELAY_MS = 250;
+
+/** @type {(status: string) => [string, Filter]} */
+const statusOption = status => [statusLabel(status), { status }];
+
+/** @type {[string, Filter][]} the options of the status menu: a label and the query parameters that it sets */
+const STATUS_OPTIONS = [
+  ['Any status', {}],
+  ...['pending', 'in_progress'].map(statusOption),
+  ['Retrying', { retrying: 'true' }],
+  ...['paused', 'completed', 'failed', 'timeout', 'cancelled'].map(statusOption),
+  ['Last execution failed', { last_outcome: 'failed,timeout,missed,unknown' }],
+];
+const TYPE_OPTIONS = [['', 'Any type'], ['recurring', 'Recurring'], ['one_time', 'One-time']];
+const SORT_OPTIONS = [['', 'Newest first'], ['next_due', 'Next due first'], ['created', 'Oldest first']];
+const NO_STATUS = { status: '', retrying: '', last_outcome: '' };
+
+/** @param {import('../components/filters.js').FilterProps} props */
+export function JobFilters(props) {
+  const { filter, onChange } = props;
+  const [search, setSearch] = useState(filter.q || '');
+  const latest = useRef(props);
+  latest.current = props;
+  useEffect(() => {
+    const timer = setTimeout(
+      () => search !== (latest.current.filter.q || '') && latest.current.onChange({ q: search }), SEARCH_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [search]);
+  useEffect(() => {
+    // Follow the URL (Back, or a link), but never overwrite text that is being typed.
+    if (!document.activeElement?.matches('[type=search]')) {
+      setSearch(filter.q || '');
+    }
+  }, [filter.q]);
+
+  const status = STATUS_OPTIONS.findIndex(([, parameters]) =>
+    Object.keys(NO_STATUS).every(name => filter[name] === parameters[name]));
+  return html`
+    <${FilterBar} ...${props}>
+      <input type="search" placeholder="ID, name or URL" aria-label="Search by ID, name or URL" value=${search}
+        onInput=${event => setSearch(event.target.value)} />
+      <select aria-label="Status" value=${status}
+        onChange=${event => onChange({ ...NO_STATUS, ...STATUS_OPTIONS[event.target.value][1] })}>
+        ${status < 0 && html`<option value="-1" disabled>Custom</option>`}
+        ${STATUS_OPTIONS.map(([label], index) => html`<option value=${index}>${label}</option>`)}
+      </select>
+      <${SelectFilter} name="type" label="Type" options=${TYPE_OPTIONS} ...${props} />
+      <${TextFilter} name="label" label="Label" placeholder="Label key:value" ...${props} />
+      ${!isAll() && html`<${TextFilter} name="queue" label="Queue" ...${props} />`}
+      <${SelectFilter} name="sort" label="Sort order" options=${SORT_OPTIONS} ...${props} />
+    <//>
+    ${filter.due_from && filter.due_to && html`
+      <div class="notice">Due between ${dateTime(filter.due_from)} and ${dateTime(filter.due_to)}</div>`}`;
+}

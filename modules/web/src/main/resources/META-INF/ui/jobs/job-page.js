@@ -1,0 +1,107 @@
+// A job's page: its settings, next executions, dependencies, trends and history.
+import { html } from '../standalone.module.js';
+import { CopyButton } from '../components/controls.js';
+import { muted } from '../components/data.js';
+import { loaded, Page, Panel } from '../components/page.js';
+import { usePages } from '../components/paging.js';
+import { JobStatus } from '../components/status.js';
+import { ExecutionTable } from '../executions/execution-table.js';
+import { LeaseTable, loadLeases } from '../executions/leases.js';
+import { get } from '../lib/api.js';
+import { dateTime, relative } from '../lib/format.js';
+import { jobPath, query } from '../lib/links.js';
+import { displayZone, offsetName } from '../lib/time.js';
+import { useData } from '../lib/use-data.js';
+import { Explain } from './explain.js';
+import { JobActions } from './job-actions.js';
+import { loadJob } from './job-api.js';
+import { ExportPanel } from './job-export.js';
+import { JobSettings } from './job-settings.js';
+import { JobTrends } from './job-trends.js';
+import { loadUndeliveredOf, UndeliveredWarning } from './notifications.js';
+
+const HISTORY_PAGE_SIZE = 20;
+
+/** @param {string} id */
+async function load(id) {
+  /** @type {[import('./job-api.js').StoredJob, Api.DueInstants, Api.Job[]]} */
+  const [stored, { next }, undelivered] = await Promise.all([
+    loadJob(id),
+    get(`${jobPath(id)}/next?count=5`),
+    loadUndeliveredOf(id),
+  ]);
+  const canLease = stored.settings.has('handler') || stored.settings.has('completion');
+  return { ...stored, next, undelivered, leases: canLease ? await loadLeases({ job: id }) : [] };
+}
+
+/** @param {PageProps} props */
+export function JobPage({ route: { rest: [id] }, user, can }) {
+  const source = useData(() => load(id), [id], 5);
+  const history = usePages(`${jobPath(id)}/executions`, 'executions', { size: HISTORY_PAGE_SIZE, refreshSeconds: 5 });
+  const reload = () => {
+    source.reload();
+    history.source.reload();
+  };
+  const content = loaded(source, ({ job, settings, schema, next, undelivered, leases }) => {
+    const zone = displayZone(job.time_zone);
+    /** @type {Api.Execution[]} */
+    const executions = history.source.data?.items ?? [];
+    // The server also lists an execution that has started and is being retried. That one belongs in the history.
+    const started = [...executions.filter(each => each.attempts.length > 0), ...leases].map(each => each.scheduled_at);
+    const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));
+    return html`
+      <div class="row">
+        <${JobStatus} job=${job} />
+        <span><code>${id}</code><${CopyButton} text=${id} label="the job ID" /></span>
+        ${job.reason && html`<bdi class="muted">${job.reason}</bdi>`}
+        ${job.paused_until && muted(`until ${dateTime(job.paused_until, zone)}`)}
+      </div>
+      <${UndeliveredWarning} jobs=${undelivered} />
+      ${leases.length > 0 && html`<${Panel} title="In progress" flush><${LeaseTable} leases=${leases} /><//>`}
+      <div class="columns">
+        <${Panel} title="Settings"><${JobSettings} job=${job} settings=${settings} schema=${schema} zone=${zone} /><//>
+        <div class="stack">
+          <${NextExecutions} job=${job} times=${times} zone=${zone} />
+          <${Explain} id=${id} zone=${zone} />
+          <${ExportPanel} job=${settings} id=${id} user=${user} />
+        </div>
+      </div>
+      ${(job.type !== 'one_time' || executions.length > 1) && html`
+        <${JobTrends} id=${id} next=${times} lastChange=${executions[0]?.recorded_at} />`}
+      <${Panel} title="History" flush actions=${html`<a href="#/executions${query({ job: id })}">Filter</a>`}>
+        ${loaded(history.source, ({ items }) => html`
+          <${ExecutionTable} executions=${items.map(each => inHistoryOf(job, each))} showsJob=${false} zone=${zone}
+            can=${can} onChange=${reload} empty="This job hasn't run yet." />`)}
+        ${history.pager}
+      <//>`;
+  });
+  const job = source.data?.job;
+  const actions = job && html`<${JobActions} job=${job} can=${can} onChange=${reload} />`;
+  return html`<${Page} title=${job?.name || id} parent=${['Jobs', '#/jobs']} actions=${actions}>${content}<//>`;
+}
+
+/**
+ * Adds the members that a job's history leaves out.
+ * @type {(job: Api.Job, execution: Api.Execution) => import('../executions/execution-table.js').ExecutionRow}
+ */
+function inHistoryOf(job, execution) {
+  const isDue = Date.parse(execution.scheduled_at) <= Date.now();
+  const openState = job.retrying && execution.attempts.length > 0 ? 'retrying' : isDue ? 'open' : 'scheduled';
+  return { job_id: job.id, state: execution.outcome ?? openState, ...execution };
+}
+
+/** @param {{job: Api.Job, times: string[], zone: string}} props */
+function NextExecutions({ job, times, zone }) {
+  /** @param {number} i */
+  const followsTransition = i => i > 0 && offsetName(times[i], zone) !== offsetName(times[i - 1], zone);
+  const none = job.status === 'paused' ? 'None while the job is paused.' : 'No executions are scheduled.';
+  return html`
+    <${Panel} title="Next executions" actions=${html`<small>${zone}</small>`}>
+      ${times.length === 0 ? muted(none) : html`
+        <ul class="plain">${times.map((time, i) => html`
+          <li>
+            ${dateTime(time, zone, true)} ${muted(relative(time))}${' '}
+            ${followsTransition(i) && html`<span class="tag">DST change</span>`}
+          </li>`)}</ul>`}
+    <//>`;
+}

@@ -1,0 +1,58 @@
+// A table of jobs, which the user can select.
+import { html } from '../standalone.module.js';
+import { muted, namespaceColumn, relativeTime, table } from '../components/data.js';
+import { JobStatus } from '../components/status.js';
+import { hostOf, plural } from '../lib/format.js';
+import { jobLink } from '../lib/links.js';
+import { linkOf } from '../lib/namespace.js';
+import { describeSchedule } from './schedule-text.js';
+
+/** @type {(job: Api.Job) => View} */
+function nextExecution(job) {
+  // A paused job won't run at next_due, and a retrying one-time job has already started.
+  const isHidden = job.status === 'paused' || (job.retrying && job.type === 'one_time');
+  return job.next_due && !isHidden ? relativeTime(job.next_due) : null;
+}
+
+/** @param {{jobs: Api.Job[], selected: Api.Job[], onSelect: ((jobs: Api.Job[]) => void)|false}} props */
+export function JobTable({ jobs, selected, onSelect }) {
+  const allSelected = selected.length === jobs.length;
+  return table(jobs, [
+    onSelect && {
+      label: 'Select',
+      class: 'select',
+      header: html`
+        <label>
+          <input type="checkbox" checked=${allSelected} onChange=${() => onSelect(allSelected ? [] : jobs)} />
+          <span class="unseen">Select all listed jobs</span>
+        </label>`,
+      cell: job => html`
+        <input type="checkbox" aria-label="Select ${job.id}" checked=${selected.includes(job)}
+          onChange=${() =>
+            onSelect(selected.includes(job) ? selected.filter(each => each !== job) : [...selected, job])} />`,
+    },
+    {
+      label: 'Job',
+      class: 'lead',
+      cell: job => html`
+        <a class="main" href=${linkOf(job, jobLink(job.id))}>${job.name || job.id}</a>
+        ${job.name && html`<div class="sub">${job.id}</div>`}
+        ${Object.entries(job.labels || {}).map(([key, value]) => html`<span class="tag">${key}:${value}</span>`)}`,
+    },
+    namespaceColumn(),
+    {
+      label: 'Status',
+      class: 'status',
+      cell: job => html`
+        <${JobStatus} job=${job} />
+        ${job.consecutive_failures && html`
+          <div><span class="state bad">${plural(job.consecutive_failures, 'consecutive failure')}</span></div>`}`,
+    },
+    { label: 'Next execution', cell: nextExecution },
+    { label: 'Schedule', class: 'text', cell: describeSchedule },
+    {
+      label: 'Receiver',
+      cell: job => job.webhook_url ? hostOf(job.webhook_url) : job.handler ? `Worker: ${job.handler}` : muted('None'),
+    },
+  ], job => `${job.namespace}/${job.id}`);
+}

@@ -1,0 +1,128 @@
+// The Overview page: health, call statistics, backlogs and failures.
+import { html } from '../standalone.module.js';
+import { namespaceColumn, relativeTime, table, Tile } from '../components/data.js';
+import { Empty, loaded, Page, Panel } from '../components/page.js';
+import { Status } from '../components/status.js';
+import { ExecutionTable } from '../executions/execution-table.js';
+import { CallsChart, DurationChart, RangeTabs, successRate } from '../executions/stats-charts.js';
+import { loadRecentlyUndelivered, UndeliveredWarning } from '../jobs/notifications.js';
+import { get } from '../lib/api.js';
+import { count, elapsed } from '../lib/format.js';
+import { filterOf, namespacePath, query, queuePath } from '../lib/links.js';
+import { currentNamespace, isAll, linkOf } from '../lib/namespace.js';
+import { useData } from '../lib/use-data.js';
+import { FirstSteps } from './first-steps.js';
+import { HealthNotice, loadHealth } from './health.js';
+
+/** @type {(filter: Record<string, unknown>) => Promise<number>} */
+const countJobs = filter => get(`/jobs${query({ ...filter, limit: 1 })}`).then(page => page.total ?? page.matches);
+
+/** @param {Rights} can */
+async function load(can) {
+  // The server keeps totals by status for a whole namespace. Everything else has to be counted.
+  const [health, { queues }, { executions }, total, pending, paused, retrying, undelivered, scope] = await Promise.all([
+    loadHealth(),
+    get('/queues?limit=1000'),
+    get('/executions?limit=5'),
+    countJobs({ count: !can.all }),
+    countJobs({ status: 'pending', count: !can.all }),
+    countJobs({ status: 'paused', count: !can.all }),
+    countJobs({ retrying: true, count: true }),
+    loadRecentlyUndelivered(),
+    get(can.overview ? '/activity' : namespacePath(currentNamespace())),
+  ]);
+  return { health, queues, executions, counts: { total, pending, paused, retrying }, undelivered, scope };
+}
+
+/** @param {PageProps} props */
+export function OverviewPage({ route, user, can }) {
+  const source = useData(() => load(can), [can.overview], 5);
+  const [{ range = '1h' }, setFilter] = filterOf(route, ['range']);
+  const canCreate = can.write && !isAll();
+  const content = loaded(source, ({ health, queues, executions, counts, undelivered, scope }) => {
+    const banner = !source.error && html`<${HealthNotice} health=${health} />`;
+    if (counts.total === 0 && canCreate && can.all) {
+      return html`${banner}<${FirstSteps} user=${user} />`;
+    }
+    const limit = scope.max_jobs;
+    const backlogs = html`<${Backlogs} queues=${queues} />`;
+    return html`
+      ${banner}
+      <${UndeliveredWarning} jobs=${undelivered} />
+      <div class="tiles">
+        <${Tile} value=${counts.total} label=${limit ? `Stored jobs (limit ${count(limit)})` : 'Stored jobs'}
+          bad=${counts.total >= limit} href="#/jobs" />
+        <${Tile} value=${counts.pending} label="Pending jobs" href="#/jobs?status=pending" />
+        <${Tile} value=${counts.retrying} label="Retrying jobs" bad=${counts.retrying > 0}
+          href="#/jobs?retrying=true" />
+        <${Tile} value=${counts.paused} label="Paused jobs" href="#/jobs?status=paused" />
+      </div>
+      ${can.all && html`<${Statistics} range=${range} onRangeChange=${each => setFilter({ range: each })} />`}
+      ${can.overview ? html`<div class="columns"><${Receivers} hosts=${scope.hosts} />${backlogs}</div>` : backlogs}
+      <${Panel} title="Latest failures" flush
+        actions=${html`<a href="#/executions?status=failed,timeout">All failures</a>`}>
+        <${ExecutionTable} executions=${executions} empty="No failed executions." />
+      <//>`;
+  });
+  const actions = canCreate && html`<a class="button first" href="#/jobs/new">New job</a>`;
+  return html`<${Page} title="Overview" actions=${actions}>${content}<//>`;
+}
+
+/** @param {{range: string, onRangeChange: (range: string) => void}} props */
+function Statistics({ range, onRangeChange }) {
+  /** @type {Source<Api.Statistics>} */
+  const source = useData(() => get(`/executions/stats${query({ range })}`), [range], range === '1h' ? 5 : 30);
+  return html`
+    <${Panel} title="Activity" actions=${html`<${RangeTabs} value=${range} onChange=${onRangeChange} />`}>
+      ${loaded(source, stats => {
+        const { calls, failed_calls: failed, lateness_p99_ms: lateness } = stats.total;
+        return html`
+          <div class="tiles bare">
+            <${Tile} value=${calls} label="Calls" />
+            <${Tile} value=${failed} label="Failed calls" bad=${failed > 0} />
+            <${Tile} value=${successRate(stats.total)} label="Executions that completed" />
+            <${Tile} value=${lateness === undefined ? '–' : elapsed(lateness)} label="Lateness, p99" />
+          </div>
+          <div class="columns">
+            <${CallsChart} stats=${stats} /><${DurationChart} stats=${stats} title="Response time" />
+          </div>`;
+      })}
+    <//>`;
+}
+
+/** @param {{hosts: Api.ActivityHost[]}} props */
+const Receivers = ({ hosts }) => html`
+  <${Panel} title="Receivers" flush actions=${html`<small>Last hour</small>`}>
+    ${hosts.length === 0 ? html`<${Empty}>No recent calls.<//>` : table(hosts, [
+      {
+        label: 'Host',
+        class: 'lead',
+        cell: each => html`
+          <div class="main">${each.host || 'Other hosts'}</div>
+          ${each.last_error && html`<div class="sub">${each.last_error}</div>`}`,
+      },
+      { label: 'Calls', class: 'number', cell: each => count(each.calls) },
+      { label: 'Failed', class: 'number', cell: each => count(each.failed) },
+      { label: 'Mean time', class: 'number', cell: each => elapsed(each.response_time_ms) },
+    ])}
+  <//>`;
+
+/** @param {{queues: Api.Queue[]}} props */
+function Backlogs({ queues }) {
+  const blocked = queues.filter(queue => queue.waiting > 0 || queue.paused || queue.held_until);
+  return html`
+    <${Panel} title="Queue backlogs" flush>
+      ${blocked.length === 0 ? html`<${Empty}>No queue has a backlog.<//>` : table(blocked, [
+        {
+          label: 'Queue',
+          class: 'lead',
+          cell: queue => html`
+            <a class="main" href=${linkOf(queue, `#${queuePath(queue.name)}`)}>${queue.name}</a>
+            ${queue.paused && html`<${Status} of="paused" />`}`,
+        },
+        namespaceColumn(),
+        { label: 'Waiting', class: 'number', cell: queue => count(queue.waiting) },
+        { label: 'Oldest', cell: queue => queue.waiting_since && relativeTime(queue.waiting_since) },
+      ])}
+    <//>`;
+}

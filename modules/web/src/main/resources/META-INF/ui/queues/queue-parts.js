@@ -1,0 +1,34 @@
+// The parts that the list of queues and a queue's page share.
+import { html } from '../standalone.module.js';
+import { ActionButton } from '../components/controls.js';
+import { toast } from '../components/dialogs.js';
+import { post } from '../lib/api.js';
+import { dateTime, describeRate, plural } from '../lib/format.js';
+import { queuePath } from '../lib/links.js';
+import { pathOf } from '../lib/namespace.js';
+
+/** @type {(queue: Api.Queue) => string} */
+export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey }) => [
+  rate && describeRate(rate, 'call'),
+  concurrency && plural(concurrency, 'concurrent call'),
+  perKey > 1 && `${perKey} per concurrency key`,
+].filter(Boolean).join(', ');
+
+/** @param {{queue: Api.Queue}} props explains why a queue starts no calls */
+export const QueueHold = ({ queue }) => html`
+  ${queue.paused && html`<div class="state warn wrap">Paused${queue.reason && `: ${queue.reason}`}</div>`}
+  ${queue.held_until && html`
+    <div class="state warn wrap">Throttled by the receiver until ${dateTime(queue.held_until)}</div>`}`;
+
+/** @param {{queue: Api.Queue, onChange: () => void, class?: string}} props */
+export function QueuePauseButton({ queue, onChange, ...attributes }) {
+  const [label, action, result] = queue.paused || queue.held_until
+    ? ['Resume', 'resume', 'was resumed']
+    : ['Pause', 'pause', 'is paused'];
+  const toggle = async () => {
+    await post(pathOf(queue, `${queuePath(queue.name)}/${action}`));
+    toast(`${queue.name} ${result}.`);
+    onChange();
+  };
+  return html`<${ActionButton} run=${toggle} ...${attributes}>${label}<//>`;
+}

@@ -1,0 +1,53 @@
+// The Queues page: limits, backlogs and workers.
+import { html } from '../standalone.module.js';
+import { muted, namespaceColumn, table } from '../components/data.js';
+import { Empty, loaded, Page } from '../components/page.js';
+import { usePages } from '../components/paging.js';
+import { count, relative } from '../lib/format.js';
+import { queuePath } from '../lib/links.js';
+import { isAll, linkOf } from '../lib/namespace.js';
+import { describeQueueLimits, QueueHold, QueuePauseButton } from './queue-parts.js';
+
+/** @param {PageProps} props */
+export function QueuesPage({ can }) {
+  const { source, pager } = usePages('/queues', 'queues', { size: 100, refreshSeconds: 5 });
+  const actions = can.write && !isAll() && html`<a class="button first" href="#/queues?new=1">New queue</a>`;
+  return html`
+    <${Page} title="Queues" actions=${actions}>
+      <section class="panel" aria-label="Queues">
+        ${loaded(source, ({ items }) => items.length > 0 ? queueTable(items, can, source.reload) : html`
+          <${Empty}>No queues. A queue limits the rate and concurrency of its jobs, and holds jobs for workers.<//>`)}
+        ${pager}
+      </section>
+    <//>`;
+}
+
+/** @type {(queues: Api.Queue[], can: Rights, onChange: () => void) => View} */
+const queueTable = (queues, can, onChange) => table(queues, [
+  {
+    label: 'Queue',
+    class: 'lead',
+    cell: queue => html`
+      <a class="main" href=${linkOf(queue, `#${queuePath(queue.name)}`)}>${queue.name}</a>
+      <${QueueHold} queue=${queue} />`,
+  },
+  namespaceColumn(),
+  { label: 'Limits', class: 'text', cell: queue => describeQueueLimits(queue) || muted('None') },
+  {
+    label: 'Waiting',
+    class: 'number',
+    cell: queue => html`
+      ${count(queue.waiting)}
+      ${queue.waiting_since && html`<div class="sub">oldest: ${relative(queue.waiting_since)}</div>`}`,
+  },
+  { label: 'In flight', class: 'number', cell: queue => queue.in_flight === undefined ? '–' : count(queue.in_flight) },
+  { label: 'Open leases', class: 'number', cell: queue => count(queue.leased ?? 0) },
+  { label: 'Workers', class: 'number', cell: queue => count(queue.workers?.length ?? 0) },
+  can.write && {
+    label: 'Actions',
+    class: 'actions',
+    cell: queue => html`
+      <a class="plain" href=${linkOf(queue, `#${queuePath(queue.name)}?edit=1`)}>Edit</a>
+      <${QueuePauseButton} class="plain" queue=${queue} onChange=${onChange} />`,
+  },
+], queue => `${queue.namespace}/${queue.name}`);

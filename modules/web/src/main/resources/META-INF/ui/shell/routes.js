@@ -1,0 +1,131 @@
+// Maps the URL fragment to a page. A page's code is loaded when the page is first opened.
+import { useLayoutEffect, useState } from '../standalone.module.js';
+
+/**
+ * @typedef {() => Promise<(props: PageProps) => View>} PageLoader
+ *
+ * @typedef {object} Section
+ * @property {string} name the first segment of the URL fragment
+ * @property {string} label
+ * @property {PageLoader} load
+ * @property {boolean} [isAdministration]
+ * @property {(can: Rights, user: User) => boolean} [inMenu] by default, every user sees the menu entry
+ */
+
+/** @type {Section[]} */
+export const SECTIONS = [
+  { name: 'now', label: 'Overview', load: async () => (await import('../overview/overview-page.js')).OverviewPage },
+  {
+    name: 'executions',
+    label: 'Executions',
+    load: async () => (await import('../executions/executions-page.js')).ExecutionsPage,
+  },
+  { name: 'jobs', label: 'Jobs', load: async () => (await import('../jobs/jobs-page.js')).JobsPage },
+  {
+    name: 'timeline',
+    label: 'Timeline',
+    load: async () => (await import('../overview/timeline-page.js')).TimelinePage,
+    inMenu: can => can.all,
+  },
+  { name: 'queues', label: 'Queues', load: async () => (await import('../queues/queues-page.js')).QueuesPage },
+  {
+    name: 'calendars',
+    label: 'Calendars',
+    load: async () => (await import('../calendars/calendars-page.js')).CalendarsPage,
+  },
+  {
+    name: 'secrets',
+    label: 'Secrets',
+    load: async () => (await import('../admin/secrets-page.js')).SecretsPage,
+    isAdministration: true,
+    inMenu: can => can.all,
+  },
+  {
+    name: 'keys',
+    label: 'API keys',
+    load: async () => (await import('../admin/keys-page.js')).KeysPage,
+    isAdministration: true,
+    inMenu: can => can.admin,
+  },
+  {
+    name: 'audit',
+    label: 'Audit log',
+    load: async () => (await import('../admin/audit-page.js')).AuditPage,
+    isAdministration: true,
+    inMenu: can => can.admin && can.cluster,
+  },
+  {
+    name: 'namespaces',
+    label: 'Namespaces',
+    load: async () => (await import('../namespaces/namespaces-page.js')).NamespacesPage,
+    isAdministration: true,
+    inMenu: (can, user) => can.manage || user.namespaces.length > 1,
+  },
+  {
+    name: 'cluster',
+    label: 'Cluster',
+    load: async () => (await import('../admin/cluster-page.js')).ClusterPage,
+    isAdministration: true,
+    inMenu: can => can.cluster,
+  },
+];
+
+/** @type {Record<string, PageLoader>} */
+const DETAIL_PAGES = {
+  job: async () => (await import('../jobs/job-page.js')).JobPage,
+  newJob: async () => (await import('../job-form/job-form-pages.js')).NewJobPage,
+  editJob: async () => (await import('../job-form/job-form-pages.js')).EditJobPage,
+  execution: async () => (await import('../executions/execution-page.js')).ExecutionPage,
+  queue: async () => (await import('../queues/queue-page.js')).QueuePage,
+  queueForm: async () => (await import('../queues/queue-form.js')).QueueFormPage,
+  namespaceForm: async () => (await import('../namespaces/namespace-form.js')).NamespaceFormPage,
+  keyForm: async () => (await import('../admin/key-form.js')).KeyFormPage,
+};
+
+/** @type {(route: Route) => PageLoader|undefined} */
+export function loaderOf({ page, rest: [name], search }) {
+  if (page === 'jobs' && name) {
+    if (name === 'new' && !search.has('id')) {
+      return DETAIL_PAGES.newJob;
+    }
+    return search.has('edit') ? DETAIL_PAGES.editJob : DETAIL_PAGES.job;
+  }
+  if (page === 'executions' && name) {
+    return DETAIL_PAGES.execution;
+  }
+  if (page === 'queues' && (name || search.has('new'))) {
+    return name && !search.has('edit') ? DETAIL_PAGES.queue : DETAIL_PAGES.queueForm;
+  }
+  if (page === 'namespaces' && (name || search.has('new'))) {
+    return DETAIL_PAGES.namespaceForm;
+  }
+  return page === 'keys' && search.has('new') ? DETAIL_PAGES.keyForm : SECTIONS.find(each => each.name === page)?.load;
+}
+
+/** @returns {Route} */
+function currentRoute() {
+  const [, path = '', parameters] = /^#?\/?([^?]*)\??(.*)$/.exec(location.hash) ?? [];
+  const [page = 'now', ...rest] = path.split('/').filter(Boolean);
+  const search = new URLSearchParams(parameters);
+  // Notifications and bookmarks link to #/failures.
+  if (page === 'failures') {
+    search.set('status', search.get('status') || 'failed,timeout');
+    return { page: 'executions', rest: [], search };
+  }
+  try {
+    return { page, rest: rest.map(decodeURIComponent), search };
+  } catch {
+    return { page: 'malformed', rest: [], search };
+  }
+}
+
+/** @returns {Route} the current route; the component renders again when it changes */
+export function useRoute() {
+  const [route, setRoute] = useState(currentRoute);
+  useLayoutEffect(() => {
+    const navigate = () => setRoute(currentRoute());
+    addEventListener('hashchange', navigate);
+    return () => removeEventListener('hashchange', navigate);
+  }, []);
+  return route;
+}
