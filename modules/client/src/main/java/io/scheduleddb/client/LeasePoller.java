@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -35,6 +36,8 @@ final class LeasePoller {
   private final Thread thread;
   private volatile @Nullable Poll open;
   private boolean isAnswered;
+  private @Nullable CompletableFuture<?> waiting;
+  private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
   private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
 
   private record Poll(String requestId, int max) {}
@@ -82,13 +85,7 @@ final class LeasePoller {
           }
         }
         try {
-          // A poll that doesn't wait finds out sooner whether the connection works.
-          Duration wait = isAnswered ? WAIT : Duration.ZERO;
-          isAnswered = false;
-          List<JsonObject> leases = Requests.await(send(poll, wait));
-          isAnswered = true;
-          status.succeeded();
-          return leases;
+          return ask(poll);
         } catch (RuntimeException e) {
           failed(e);
         }
@@ -97,6 +94,41 @@ final class LeasePoller {
     } finally {
       open = null;
     }
+  }
+
+  private List<JsonObject> ask(Poll poll) {
+    while (true) {
+      CompletableFuture<Boolean> confirmation;
+      CompletableFuture<List<JsonObject>> response;
+      synchronized (this) {
+        confirmation = requested;
+        // A poll that doesn't wait finds out sooner whether the connection works.
+        boolean waits = isAnswered && confirmation.isDone();
+        response = send(poll, waits ? WAIT : Duration.ZERO);
+        waiting = waits ? response : null;
+      }
+      isAnswered = false;
+      try {
+        List<JsonObject> leases = Requests.await(response);
+        isAnswered = true;
+        status.succeeded();
+        confirmation.complete(true);
+        return leases;
+      } catch (CancellationException cutShort) {
+        // The repeat returns any leases that the cancelled request was given.
+      }
+    }
+  }
+
+  /** Cuts a waiting poll short, and returns a future that the next answered poll completes. */
+  synchronized CompletableFuture<Boolean> pollNow() {
+    if (requested.isDone()) {
+      requested = new CompletableFuture<>();
+    }
+    if (waiting != null) {
+      waiting.cancel(true);
+    }
+    return requested;
   }
 
   private CompletableFuture<List<JsonObject>> send(Poll poll, Duration wait) {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -54,6 +56,21 @@ public final class Worker implements AutoCloseable {
   /** Returns the number of handlers that are running. */
   public int running() {
     return pool.running();
+  }
+
+  /**
+   * Polls now, and waits until a node has answered. A test calls this before it advances the clock,
+   * so that the node knows about the worker. A worker whose handlers are all busy does not poll.
+   *
+   * @return whether a poll was answered within the timeout
+   */
+  public boolean pollNow(Duration timeout) {
+    CompletableFuture<Object> answered =
+        CompletableFuture.anyOf(
+            pollers.stream().map(LeasePoller::pollNow).toArray(CompletableFuture[]::new));
+    return Requests.await(
+            answered.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS))
+        .equals(true);
   }
 
   /** Returns why the latest poll failed, or empty if it succeeded. */

@@ -55,6 +55,8 @@ public final class ScheduledDbExtension
   /** This timeout is long because one advance can make many calls, and each may time out. */
   private static final Duration ADVANCE_TIMEOUT = Duration.ofMinutes(10);
 
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+
   private final @Nullable Instant start;
   private final List<String> flags;
   private final Map<String, String> secrets;
@@ -195,6 +197,10 @@ public final class ScheduledDbExtension
     Worker worker =
         builder.heartbeatInterval(Duration.ofMillis(100)).shutdownTimeout(Duration.ZERO).start();
     workers.add(worker);
+    if (!worker.pollNow(CONNECT_TIMEOUT)) {
+      throw new IllegalStateException(
+          "the worker can't poll the node", worker.pollFailure().orElse(null));
+    }
     return worker;
   }
 

@@ -72,6 +72,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
               .shutdownTimeout(properties.shutdownTimeout());
       handlers.forEach(builder::handle);
       worker = builder.start();
+      declarations.use(worker);
       LOG.info(
           "Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
     }
@@ -85,7 +86,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
     String logged = "";
     for (long pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
       try {
-        declarations.synchronize();
+        declarations.storeAll();
         return;
       } catch (RuntimeException e) {
         if (!logged.equals(e.getClass().getName()) && !Thread.currentThread().isInterrupted()) {
@@ -111,6 +112,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
     if (running != null) {
       running.close();
     }
+    declarations.use(null);
     worker = null;
     synchronizer = null;
   }

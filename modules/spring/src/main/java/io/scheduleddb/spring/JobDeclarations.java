@@ -7,7 +7,9 @@ import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.Worker;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.DigestUtils;
 
 /**
@@ -30,6 +33,7 @@ public final class JobDeclarations {
   private static final String DIGEST = "spring-declaration";
   private static final int MAX_CONFLICTS = 5;
   private static final int MAX_OBSOLETE = 100;
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
 
   /** The statuses that reject one declaration, rather than all requests. */
   private static final Set<Integer> REJECTIONS = Set.of(400, 403, 409, 412, 413, 422);
@@ -37,6 +41,7 @@ public final class JobDeclarations {
   private final ScheduledDbClient client;
   private final ApplicationQueue queue;
   private volatile Map<String, Declaration> declarations = Map.of();
+  private volatile @Nullable Worker worker;
   private volatile State state = new State(false, Map.of(), List.of());
 
   private record Declaration(NewJob job, String digest) {}
@@ -85,13 +90,26 @@ public final class JobDeclarations {
   }
 
   /**
-   * Creates or updates the declared jobs now. The starter does this at startup. Call it in a test
-   * after the node has been reset.
+   * Creates or updates the declared jobs now, and waits until the cluster has heard from the
+   * worker. The starter stores the jobs at startup; call this in a test after the node has been
+   * reset.
    *
    * @throws io.scheduleddb.client.NoAnswerException if the cluster is unreachable
    * @throws IllegalStateException if a job was rejected; the other jobs are still stored
    */
-  public synchronized void synchronize() {
+  public void synchronize() {
+    storeAll();
+    Worker running = worker;
+    if (running != null && running.running() == 0) {
+      running.pollNow(POLL_TIMEOUT);
+    }
+  }
+
+  void use(@Nullable Worker running) {
+    worker = running;
+  }
+
+  synchronized void storeAll() {
     Map<String, String> problems = new TreeMap<>();
     declarations.forEach((id, declaration) ->
         store(id, declaration).ifPresent(problem -> problems.put(id, problem)));
