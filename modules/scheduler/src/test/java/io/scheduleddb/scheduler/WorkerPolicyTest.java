@@ -1,8 +1,12 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+
 import static io.scheduleddb.scheduler.LeaseFixture.COMPLETE;
 import static io.scheduleddb.scheduler.LeaseFixture.FAIL;
 import static io.scheduleddb.scheduler.LeaseFixture.HEARTBEAT;
+import static io.scheduleddb.scheduler.LeaseFixture.RELEASE;
 import static io.scheduleddb.scheduler.LeaseFixture.applied;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -291,5 +295,53 @@ class WorkerPolicyTest {
         2, new BackupRestorer(options, simulation.store(), new LogPosition(9, 1_000), in(5)).run());
     assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("leased"));
     assertEquals(1, simulation.store().reader().leases().count("work"));
+  }
+
+  @Test
+  void aLimitThatIsSetLaterCountsTheOpenLeases() {
+    workers.enqueue("a", "b", "c");
+    GrantedLease released = workers.poll(2).getFirst();
+    limit(null, 2);
+    assertEquals(List.of(), workers.polledIds());
+    workers.report(released, RELEASE);
+    workers.advance(1);
+    assertEquals(List.of("a"), workers.polledIds());
+    List<String> signals = signals();
+    simulation.apply(new JobCommand.DeleteJob(new JobId("b")));
+    assertEquals(List.of("work"), signals);
+    assertEquals(List.of("c"), workers.polledIds());
+  }
+
+  @Test
+  void aCancelledJobIsNotPurgedWhileItsLeaseIsOpen() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    simulation.ask(jobs -> jobs.cancel(new JobId("a"), null, Precondition.none()));
+    simulation.apply(new HistoryCommand.PurgeHistory(in(99), in(99), 100, null));
+    assertEquals(applied(Outcome.COMPLETED), workers.report(lease, COMPLETE));
+  }
+
+  @Test
+  void cancellingOneExecutionAsksItsHolderToStop() {
+    everyTenSeconds(Overlap.SKIP);
+    GrantedLease lease = workers.take();
+    simulation.apply(new ManualRunCommand.CancelOccurrence(new JobId("r"), in(10), "enough", List.of()));
+    assertEquals(new ReportResult.Extended(in(71), StopReason.CANCELLED), workers.report(lease, HEARTBEAT));
+    assertEquals(applied(Outcome.CANCELLED), workers.report(lease, RELEASE));
+    workers.advance(10);
+    assertEquals(in(20), workers.take().due());
+  }
+
+  @Test
+  void failedLeasesCountTowardPauseAfterFailures() {
+    Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_MOST_ONCE, null, 2);
+    workers.create(JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, Bounds.NONE));
+    for (int i = 0; i < 2; i++) {
+      workers.advance(11);
+      assertEquals(applied(Outcome.FAILED), workers.report(workers.take(), FAIL));
+    }
+    workers.advance(30);
+    assertEquals(JobStatus.PAUSED, simulation.job("r").status());
+    assertEquals(List.of(), workers.polledIds());
   }
 }

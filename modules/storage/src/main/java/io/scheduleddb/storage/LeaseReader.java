@@ -71,7 +71,7 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
   }
 
   @Override
-  public long count(String queue) {
-    return read(table -> table.count(queue));
+  public int count(String queue, int limit) {
+    return read(table -> table.count(queue, limit));
   }
 }

@@ -17,10 +17,13 @@ import java.util.List;
 /// outcome, and history before its job, so running out of budget never leaves orphaned rows, or an
 /// occurrence that has attempts but no outcome and therefore looks open.
 final class Purge {
+  /// A cancelled job is kept while it has an open lease, which can outlast the retention.
   private static final String FINISHED =
       """
       SELECT number FROM job INDEXED BY job_finished
-      WHERE status >= 10 AND updated_at < ? ORDER BY updated_at, number LIMIT ?\
+      WHERE status >= 10 AND updated_at < ?
+        AND NOT EXISTS (SELECT 1 FROM lease WHERE lease.job = number AND +expires_at IS NOT NULL)
+      ORDER BY updated_at, number LIMIT ?\
       """;
   private static final String DELETED = "SELECT number FROM deleted_job ORDER BY number LIMIT ?";
   private static final String UNMARK = "DELETE FROM deleted_job WHERE number = ?";

@@ -1,5 +1,7 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.storage.table.LeaseTable;
+
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -46,7 +48,7 @@ final class QueueReader implements QueueStore.Reader {
       Queue queue = Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name));
       QueueTicketTable tickets = new QueueTicketTable(session);
       int max = queue.concurrency();
-      boolean crowded = max > 0 && tickets.running(name, max + 1) > max;
+      boolean crowded = max > 0 && new LeaseTable(session).running(name, max + 1) > max;
       return new QueueStore.Standing(
           queue, tickets.turn(job, due), crowded, queues.heldUntil(name));
     });
@@ -62,7 +64,7 @@ final class QueueReader implements QueueStore.Reader {
       Instant oldest = waiting == 0 ? null : tickets.oldest(queue, QueueStore.Load.NEXT);
       return new QueueStore.Load(
           Math.min(max, waiting),
-          tickets.running(queue, max),
+          new LeaseTable(session).running(queue, max),
           oldest,
           new QueueTable(session).heldUntil(queue));
     });

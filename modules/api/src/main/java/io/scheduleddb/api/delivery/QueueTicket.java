@@ -68,7 +68,7 @@ public record QueueTicket(
     RETRY,
     /// Holding its key and waiting for a worker. The queue's limits apply when a worker asks.
     READY,
-    /// Leased. Like an admitted occurrence, it counts toward the queue's concurrency.
+    /// Leased, and holding its key. Without a key, a leased occurrence needs no ticket.
     LEASED;
 
     /// The stages in which an occurrence is queued.

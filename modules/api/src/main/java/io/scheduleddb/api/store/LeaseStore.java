@@ -20,6 +20,9 @@ public interface LeaseStore {
     /// Returns the open leases of a queue that were taken with a request ID, in key order.
     List<StoredLease> requested(String queue, String requestId);
 
+    /// Counts the open leases of a queue, up to `limit`.
+    int count(String queue, int limit);
+
     /// Returns the first `limit` tickets that wait for one of the handlers, ordered by
     /// [QueueTicket#rank].
     List<QueueTicket> ready(String queue, List<String> handlers, int limit);
@@ -69,6 +72,8 @@ public interface LeaseStore {
     List<StoredLease> open(String queue, int limit);
 
     /// Counts the open leases of a queue.
-    long count(String queue);
+    default long count(String queue) {
+      return count(queue, Integer.MAX_VALUE);
+    }
   }
 }

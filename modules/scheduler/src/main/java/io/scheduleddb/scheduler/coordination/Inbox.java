@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.coordination;
 
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -95,6 +97,9 @@ public final class Inbox {
 
     /// Workers can lease from a queue, as of the log time `at`. Every node wakes its pollers.
     record WorkReady(String queue, Instant at) implements ForTasks {}
+
+    /// A lease has failed or expired. The leader logs this as it does for a call.
+    record LeaseFailed(Job job, SlotEntry entry, Attempt attempt, Verdict verdict) implements Message {}
 
     /// A lease, or an occurrence's wait for a worker, ends at `at`.
     record LeaseDeadline(Instant at) implements ForTasks {}

@@ -67,7 +67,7 @@ public record AttemptEvaluator(
         && (verdict instanceof Verdict.Retry || result.errorType() == ErrorType.CANCELLED)) {
       verdict = new Verdict.Final(Outcome.CANCELLED, replaced);
     }
-    failures.ended(flight, attempt, verdict, now);
+    failures.ended(flight.job(), flight.entry(), attempt, verdict, now);
     throttleQueue(flight.job().spec(), result);
     return new OccurrenceCommand.RecordAttempt(
         flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict));

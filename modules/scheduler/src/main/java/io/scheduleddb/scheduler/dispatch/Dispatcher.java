@@ -188,6 +188,11 @@ public final class Dispatcher {
       case Inbox.Message.Granted(Grant grant) -> granter.granted(grant);
       case Inbox.Message.AbortCall(var entry, String reason) -> calls.replace(entry, reason);
       case Inbox.Message.PausedFor(JobId job, String reason) -> paused(job, reason, now);
+      case Inbox.Message.LeaseFailed(var job, var entry, var attempt, var verdict) -> {
+        if (isLeading()) {
+          failures.ended(job, entry, attempt, verdict, now);
+        }
+      }
       case Inbox.Message.DeliveryStateChanged _ -> deliveryStateChanged(now);
       case Inbox.Message.Unsent(var command, long sentIn) -> unsent(command, sentIn, now);
       case Inbox.Message.Broken(var command, Throwable failure) ->

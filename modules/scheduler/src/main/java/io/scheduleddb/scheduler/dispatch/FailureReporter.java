@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.dispatch;
 
+import io.scheduleddb.api.job.Job;
+
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.NoticeMask;
@@ -35,27 +37,27 @@ public final class FailureReporter {
           "notifications-failed", "further failed notifications were not logged individually");
 
   /// Logs a finished attempt if it is a final or persistent failure.
-  void ended(InFlightAttempt flight, Attempt attempt, Verdict verdict, Instant now) {
+  void ended(Job job, SlotEntry entry, Attempt attempt, Verdict verdict, Instant now) {
     if (verdict instanceof Verdict.Retry(Instant at)
-        && isLastQuickAttempt(flight)
+        && isLastQuickAttempt(job, entry)
         && delays.tryAcquire(now)) {
-      about("delivery-failing", flight, attempt, null)
+      about("delivery-failing", job, entry, attempt, null)
           .with("next_attempt", at)
           .warn("an execution keeps failing and will be retried later");
     }
     if (verdict instanceof Verdict.Final(Outcome outcome, String reason) && isFailure(outcome)) {
       if (failures.tryAcquire(now)) {
-        about("delivery-failed", flight, attempt, outcome)
+        about("delivery-failed", job, entry, attempt, outcome)
             .with("reason", reason)
             .warn("an execution failed permanently");
       }
       // Failed notifications have their own log limit, because the job failures that they report
       // would use up the shared limit.
-      if (flight.job().id().isNotice()
-          && flight.job().spec().target() instanceof Target.Http http
+      if (job.id().isNotice()
+          && job.spec().target() instanceof Target.Http http
           && notifications.tryAcquire(now)) {
-        about("notification-failed", flight, attempt, outcome)
-            .with("notice_of", flight.job().spec().labels().get(NoticeJobFactory.LABEL))
+        about("notification-failed", job, entry, attempt, outcome)
+            .with("notice_of", job.spec().labels().get(NoticeJobFactory.LABEL))
             .with("url", NoticeMask.url(http.url()))
             .warn("a notification could not be delivered");
       }
@@ -76,19 +78,18 @@ public final class FailureReporter {
 
   /// Returns whether this is the last of the first few attempts, after which a job with the default
   /// retry policy continues with long delays.
-  private static boolean isLastQuickAttempt(InFlightAttempt flight) {
-    SlotEntry entry = flight.entry();
-    return flight.job().spec().retry().isLongRunning()
+  private static boolean isLastQuickAttempt(Job job, SlotEntry entry) {
+    return job.spec().retry().isLongRunning()
         && entry.attempt() - entry.cause().before() == RetryPolicy.DEFAULT.maxAttempts();
   }
 
   private static Event about(
-      String name, InFlightAttempt flight, Attempt attempt, @Nullable Outcome outcome) {
+      String name, Job job, SlotEntry entry, Attempt attempt, @Nullable Outcome outcome) {
     ErrorType error = attempt.result().errorType();
     int status = attempt.result().httpStatus();
     return Event.of(name)
-        .with("job", flight.job().id().value())
-        .with("scheduled_at", flight.entry().due())
+        .with("job", job.id().value())
+        .with("scheduled_at", entry.due())
         .with("outcome", outcome == null ? null : outcome.text())
         .with("attempts", attempt.number())
         .with("error_type", error == null ? null : error.text())

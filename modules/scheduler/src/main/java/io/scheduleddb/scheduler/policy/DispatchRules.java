@@ -140,9 +140,11 @@ public final class DispatchRules {
     if (exclusion != null) {
       return skip(job, entry, Outcome.SKIPPED, exclusion + " excludes it since it was planned");
     }
-    // A worker has released a first attempt that has a ticket for a retry.
-    boolean isReleased = ticket != null && ticket.stage() == QueueTicket.Stage.RETRY;
-    if ((isAdmitted || isReleased) && entry.isFirst()) {
+    if (ticket != null && ticket.stage() == QueueTicket.Stage.RETRY && entry.isFirst()) {
+      // A worker has released it. The policies were applied when it was first queued.
+      return new DispatchDecision.Deliver();
+    }
+    if (isAdmitted && entry.isFirst()) {
       return waited(entry, job, now);
     }
     DispatchDecision decision =

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.policy;
 
+import io.scheduleddb.api.delivery.QueueTicket;
+
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
@@ -134,8 +136,12 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
 
   /// Returns whether another execution is leased, or could be leased by a worker at any moment.
   private boolean hasOtherLease(SlotEntry entry, Job job) {
-    boolean forWorker = job.spec().target() instanceof Target.Worker;
-    return reader.entries(entry.job()).stream()
-        .anyMatch(other -> other.state() == LEASED || (forWorker && other.state() == QUEUED));
+    return reader.entries(entry.job()).stream().anyMatch(other -> other.state() == LEASED || (other.state() == QUEUED && isReady(other, job)));
+  }
+
+  /// An execution that still waits for its key doesn't count, because this one may hold that key.
+  private boolean isReady(SlotEntry queued, Job job) {
+    QueueTicket ticket = reader.queues().standing(job.spec().placement(), queued.job(), queued.due()).ticket();
+    return ticket != null && ticket.stage() == QueueTicket.Stage.READY;
   }
 }

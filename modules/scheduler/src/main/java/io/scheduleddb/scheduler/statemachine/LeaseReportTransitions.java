@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.job.QueuePlacement;
+
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
@@ -91,15 +93,16 @@ final class LeaseReportTransitions {
   private static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
+    LeaseTransitions.free(lease, context);
     if (lease.phase().stop() != null) {
       context.occurrences().remove(entry);
       OccurrenceTransitions.end(
           job, entry, Outcome.CANCELLED, LeaseTransitions.stopReason(lease, job), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
-    QueueTicket ticket = Objects.requireNonNull(context.ticket(entry));
+    Instant since = lease.timing().leasedAt().minus(lease.timing().waited());
+    QueueTicket ticket = Objects.requireNonNullElse(context.ticket(entry), new QueueTicket(job.number(), entry.due(), new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null), since, since, Stage.RETRY, false));
     context.writer().queues().put(ticket.at(Stage.RETRY));
-    context.free(ticket.placement());
     context.writer().leases().put(lease.in(Phase.RELEASED));
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));

@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.api.job.QueuePlacement;
+
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Attempt;
@@ -61,8 +64,13 @@ final class LeaseTransitions {
       Job job, StoredLease lease, @Nullable QueueTicket ticket, ApplyContext context) {
     context.writer().leases().put(lease);
     context.events().expiresAt(lease.timing().expiresAt());
-    if (ticket != null) {
+    if (ticket != null && ticket.placement().key() == null) {
+      context.writer().queues().remove(ticket);
+    } else if (ticket != null) {
       context.writer().queues().put(ticket.with(null).at(Stage.LEASED));
+    }
+    if (ticket != null && !ticket.placement().name().equals(lease.holder().queue())) {
+      context.free(ticket.placement()); // The job was moved to another queue during its call.
     }
     OccurrenceTransitions.markInProgress(job, context);
   }
@@ -219,8 +227,20 @@ final class LeaseTransitions {
       context.writer().leases().put(lease.in(phase));
     }
     context.occurrences().remove(entry);
+    free(lease, context);
+    ErrorType error = attempt.result().errorType();
+    if (error != null && error.isOfLease()) {
+      context.effects().add(new Inbox.Message.LeaseFailed(job.bare(), entry, attempt, effective));
+    }
     OccurrenceTransitions.conclude(
         job, new OccurrenceCommand.RecordAttempt(entry, attempt, effective, pauseJob), context);
+  }
+
+  /// Releases the share of its queue's concurrency that a lease has held.
+  static void free(StoredLease lease, ApplyContext context) {
+    if (!lease.holder().queue().isEmpty()) {
+      context.free(new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null));
+    }
   }
 
   static @Nullable String stopReason(StoredLease lease, Job job) {

@@ -169,7 +169,7 @@ public final class QueuePromoter {
 
   private int running(String queue, int limit) {
     int admitted = queues.count(queue, Stage.UP, limit);
-    return admitted + queues.count(queue, Stage.LEASED, limit - admitted);
+    return admitted + context.writer().leases().count(queue, limit - admitted);
   }
 
   /// Returns the earliest start that the rate limit and any `Retry-After` allow.

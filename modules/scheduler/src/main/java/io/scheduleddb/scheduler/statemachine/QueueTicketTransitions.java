@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.lease.StoredLease;
+
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
@@ -209,6 +211,10 @@ final class QueueTicketTransitions {
 
   /// Releases the capacity of an entry whose job is being deleted.
   static void leave(SlotEntry entry, ApplyContext context) {
+    StoredLease lease = context.writer().leases().lease(entry.job(), entry.due());
+    if (lease != null) {
+      LeaseTransitions.free(lease, context);
+    }
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
       context.free(ticket.placement());

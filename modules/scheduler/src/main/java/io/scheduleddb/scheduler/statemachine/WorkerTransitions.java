@@ -87,11 +87,10 @@ public final class WorkerTransitions {
     SlotEntry entry = context.entry(job, ticket.due());
     // Missing an earlier occurrence of this batch may have ended or moved this one.
     if (entry == null
-        || entry.state() != QUEUED
+        || entry.state() != QUEUED || !(job.spec().target() instanceof Target.Worker target)
         || QueuePromoter.missIfTooOld(job, entry, ticket, context)) {
       return null;
     }
-    Target.Worker target = (Target.Worker) job.spec().target();
     LeaseRequest request = command.request();
     StoredLease.Holder holder =
         new StoredLease.Holder(

@@ -33,7 +33,7 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String REQUESTED =
       SELECT + IN_QUEUE + " AND request_id = ? ORDER BY job, due";
   private static final String OPEN_IN_QUEUE = SELECT + IN_QUEUE + " LIMIT ?";
-  private static final String COUNT_IN_QUEUE = "SELECT count(*) FROM lease " + IN_QUEUE;
+  private static final String COUNT_IN_QUEUE = "SELECT count(*) FROM (SELECT 1 FROM lease " + IN_QUEUE + " LIMIT ?)";
 
   private static final String EXPIRING =
       SELECT + "WHERE expires_at IS NOT NULL ORDER BY expires_at, job, due LIMIT ?";
@@ -139,8 +139,14 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   }
 
   @Override
-  public long count(String queue) {
-    return numberOrZero(session.sql(COUNT_IN_QUEUE).text(queue).first(Row::number));
+  public int count(String queue, int limit) {
+    return mayHaveLeases ? (int) numberOrZero(session.sql(COUNT_IN_QUEUE).text(queue).number(limit).first(Row::number)) : 0;
+  }
+
+  /// Counts the admitted and leased occurrences of a queue, up to `limit`.
+  public int running(String queue, int limit) {
+    int admitted = tickets.count(queue, Stage.UP, limit);
+    return admitted + count(queue, limit - admitted);
   }
 
   @Override
@@ -170,7 +176,7 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
     Queue queue = Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name));
     NamespaceName namespace = NamespaceName.of(name);
     int max = queue.concurrency();
-    int room = max == 0 ? Integer.MAX_VALUE : max - tickets.running(name, max);
+    int room = max == 0 ? Integer.MAX_VALUE : max - running(name, max);
     return new LeaseLimits(
         queue.paused() || new DeliveryStateTable(session).load() instanceof DeliveryState.Paused,
         Math.min(room, room(namespace, quota.concurrency())),

@@ -137,12 +137,6 @@ public final class QueueTicketTable {
     return session.sql(DEADLINES).number(limit).all(QueueTicketTable::read);
   }
 
-  /// Counts the tickets that count toward the queue's concurrency, up to `limit`.
-  public int running(String queue, int limit) {
-    int admitted = count(queue, Stage.UP, limit);
-    return admitted + count(queue, Stage.LEASED, limit - admitted);
-  }
-
   public int count(String queue, Stage stage, int limit) {
     return counted(
         session.sql(COUNT_IN_QUEUE).text(queue).number(EnumCodes.STAGE.of(stage)).number(limit));

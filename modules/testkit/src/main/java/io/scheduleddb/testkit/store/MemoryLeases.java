@@ -74,7 +74,7 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
             .filter(lease ->
                 lease.isOfWorker() && NamespaceName.of(lease.holder().queue()).equals(namespace))
             .count();
-    int inQueue = MemoryQueues.count(tables, MemoryQueues.running(name), Integer.MAX_VALUE);
+    int inQueue = running(name, Integer.MAX_VALUE);
     long namespaceStart = tables.leaseStarts.getOrDefault(namespace.value(), 0L);
     return new LeaseLimits(
         queue.paused() || tables.deliveryState() instanceof DeliveryState.Paused,
@@ -166,7 +166,13 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   }
 
   @Override
-  public long count(String queue) {
-    return open(queue).count();
+  public int count(String queue, int limit) {
+    return (int) open(queue).limit(limit).count();
+  }
+
+  /// Counts the admitted and leased occurrences of a queue, up to `limit`.
+  int running(String queue, int limit) {
+    int admitted = MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.UP), limit);
+    return admitted + count(queue, limit - admitted);
   }
 }

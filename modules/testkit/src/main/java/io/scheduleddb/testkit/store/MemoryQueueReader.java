@@ -50,7 +50,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables -> {
       Queue queue = queue(tables, placement.name());
       int most = queue.concurrency();
-      int up = MemoryQueues.count(tables, MemoryQueues.running(placement.name()), most + 1);
+      int up = new MemoryLeases(tables, null).running(placement.name(), most + 1);
       return new QueueStore.Standing(
           queue,
           tables.turns.get(new Occurrence(job, due)),
@@ -68,7 +68,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables ->
         new QueueStore.Load(
             MemoryQueues.count(tables, forKey.or(forQueue).or(forWorker), most),
-            MemoryQueues.count(tables, MemoryQueues.running(queue), most),
+            new MemoryLeases(tables, null).running(queue, most),
             Stream.of(forKey, forQueue, forWorker)
                 .flatMap(which -> next(tables, which))
                 .map(QueueTicket::asked)

@@ -140,11 +140,6 @@ final class MemoryQueues implements QueueStore.Writer {
     return ticket -> ticket.placement().name().equals(queue) && ticket.stage() == stage;
   }
 
-  /// Selects the tickets that count toward the queue's concurrency.
-  static Predicate<QueueTicket> running(String queue) {
-    return in(queue, Stage.UP).or(in(queue, Stage.LEASED));
-  }
-
   private static Predicate<QueueTicket> with(String queue, String key, Stage stage) {
     return in(queue, stage).and(ticket -> key.equals(ticket.placement().key()));
   }
