@@ -1,5 +1,11 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.lease.ReportResult;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -134,5 +140,39 @@ class CallbackCallTest {
     leases.report(token(), LeaseFixture.HEARTBEAT);
     leases.advance(10);
     assertEquals(500, leases.attempts("job").getFirst().result().httpStatus());
+  }
+
+  @Test
+  void aLeaseThatAHeartbeatHasOpenedOutlastsTheTimeoutOfItsCall() {
+    call(202, Duration.ofMinutes(5));
+    leases.report(token(), LeaseFixture.HEARTBEAT);
+    leases.advance(50);
+    assertEquals(List.of(), simulation.store().reader().attempts(1, DUE));
+    assertEquals(LeaseFixture.applied(Outcome.COMPLETED), leases.report(token(), LeaseFixture.COMPLETE));
+  }
+
+  @Test
+  void aCompletionAfterTheCallHasTimedOutCountsUntilTheRetryIsDue() {
+    call(202, Duration.ofMinutes(5));
+    String first = token();
+    leases.advance(45);
+    String second = token();
+    assertEquals(new ReportResult.Ended(null), leases.report(first, LeaseFixture.COMPLETE));
+    leases.advance(28);
+    assertEquals(new ReportResult.Ended(null), leases.report(second, LeaseFixture.HEARTBEAT));
+    assertEquals(LeaseFixture.applied(Outcome.COMPLETED), leases.report(second, LeaseFixture.COMPLETE));
+    leases.advance(60);
+    assertEquals(2, simulation.deliveries().size());
+    assertNull(leases.attempts("job").getLast().result().errorType());
+  }
+
+  @Test
+  void aReportCannotEndAnOccurrenceBeforeItsJobHasAdvanced() {
+    Duration hour = Duration.ofHours(1);
+    simulation.apply(LeaseFixture.with(TARGET, QueuePlacement.NONE, JobSamples.every("job", hour, DUE)));
+    LeaseCommand.Report report = new LeaseCommand.Report(new LeaseId(1, DUE.plus(hour), 1, 0), LeaseFixture.COMPLETE, null);
+    Reply.LeasesReported reply = (Reply.LeasesReported) simulation.apply(new LeaseCommand.ReportLeases(List.of(report)));
+    assertEquals(Problem.Kind.UNAVAILABLE, ((ReportResult.Rejected) reply.results().getFirst()).problem().kind());
+    assertEquals(List.of(), simulation.outcomes("job"));
   }
 }
