@@ -1,23 +1,22 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.lease.LeaseId;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.lease.ReportResult;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The calls of jobs with `completion: callback`, and the leases that they open.
 class CallbackCallTest {
   private static final Instant DUE = Simulation.in(5);
+  private static final int TIMED_OUT = 0;
   private static final Target TARGET =
       new Target.Http(
           "http://a.test/",
@@ -144,23 +144,25 @@ class CallbackCallTest {
 
   @Test
   void aLeaseThatAHeartbeatHasOpenedOutlastsTheTimeoutOfItsCall() {
-    call(202, Duration.ofMinutes(5));
+    call(TIMED_OUT, TARGET.timeout());
     leases.report(token(), LeaseFixture.HEARTBEAT);
     leases.advance(50);
     assertEquals(List.of(), simulation.store().reader().attempts(1, DUE));
-    assertEquals(LeaseFixture.applied(Outcome.COMPLETED), leases.report(token(), LeaseFixture.COMPLETE));
+    assertEquals(
+        LeaseFixture.applied(Outcome.COMPLETED), leases.report(token(), LeaseFixture.COMPLETE));
   }
 
   @Test
   void aCompletionAfterTheCallHasTimedOutCountsUntilTheRetryIsDue() {
-    call(202, Duration.ofMinutes(5));
+    call(TIMED_OUT, TARGET.timeout());
     String first = token();
     leases.advance(45);
     String second = token();
     assertEquals(new ReportResult.Ended(null), leases.report(first, LeaseFixture.COMPLETE));
     leases.advance(28);
     assertEquals(new ReportResult.Ended(null), leases.report(second, LeaseFixture.HEARTBEAT));
-    assertEquals(LeaseFixture.applied(Outcome.COMPLETED), leases.report(second, LeaseFixture.COMPLETE));
+    assertEquals(
+        LeaseFixture.applied(Outcome.COMPLETED), leases.report(second, LeaseFixture.COMPLETE));
     leases.advance(60);
     assertEquals(2, simulation.deliveries().size());
     assertNull(leases.attempts("job").getLast().result().errorType());
@@ -169,10 +171,15 @@ class CallbackCallTest {
   @Test
   void aReportCannotEndAnOccurrenceBeforeItsJobHasAdvanced() {
     Duration hour = Duration.ofHours(1);
-    simulation.apply(LeaseFixture.with(TARGET, QueuePlacement.NONE, JobSamples.every("job", hour, DUE)));
-    LeaseCommand.Report report = new LeaseCommand.Report(new LeaseId(1, DUE.plus(hour), 1, 0), LeaseFixture.COMPLETE, null);
-    Reply.LeasesReported reply = (Reply.LeasesReported) simulation.apply(new LeaseCommand.ReportLeases(List.of(report)));
-    assertEquals(Problem.Kind.UNAVAILABLE, ((ReportResult.Rejected) reply.results().getFirst()).problem().kind());
+    simulation.apply(
+        LeaseFixture.with(TARGET, QueuePlacement.NONE, JobSamples.every("job", hour, DUE)));
+    LeaseCommand.Report report =
+        new LeaseCommand.Report(new LeaseId(1, DUE.plus(hour), 1, 0), LeaseFixture.COMPLETE, null);
+    Reply.LeasesReported reply =
+        (Reply.LeasesReported) simulation.apply(new LeaseCommand.ReportLeases(List.of(report)));
+    assertEquals(
+        Problem.Kind.UNAVAILABLE,
+        ((ReportResult.Rejected) reply.results().getFirst()).problem().kind());
     assertEquals(List.of(), simulation.outcomes("job"));
   }
 }

@@ -1,8 +1,5 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.api.log.HistoryCommand;
-import io.scheduleddb.api.log.ManualRunCommand;
-
 import static io.scheduleddb.scheduler.LeaseFixture.COMPLETE;
 import static io.scheduleddb.scheduler.LeaseFixture.FAIL;
 import static io.scheduleddb.scheduler.LeaseFixture.HEARTBEAT;
@@ -28,8 +25,10 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StopReason;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -325,8 +324,10 @@ class WorkerPolicyTest {
   void cancellingOneExecutionAsksItsHolderToStop() {
     everyTenSeconds(Overlap.SKIP);
     GrantedLease lease = workers.take();
-    simulation.apply(new ManualRunCommand.CancelOccurrence(new JobId("r"), in(10), "enough", List.of()));
-    assertEquals(new ReportResult.Extended(in(71), StopReason.CANCELLED), workers.report(lease, HEARTBEAT));
+    simulation.apply(
+        new ManualRunCommand.CancelOccurrence(new JobId("r"), in(10), "enough", List.of()));
+    assertEquals(
+        new ReportResult.Extended(in(71), StopReason.CANCELLED), workers.report(lease, HEARTBEAT));
     assertEquals(applied(Outcome.CANCELLED), workers.report(lease, RELEASE));
     workers.advance(10);
     assertEquals(in(20), workers.take().due());
@@ -334,7 +335,8 @@ class WorkerPolicyTest {
 
   @Test
   void failedLeasesCountTowardPauseAfterFailures() {
-    Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_MOST_ONCE, null, 2);
+    Policies policies =
+        new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_MOST_ONCE, null, 2);
     workers.create(JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, Bounds.NONE));
     for (int i = 0; i < 2; i++) {
       workers.advance(11);

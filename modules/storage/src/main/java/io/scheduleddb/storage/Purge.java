@@ -25,6 +25,7 @@ final class Purge {
         AND NOT EXISTS (SELECT 1 FROM lease WHERE lease.job = number AND +expires_at IS NOT NULL)
       ORDER BY updated_at, number LIMIT ?\
       """;
+
   private static final String DELETED = "SELECT number FROM deleted_job ORDER BY number LIMIT ?";
   private static final String UNMARK = "DELETE FROM deleted_job WHERE number = ?";
   private static final String OLD =

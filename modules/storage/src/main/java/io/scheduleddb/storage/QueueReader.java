@@ -1,12 +1,11 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.storage.table.LeaseTable;
-
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.LeaseTable;
 import io.scheduleddb.storage.table.QueueTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
 import java.time.Instant;
@@ -93,7 +92,7 @@ final class QueueReader implements QueueStore.Reader {
       QueueTicketTable tickets = new QueueTicketTable(session);
       SortedSet<String> waiting = new TreeSet<>();
       Stage.WAITING.forEach(stage -> waiting.addAll(tickets.in(stage, limit)));
-      waiting.addAll(tickets.in(Stage.LEASED, limit));
+      waiting.addAll(new LeaseTable(session).queues(limit));
       return Stream.concat(waiting.stream(), queues.names(limit + waiting.size()).stream())
           .distinct()
           .limit(limit)

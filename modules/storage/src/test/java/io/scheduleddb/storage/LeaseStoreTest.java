@@ -8,6 +8,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
@@ -58,6 +59,7 @@ class LeaseStoreTest extends StoreContract {
     assertEquals(List.of(early, late), leases.expiring(9));
     assertEquals(List.of(late), leases.requested("mail", "r-1"));
     assertEquals(2, leases.count("mail"));
+    assertEquals(List.of(Queue.unlimited("mail")), store.reader().queues().monitored(9));
     assertEquals(
         List.of(early),
         leases.open(NamespaceName.DEFAULT, new LeaseStatus.Position(1, at(60)), 9, 9));

@@ -1,13 +1,12 @@
 package io.scheduleddb.scheduler.coordination;
 
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
-
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -99,7 +98,8 @@ public final class Inbox {
     record WorkReady(String queue, Instant at) implements ForTasks {}
 
     /// A lease has failed or expired. The leader logs this as it does for a call.
-    record LeaseFailed(Job job, SlotEntry entry, Attempt attempt, Verdict verdict) implements Message {}
+    record LeaseFailed(Job job, SlotEntry entry, Attempt attempt, Verdict verdict)
+        implements Message {}
 
     /// A lease, or an occurrence's wait for a worker, ends at `at`.
     record LeaseDeadline(Instant at) implements ForTasks {}

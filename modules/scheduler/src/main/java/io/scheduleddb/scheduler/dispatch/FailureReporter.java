@@ -1,18 +1,16 @@
 package io.scheduleddb.scheduler.dispatch;
 
-import io.scheduleddb.api.job.Job;
-
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
-import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.notice.NoticeJobFactory;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,17 +1,15 @@
 package io.scheduleddb.scheduler.policy;
 
-import io.scheduleddb.api.delivery.QueueTicket;
-
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
@@ -136,12 +134,15 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
 
   /// Returns whether another execution is leased, or could be leased by a worker at any moment.
   private boolean hasOtherLease(SlotEntry entry, Job job) {
-    return reader.entries(entry.job()).stream().anyMatch(other -> other.state() == LEASED || (other.state() == QUEUED && isReady(other, job)));
+    return reader.entries(entry.job()).stream()
+        .anyMatch(
+            other -> other.state() == LEASED || (other.state() == QUEUED && isReady(other, job)));
   }
 
   /// An execution that still waits for its key doesn't count, because this one may hold that key.
   private boolean isReady(SlotEntry queued, Job job) {
-    QueueTicket ticket = reader.queues().standing(job.spec().placement(), queued.job(), queued.due()).ticket();
+    QueueTicket ticket =
+        reader.queues().standing(job.spec().placement(), queued.job(), queued.due()).ticket();
     return ticket != null && ticket.stage() == QueueTicket.Stage.READY;
   }
 }

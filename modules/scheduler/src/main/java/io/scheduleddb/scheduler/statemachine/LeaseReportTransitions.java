@@ -1,7 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.job.QueuePlacement;
-
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
@@ -14,6 +12,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -101,7 +100,17 @@ final class LeaseReportTransitions {
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
     Instant since = lease.timing().leasedAt().minus(lease.timing().waited());
-    QueueTicket ticket = Objects.requireNonNullElse(context.ticket(entry), new QueueTicket(job.number(), entry.due(), new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null), since, since, Stage.RETRY, false));
+    QueueTicket ticket =
+        Objects.requireNonNullElse(
+            context.ticket(entry),
+            new QueueTicket(
+                job.number(),
+                entry.due(),
+                new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null),
+                since,
+                since,
+                Stage.RETRY,
+                false));
     context.writer().queues().put(ticket.at(Stage.RETRY));
     context.writer().leases().put(lease.in(Phase.RELEASED));
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {

@@ -1,8 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.api.job.QueuePlacement;
-
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Attempt;
@@ -15,6 +12,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
@@ -22,6 +20,7 @@ import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;

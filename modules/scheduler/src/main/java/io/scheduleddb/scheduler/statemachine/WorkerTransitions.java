@@ -87,7 +87,8 @@ public final class WorkerTransitions {
     SlotEntry entry = context.entry(job, ticket.due());
     // Missing an earlier occurrence of this batch may have ended or moved this one.
     if (entry == null
-        || entry.state() != QUEUED || !(job.spec().target() instanceof Target.Worker target)
+        || entry.state() != QUEUED
+        || !(job.spec().target() instanceof Target.Worker target)
         || QueuePromoter.missIfTooOld(job, entry, ticket, context)) {
       return null;
     }

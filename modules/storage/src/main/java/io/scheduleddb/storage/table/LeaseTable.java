@@ -14,6 +14,7 @@ import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,11 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String REQUESTED =
       SELECT + IN_QUEUE + " AND request_id = ? ORDER BY job, due";
   private static final String OPEN_IN_QUEUE = SELECT + IN_QUEUE + " LIMIT ?";
-  private static final String COUNT_IN_QUEUE = "SELECT count(*) FROM (SELECT 1 FROM lease " + IN_QUEUE + " LIMIT ?)";
+  private static final String COUNT_IN_QUEUE =
+      "SELECT count(*) FROM (SELECT 1 FROM lease " + IN_QUEUE + " LIMIT ?)";
+
+  private static final String NEXT_QUEUE =
+      "SELECT min(queue) FROM lease INDEXED BY lease_by_queue WHERE expires_at IS NOT NULL AND queue > ?";
 
   private static final String EXPIRING =
       SELECT + "WHERE expires_at IS NOT NULL ORDER BY expires_at, job, due LIMIT ?";
@@ -140,7 +145,21 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
 
   @Override
   public int count(String queue, int limit) {
-    return mayHaveLeases ? (int) numberOrZero(session.sql(COUNT_IN_QUEUE).text(queue).number(limit).first(Row::number)) : 0;
+    return mayHaveLeases
+        ? (int)
+            numberOrZero(session.sql(COUNT_IN_QUEUE).text(queue).number(limit).first(Row::number))
+        : 0;
+  }
+
+  /// Returns the named queues that have open leases, with one index lookup for each.
+  public List<String> queues(int limit) {
+    List<String> found = new ArrayList<>();
+    String name = session.sql(NEXT_QUEUE).text("").first(Row::textOrNull);
+    while (name != null && found.size() < limit) {
+      found.add(name);
+      name = session.sql(NEXT_QUEUE).text(name).first(Row::textOrNull);
+    }
+    return found;
   }
 
   /// Counts the admitted and leased occurrences of a queue, up to `limit`.

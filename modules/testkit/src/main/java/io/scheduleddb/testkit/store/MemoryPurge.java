@@ -32,7 +32,9 @@ final class MemoryPurge {
   Purged run(Instant before, Instant keysBefore) {
     tables.jobs.values().stream()
         .filter(job -> job.status().isFinal() && job.updatedAt().isBefore(before))
-        .filter(job -> Tables.of(job.number(), tables.leases).values().stream().noneMatch(lease -> lease.phase().isOpen()))
+        .filter(job ->
+            Tables.of(job.number(), tables.leases).values().stream()
+                .noneMatch(lease -> lease.phase().isOpen()))
         .sorted(OLDEST)
         .toList()
         .forEach(this::finished);

@@ -106,11 +106,15 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables -> {
       Stream<String> waiting =
           tables.turns.values().stream()
-              .filter(ticket ->
-                  Stage.WAITING.contains(ticket.stage()) || ticket.stage() == Stage.LEASED)
-              .map(ticket -> ticket.placement().name())
-              .sorted();
-      return Stream.concat(waiting, tables.queues.keySet().stream().sorted())
+              .filter(ticket -> Stage.WAITING.contains(ticket.stage()))
+              .map(ticket -> ticket.placement().name());
+      Stream<String> leased =
+          tables.leases.values().stream()
+              .filter(lease -> lease.phase().isOpen())
+              .map(lease -> lease.holder().queue())
+              .filter(name -> !name.isEmpty());
+      return Stream.concat(
+              Stream.concat(waiting, leased).sorted(), tables.queues.keySet().stream().sorted())
           .distinct()
           .limit(limit)
           .map(name -> queue(tables, name))
