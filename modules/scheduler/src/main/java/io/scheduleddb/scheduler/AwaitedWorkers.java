@@ -115,6 +115,12 @@ final class AwaitedWorkers {
     }
 
     @Override
+    public boolean hasWork(LeaseRequest request) {
+      polled(new Interest(request.queue(), request.handlers()), List.of());
+      return leases.hasWork(request);
+    }
+
+    @Override
     public List<GrantedLease> lease(LeaseRequest request) {
       addRequests(1);
       try {

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// waits for work; long polling is built from [#lease] and [#onWork].
 public interface LeaseService {
 
+  /// Returns whether [#lease] may find something. Writes nothing to the log and reads no payload.
+  boolean hasWork(LeaseRequest request);
+
   /// Leases up to `request.max()` executions, or fewer if their payloads are large. Writes nothing
   /// to the log unless this node's store has an execution that the request could lease now, so a
   /// call that finds nothing is cheap.

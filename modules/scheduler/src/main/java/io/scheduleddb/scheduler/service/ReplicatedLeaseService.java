@@ -63,14 +63,20 @@ public final class ReplicatedLeaseService implements LeaseService {
   }
 
   @Override
+  public boolean hasWork(LeaseRequest request) {
+    if (isWorthLogging(request)) {
+      return true;
+    }
+    // This node may lag behind one that has answered the same request. Catching up also fails on
+    // a node that has lost contact with the leader, so that its workers move to another node.
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    return isWorthLogging(request);
+  }
+
+  @Override
   public List<GrantedLease> lease(LeaseRequest request) {
-    if (!isWorthLogging(request)) {
-      // This node may lag behind one that has answered the same request. Catching up also fails on
-      // a node that has lost contact with the leader, so that its workers move to another node.
-      commandClient.catchUp(Consistency.LINEARIZABLE);
-      if (!isWorthLogging(request)) {
-        return List.of();
-      }
+    if (!hasWork(request)) {
+      return List.of();
     }
     if (!tokens.hasKey()) {
       commandClient.submit(LeaseTokens.newKey());

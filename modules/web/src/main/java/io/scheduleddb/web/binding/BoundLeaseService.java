@@ -28,6 +28,12 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
   }
 
   @Override
+  public boolean hasWork(LeaseRequest request) {
+    requireWholeQueue(binding, request.queue());
+    return all.hasWork(request);
+  }
+
+  @Override
   public List<GrantedLease> lease(LeaseRequest request) {
     requireWholeQueue(binding, request.queue());
     return all.lease(request);

@@ -63,9 +63,14 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
   }
 
   private static List<GrantedLease> lease(ApiRequest exchange, LeaseRequest request) {
-    exchange.memory().reserve(Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
     LeaseService service = exchange.parts().services().leases();
-    List<GrantedLease> leases = service.lease(request);
+    // Finding nothing takes a round trip to the leader, during which no memory may be reserved.
+    if (!service.hasWork(request)) {
+      return List.of();
+    }
+    exchange.memory().reserve(Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
+    List<GrantedLease> leases =
+        exchange.slot().isDisconnected() ? List.of() : service.lease(request);
     // With a request ID, the worker may be getting the same leases from another node.
     if (leases.isEmpty() || !exchange.slot().isDisconnected() || request.requestId() != null) {
       return leases;
