@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 
-/// Runs a benchmark and prints the result. The arguments are
-/// `creates|client|batches|deliveries|lateness|recurring|fairness|compare|courier|chart|all` and
-/// `[--name number ...]`. [CourierBenchmark] uses the additional command `sink`.
+/// Runs a benchmark and prints the result. `scripts/bench --help` describes the arguments.
+/// [CourierBenchmark] uses the additional command `sink`.
 public final class BenchMain {
   private static final List<String> NODE =
       List.of("creates", "batches", "deliveries", "lateness", "recurring");
@@ -35,6 +34,10 @@ public final class BenchMain {
     return switch (scenario) {
       case "creates" -> scenarios.creates().toString();
       case "client" -> new ClientCreatesScenario(options).measure();
+      case "workers" ->
+          options.has("capacity")
+              ? new WorkerCapacityScenario(options).measure()
+              : new WorkersScenario(options).measure();
       case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
       case "lateness" -> scenarios.lateness().toString();

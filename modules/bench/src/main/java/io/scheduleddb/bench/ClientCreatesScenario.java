@@ -3,7 +3,6 @@ package io.scheduleddb.bench;
 import io.scheduleddb.bench.chart.Median;
 import io.scheduleddb.testkit.cluster.PostgresServer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +13,6 @@ import java.util.concurrent.TimeoutException;
 /// db-scheduler on PostgreSQL. The two alternate, so that background load affects both equally.
 /// Each caller waits until its job is durable before it creates the next.
 final class ClientCreatesScenario {
-  private static final String CALLERS = "io.scheduleddb.bench.peer.CreatingCallers";
-
   private final BenchOptions options;
 
   /// Accepts `--callers`, `--seconds`, `--warmup` (in seconds) and `--rounds`.
@@ -54,25 +51,12 @@ final class ClientCreatesScenario {
   }
 
   private double perSecond(String url) throws IOException, InterruptedException {
-    Process callers =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:+UseSerialGC",
-                "-Xmx256m",
-                "-Dslf4j.internal.verbosity=ERROR",
-                "-cp",
-                System.getProperty("bench.peer"),
-                CALLERS,
-                url,
-                "" + options.number("callers", 64),
-                "" + options.number("warmup", 15),
-                "" + options.number("seconds", 15))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String output = new String(callers.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (callers.waitFor() != 0) {
-      throw new IllegalStateException("the callers failed: " + output);
-    }
-    return Double.parseDouble(output.strip());
+    return Double.parseDouble(
+        PeerProcess.java(
+            "CreatingCallers",
+            url,
+            options.number("callers", 64),
+            options.number("warmup", 15),
+            options.number("seconds", 15)));
   }
 }
