@@ -41,15 +41,17 @@ public final class MeasuringWorker {
     CompletableFuture<Boolean> drained = new CompletableFuture<>();
     Worker.Builder builder =
         builder()
-            .handle("noop", _ -> {
-              int count = handled.incrementAndGet();
-              if (count == warmup + 1) {
-                start.complete(System.nanoTime());
-              }
-              if (count == warmup + jobs) {
-                drained.complete(true);
-              }
-            });
+            .handle(
+                "noop",
+                _ -> {
+                  int count = handled.incrementAndGet();
+                  if (count == warmup + 1) {
+                    start.complete(System.nanoTime());
+                  }
+                  if (count == warmup + jobs) {
+                    drained.complete(true);
+                  }
+                });
     try (Worker _ = builder.start()) {
       drained.join();
     }

@@ -15,13 +15,11 @@ import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.testkit.promises.EarlyPurgeIsSafe;
-import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
-import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,18 +29,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A random history in which disk pressure comes and goes, nodes fail, and users repeat their
 /// requests after the execution history of their jobs was purged. It is separate from
 /// [RandomHistory], whose checkers need the complete execution history.
-final class DiskPressureHistory implements AutoCloseable {
-  /// A disk pressure history runs for one in this many seeds.
-  private static final int SEEDS_PER_HISTORY = 20;
-
+final class DiskPressureHistory {
   private static final int STEPS = 50;
   private static final NamespaceName TEAM = new NamespaceName("team");
 
@@ -53,44 +46,14 @@ final class DiskPressureHistory implements AutoCloseable {
   private final List<JobDraft> drafts = new ArrayList<>();
   private final Set<JobId> ids = new LinkedHashSet<>();
 
-  private DiskPressureHistory(long seed, SchedulerFactory schedulers, SimulationTrace trace) {
-    this.trace = trace;
-    random = new Random(seed);
-    MemoryJobStore.Files files = new MemoryJobStore.Files();
-    List<Duration> clocks =
-        Stream.generate(() -> SimulationSettings.drawClock(random)).limit(3).toList();
-    cluster =
-        new SimulatedCluster(
-            new SimulationSettings(
-                random,
-                SimulatedCluster.START,
-                Duration.ofSeconds(10),
-                clocks,
-                _ -> new MemoryJobStore(files),
-                schedulers,
-                true));
+  DiskPressureHistory(HistorySetup setup) {
+    random = setup.random;
+    trace = setup.trace;
+    cluster = setup.start(true);
     cluster.receiver = (_, call) -> receive(call);
   }
 
-  /// Runs a disk pressure history if `seed` is a multiple of [#SEEDS_PER_HISTORY].
-  ///
-  /// @param reader receives each line of the trace; null for no trace
-  /// @throws FailedHistoryException if a promise is broken
-  static void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
-    if (seed % SEEDS_PER_HISTORY != 0) {
-      return;
-    }
-    SimulationTrace trace = new SimulationTrace(reader);
-    try (DiskPressureHistory history = new DiskPressureHistory(seed, schedulers, trace)) {
-      try {
-        history.play();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new FailedHistoryException(seed, history.cluster.now(), failure, trace.last());
-      }
-    }
-  }
-
-  private void play() {
+  void play() {
     NodeFaults faults = new NodeFaults(cluster);
     for (int i = 0; i < STEPS; i++) {
       cluster.advance(Duration.ofMillis(random.nextInt(8_000)));
@@ -185,10 +148,5 @@ final class DiskPressureHistory implements AutoCloseable {
             refusal.problem());
       }
     }
-  }
-
-  @Override
-  public void close() {
-    cluster.close();
   }
 }

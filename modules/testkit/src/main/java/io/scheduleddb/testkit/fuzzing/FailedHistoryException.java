@@ -10,10 +10,11 @@ public final class FailedHistoryException extends RuntimeException {
 
   private final long seed;
 
-  FailedHistoryException(long seed, Instant at, Throwable failure, List<String> last) {
+  FailedHistoryException(
+      HistoryKind kind, long seed, Instant at, Throwable failure, List<String> last) {
     super(
-        "%s%n%nseed %d at %s: %s%nto reproduce: scripts/simulate --trace --seed %d"
-            .formatted(String.join("\n", last), seed, at, what(failure), seed),
+        "%s%n%nseed %d at %s: %s%nto reproduce: scripts/simulate --trace --seed %d --only %s"
+            .formatted(String.join("\n", last), seed, at, what(failure), seed, kind.text()),
         failure);
     this.seed = seed;
   }

@@ -14,26 +14,18 @@ import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
-import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
-import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.SplittableRandom;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A random history in which the calls of one namespace are held back while nodes fail. They are
 /// held either because the nodes lack the key to decrypt the namespace's secret, or because the
 /// namespace has a very low call rate. Another namespace calls the same hosts, and must not be
 /// affected.
-final class HeldCallsHistory implements AutoCloseable {
-  private static final int EVERY_NTH_SEED = 20;
+final class HeldCallsHistory {
   private static final int STEPS = 20;
   private static final NamespaceName HELD = new NamespaceName("held");
   private static final String SECRET = "token";
@@ -53,23 +45,11 @@ final class HeldCallsHistory implements AutoCloseable {
   private final boolean heldByMissingKey;
   private int jobs;
 
-  private HeldCallsHistory(long seed, SchedulerFactory schedulers, SimulationTrace trace) {
-    this.trace = trace;
-    random = new Random(new SplittableRandom(seed).nextLong());
+  HeldCallsHistory(HistorySetup setup) {
+    random = setup.random;
+    trace = setup.trace;
     heldByMissingKey = random.nextBoolean();
-    MemoryJobStore.Files files = new MemoryJobStore.Files();
-    List<Duration> clocks =
-        Stream.generate(() -> SimulationSettings.drawClock(random)).limit(3).toList();
-    cluster =
-        new SimulatedCluster(
-            new SimulationSettings(
-                random,
-                SimulatedCluster.START,
-                Duration.ofSeconds(10),
-                clocks,
-                _ -> new MemoryJobStore(files),
-                withMinimumBuffer(schedulers),
-                random.nextBoolean()));
+    cluster = setup.adapt(HeldCallsHistory::withMinimumBuffer).start(random.nextBoolean());
     cluster.receiver =
         (_, call) -> {
           trace.note(cluster.now(), "call", call.job(), call.due());
@@ -93,25 +73,7 @@ final class HeldCallsHistory implements AutoCloseable {
             random);
   }
 
-  /// Runs this kind of history for one in [#EVERY_NTH_SEED] seeds, and does nothing for the others.
-  ///
-  /// @param reader receives each line of the trace; null for no trace
-  static void runIfSelected(
-      long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
-    if (seed % EVERY_NTH_SEED != 1) {
-      return;
-    }
-    SimulationTrace trace = new SimulationTrace(reader);
-    try (HeldCallsHistory history = new HeldCallsHistory(seed, schedulers, trace)) {
-      try {
-        history.play();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new FailedHistoryException(seed, history.cluster.now(), failure, trace.last());
-      }
-    }
-  }
-
-  private void play() {
+  void play() {
     startHolding();
     NodeFaults faults = new NodeFaults(cluster);
     for (int i = 0; i < STEPS; i++) {
@@ -170,10 +132,5 @@ final class HeldCallsHistory implements AutoCloseable {
 
   private SimulatedNode leader() {
     return Objects.requireNonNull(cluster.leader());
-  }
-
-  @Override
-  public void close() {
-    cluster.close();
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// first seed that breaks a promise. The exit code is 1 if a mutation goes undetected.
 ///
 /// The arguments are the names of mutations (default: all) and `--seeds FROM-TO` (default:
-/// 1-20000).
+/// 1-20000). `--only KIND` runs only one kind of history.
 public final class Mutate {
   private static final Path PROJECT = Path.of("");
 
@@ -26,22 +26,23 @@ public final class Mutate {
   private static final Pattern FOUND = Pattern.compile("(?m)^(\\d+) (\\w+)$");
 
   private final String modulePath;
-  private final String seeds;
+  private final List<String> options;
 
-  private Mutate(String modulePath, String seeds) {
+  private Mutate(String modulePath, List<String> options) {
     this.modulePath = modulePath;
-    this.seeds = seeds;
+    this.options = options;
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     List<String> names = new ArrayList<>(List.of(arguments));
-    String seeds = "1-20000";
-    int at = names.indexOf("--seeds");
-    if (at >= 0) {
-      names.remove(at);
-      seeds = names.remove(at);
+    List<String> options = new ArrayList<>(List.of("--seeds", "1-20000"));
+    for (String option : List.of("--seeds", "--only")) {
+      int at = names.indexOf(option);
+      if (at >= 0) {
+        options.addAll(List.of(names.remove(at), names.remove(at)));
+      }
     }
-    Mutate mutate = new Mutate(System.getProperty("jdk.module.path"), seeds);
+    Mutate mutate = new Mutate(System.getProperty("jdk.module.path"), options);
     boolean all = true;
     for (Mutation mutation : Mutation.all(PROJECT)) {
       if (names.isEmpty() || names.contains(mutation.name())) {
@@ -58,7 +59,7 @@ public final class Mutate {
     System.out.printf(
         "%-28s %-32s %s%n",
         mutation.name(),
-        broken ? found.group(2) + " at seed " + found.group(1) : "NOT FOUND in " + seeds,
+        broken ? found.group(2) + " at seed " + found.group(1) : "NOT FOUND",
         mutation.what());
     return broken;
   }
@@ -66,27 +67,25 @@ public final class Mutate {
   /// Runs the simulation against the mutated classes and returns its output.
   private String play(Mutation mutation, Path classes) throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Process process =
+    ProcessBuilder simulation =
         new ProcessBuilder(
-                java,
-                "-XX:+UseParallelGC",
-                // Most mutations are found in seconds, too soon for the optimizing JIT compiler
-                // (C2) to pay off.
-                "-XX:TieredStopAtLevel=1",
-                "-p",
-                classes + ":" + modulePath,
-                "--add-modules",
-                "io.scheduleddb.testkit",
-                "--add-reads",
-                SCHEDULER + "=io.scheduleddb.testkit",
-                "--patch-module",
-                SCHEDULER + "=modules/scheduler/target/test-classes",
-                "-m",
-                SCHEDULER + "/io.scheduleddb.scheduler.SimulateMain",
-                "--seeds",
-                seeds)
-            .redirectErrorStream(true)
-            .start();
+            java,
+            "-XX:+UseParallelGC",
+            // Most mutations are found in seconds, too soon for the optimizing JIT compiler
+            // (C2) to pay off.
+            "-XX:TieredStopAtLevel=1",
+            "-p",
+            classes + ":" + modulePath,
+            "--add-modules",
+            "io.scheduleddb.testkit",
+            "--add-reads",
+            SCHEDULER + "=io.scheduleddb.testkit",
+            "--patch-module",
+            SCHEDULER + "=modules/scheduler/target/test-classes",
+            "-m",
+            SCHEDULER + "/io.scheduleddb.scheduler.SimulateMain");
+    simulation.command().addAll(options);
+    Process process = simulation.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     Files.writeString(WORK.resolve(mutation.name()).resolve("output.txt"), output);

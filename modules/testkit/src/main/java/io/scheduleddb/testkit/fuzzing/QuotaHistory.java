@@ -22,35 +22,27 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.testkit.promises.QuotaRecorder;
-import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
-import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
-import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One random history of a namespace that runs into its quotas while nodes fail. It has its own
 /// cluster, because deleting a namespace removes its jobs, which the promises of [RandomHistory]
 /// don't allow for.
-final class QuotaHistory implements AutoCloseable {
+final class QuotaHistory {
   private static final NamespaceName TEAM = new NamespaceName("limited");
-  private static final int EVERY_NTH_SEED = 4;
   private static final int STEPS = 30;
   private static final int MAX_IDLE_ROUNDS = 60;
 
-  private final long seed;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -59,23 +51,10 @@ final class QuotaHistory implements AutoCloseable {
   private final boolean deletesNamespace;
   private int jobs;
 
-  private QuotaHistory(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
-    this.seed = seed;
-    random = new Random(new SplittableRandom(seed).nextLong());
-    MemoryJobStore.Files files = new MemoryJobStore.Files();
-    List<Duration> clocks =
-        IntStream.range(0, 3).mapToObj(_ -> SimulationSettings.drawClock(random)).toList();
-    cluster =
-        new SimulatedCluster(
-            new SimulationSettings(
-                random,
-                SimulatedCluster.START,
-                Duration.ofSeconds(10),
-                clocks,
-                _ -> new MemoryJobStore(files),
-                schedulers,
-                false));
-    trace = new SimulationTrace(reader);
+  QuotaHistory(HistorySetup setup) {
+    random = setup.random;
+    trace = setup.trace;
+    cluster = setup.start(false);
     callLimits = new Quota(0, null, maybeRate(), random.nextInt(3));
     deletesNamespace = random.nextInt(3) == 0;
     recorder = new QuotaRecorder(cluster, trace, TEAM, callLimits);
@@ -88,27 +67,7 @@ final class QuotaHistory implements AutoCloseable {
         };
   }
 
-  /// Runs a quota history if `seed` is a multiple of [#EVERY_NTH_SEED].
-  ///
-  /// @param reader receives each line of the trace; null for no trace
-  static void runIfSelected(
-      long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
-    if (seed % EVERY_NTH_SEED == 0) {
-      try (QuotaHistory history = new QuotaHistory(seed, schedulers, reader)) {
-        history.run();
-      }
-    }
-  }
-
-  private void run() {
-    try {
-      play();
-    } catch (RuntimeException | AssertionError failure) {
-      throw new FailedHistoryException(seed, cluster.now(), failure, trace.last());
-    }
-  }
-
-  private void play() {
+  void play() {
     NodeFaults faults = new NodeFaults(cluster);
     cluster.advance(Duration.ofMillis(1_500));
     submit(limits());
@@ -203,10 +162,5 @@ final class QuotaHistory implements AutoCloseable {
     if (node.isRunning() && !node.isFrozen()) {
       var _ = node.submit(command);
     }
-  }
-
-  @Override
-  public void close() {
-    cluster.close();
   }
 }

@@ -82,7 +82,8 @@ public final class RandomHistory implements AutoCloseable {
     try {
       play();
     } catch (RuntimeException | AssertionError failure) {
-      throw new FailedHistoryException(seed, cluster.now(), failure, trace.last());
+      throw new FailedHistoryException(
+          HistoryKind.MAIN, seed, cluster.now(), failure, trace.last());
     }
   }
 

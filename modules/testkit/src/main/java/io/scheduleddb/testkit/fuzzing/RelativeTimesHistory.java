@@ -14,20 +14,15 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.promises.DelaysAreFixed;
 import io.scheduleddb.testkit.promises.RequestsAreDebounced;
-import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
-import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
-import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// A random history of the jobs whose due times depend on events: one debounced job that receives
 /// requests on any node, and jobs with a fixed delay. In every third history no node fails, which
 /// allows stricter checks.
-final class RelativeTimesHistory implements AutoCloseable {
-  private static final int EVERY_NTH_SEED = 20;
+final class RelativeTimesHistory {
   private static final int STEPS = 40;
   private static final Duration DRAIN_TIME = Duration.ofSeconds(45);
   private static final JobId DEBOUNCED = new JobId("debounced");
@@ -57,47 +51,15 @@ final class RelativeTimesHistory implements AutoCloseable {
   private final DelaysAreFixed fixedDelays = new DelaysAreFixed();
   private int requests;
 
-  private RelativeTimesHistory(long seed, SchedulerFactory schedulers, SimulationTrace trace) {
-    this.trace = trace;
-    random = new Random(new SplittableRandom(seed).nextLong());
+  RelativeTimesHistory(HistorySetup setup) {
+    random = setup.random;
+    trace = setup.trace;
     calm = random.nextInt(3) == 0;
     delay = millis(4_000).plusMillis(1);
     maxDelay = random.nextInt(4) == 0 ? null : delay.plus(millis(5_000));
     fixedDelay = millis(6_000).plusSeconds(1);
-    MemoryJobStore.Files files = new MemoryJobStore.Files();
-    List<Duration> clocks =
-        Stream.generate(() -> calm ? Duration.ZERO : SimulationSettings.drawClock(random))
-            .limit(3)
-            .toList();
-    cluster =
-        new SimulatedCluster(
-            new SimulationSettings(
-                random,
-                SimulatedCluster.START,
-                Duration.ofSeconds(10),
-                clocks,
-                _ -> new MemoryJobStore(files),
-                schedulers,
-                !calm && random.nextBoolean()));
+    cluster = setup.start(3, !calm, !calm && random.nextBoolean());
     cluster.receiver = (_, call) -> respond(call);
-  }
-
-  /// Runs this kind of history for one in [#EVERY_NTH_SEED] seeds, and does nothing for the others.
-  ///
-  /// @param reader receives each line of the trace; null for no trace
-  static void runIfSelected(
-      long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
-    if (seed % EVERY_NTH_SEED != 7) {
-      return;
-    }
-    SimulationTrace trace = new SimulationTrace(reader);
-    try (RelativeTimesHistory history = new RelativeTimesHistory(seed, schedulers, trace)) {
-      try {
-        history.play();
-      } catch (RuntimeException | AssertionError failure) {
-        throw new FailedHistoryException(seed, history.cluster.now(), failure, trace.last());
-      }
-    }
   }
 
   private SimulatedCourier.Response respond(Courier.Delivery call) {
@@ -109,7 +71,7 @@ final class RelativeTimesHistory implements AutoCloseable {
     return new SimulatedCourier.Response(random.nextInt(4) == 0 ? 500 : 200, millis(3_000));
   }
 
-  private void play() {
+  void play() {
     if (calm) {
       cluster.randomFaults().end();
     }
@@ -230,10 +192,5 @@ final class RelativeTimesHistory implements AutoCloseable {
 
   private Duration millis(int below) {
     return Duration.ofMillis(random.nextInt(below));
-  }
-
-  @Override
-  public void close() {
-    cluster.close();
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the histories of many seeds on all CPUs. Each history runs on one thread.
 public final class SeedRunner {
@@ -18,13 +19,16 @@ public final class SeedRunner {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 
   private final SchedulerFactory schedulers;
+  private final @Nullable HistoryKind only;
   private final long to;
   private final int enough;
   private final AtomicLong next;
   private final ConcurrentSkipListMap<Long, FailedHistoryException> failed =
       new ConcurrentSkipListMap<>();
 
-  private SeedRunner(SchedulerFactory schedulers, long from, long to, int enough) {
+  private SeedRunner(
+      SchedulerFactory schedulers, @Nullable HistoryKind only, long from, long to, int enough) {
+    this.only = only;
     this.schedulers = schedulers;
     this.next = new AtomicLong(from);
     this.to = to;
@@ -35,6 +39,12 @@ public final class SeedRunner {
   /// the failures, lowest seed first. The product's log is discarded, except for [BugEvents].
   public static List<FailedHistoryException> play(
       SchedulerFactory schedulers, long from, long to, int enough) {
+    return play(schedulers, null, from, to, enough);
+  }
+
+  /// Runs only one kind of history for each of the seeds, unless `only` is null.
+  static List<FailedHistoryException> play(
+      SchedulerFactory schedulers, @Nullable HistoryKind only, long from, long to, int enough) {
     Level before = LOG.getLevel();
     boolean usedParentHandlers = LOG.getUseParentHandlers();
     BugEvents bugs = new BugEvents();
@@ -42,7 +52,7 @@ public final class SeedRunner {
     LOG.setUseParentHandlers(false);
     LOG.addHandler(bugs);
     try {
-      return List.copyOf(new SeedRunner(schedulers, from, to, enough).play());
+      return List.copyOf(new SeedRunner(schedulers, only, from, to, enough).play());
     } finally {
       LOG.removeHandler(bugs);
       LOG.setUseParentHandlers(usedParentHandlers);
@@ -73,12 +83,10 @@ public final class SeedRunner {
     for (long seed = next.getAndIncrement();
         seed <= to && failed.size() < enough;
         seed = next.getAndIncrement()) {
-      try (RandomHistory history = RandomHistory.inMemory(seed, schedulers, null)) {
-        history.run();
-        DiskPressureHistory.run(seed, schedulers, null);
-        QuotaHistory.runIfSelected(seed, schedulers, null);
-        HeldCallsHistory.runIfSelected(seed, schedulers, null);
-        RelativeTimesHistory.runIfSelected(seed, schedulers, null);
+      try {
+        for (HistoryKind kind : HistoryKind.of(seed, only)) {
+          kind.run(seed, schedulers, null);
+        }
       } catch (FailedHistoryException failure) {
         failed.put(seed, failure);
       } catch (RuntimeException | Error e) {

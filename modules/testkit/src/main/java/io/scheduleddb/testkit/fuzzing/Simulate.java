@@ -7,18 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Implements `scripts/simulate`: runs histories and reports those that break a promise.
 ///
 /// `--seed N` runs one history and `--seeds FROM-TO` a range. `--trace` prints every event of one
-/// history, and `--enough N` stops after N failures. The exit code is 1 if a promise was broken and
-/// 2 if the arguments are invalid.
+/// history, and `--enough N` stops after N failures. `--only KIND` runs one [HistoryKind] for every
+/// seed. The exit code is 1 if a promise was broken and 2 if the arguments are invalid.
 public final class Simulate {
   private final SchedulerFactory schedulers;
   private final long from;
   private final long to;
   private final int enough;
   private final boolean trace;
+  private final @Nullable HistoryKind only;
 
   private Simulate(SchedulerFactory schedulers, Map<String, String> options) {
     this.schedulers = schedulers;
@@ -27,6 +30,8 @@ public final class Simulate {
     from = Long.parseLong(range[0]);
     to = range.length == 1 ? from : Long.parseLong(range[1]);
     enough = Integer.parseInt(options.getOrDefault("--enough", "1"));
+    String kind = options.get("--only");
+    only = kind == null ? null : HistoryKind.named(kind);
     trace = options.containsKey("--trace");
   }
 
@@ -36,7 +41,10 @@ public final class Simulate {
     try {
       simulate = new Simulate(schedulers, options(new ArrayList<>(List.of(arguments))));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      System.err.println("usage: simulate [--seed N | --seeds FROM-TO] [--trace] [--enough N]");
+      System.err.println(
+          "usage: simulate [--seed N | --seeds FROM-TO] [--trace] [--enough N] [--only KIND]");
+      System.err.println(
+          "kinds: " + Stream.of(HistoryKind.values()).map(HistoryKind::text).toList());
       return 2;
     }
     List<FailedHistoryException> failed = simulate.trace ? simulate.traced() : simulate.play();
@@ -49,7 +57,7 @@ public final class Simulate {
       String name = words.removeFirst();
       switch (name) {
         case "--trace" -> options.put(name, "");
-        case "--seed", "--seeds", "--enough" -> options.put(name, words.removeFirst());
+        case "--seed", "--seeds", "--enough", "--only" -> options.put(name, words.removeFirst());
         default -> throw new IllegalArgumentException(name);
       }
     }
@@ -57,13 +65,10 @@ public final class Simulate {
   }
 
   private List<FailedHistoryException> traced() {
-    try (RandomHistory history =
-        RandomHistory.inMemory(from, schedulers, line -> System.out.println(line))) {
-      history.run();
-      DiskPressureHistory.run(from, schedulers, line -> System.out.println(line));
-      QuotaHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
-      HeldCallsHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
-      RelativeTimesHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
+    try {
+      for (HistoryKind kind : HistoryKind.of(from, only)) {
+        kind.run(from, schedulers, line -> System.out.println(line));
+      }
       System.out.println("seed " + from + ": every promise was kept");
       return List.of();
     } catch (FailedHistoryException failure) {
@@ -83,7 +88,7 @@ public final class Simulate {
 
   private List<FailedHistoryException> play() {
     long begin = System.nanoTime();
-    List<FailedHistoryException> failed = SeedRunner.play(schedulers, from, to, enough);
+    List<FailedHistoryException> failed = SeedRunner.play(schedulers, only, from, to, enough);
     Duration taken = Duration.ofNanos(System.nanoTime() - begin);
     failed.stream().limit(1).forEach(Simulate::print);
     long last = failed.size() < enough ? to : failed.getLast().seed();

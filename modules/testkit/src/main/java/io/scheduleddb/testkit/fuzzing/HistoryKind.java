@@ -1,0 +1,70 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The kinds of histories. Every seed runs the main one, and a fraction of the seeds run each of
+/// the others. To add a kind, write a class that starts from a [HistorySetup], and list it here.
+enum HistoryKind {
+  MAIN(1, 0, null),
+  DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
+  QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
+  HELD_CALLS(20, 1, setup -> new HeldCallsHistory(setup).play()),
+  RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());
+
+  private final int everyNthSeed;
+  private final int remainder;
+
+  @SuppressWarnings("ImmutableEnumChecker") // The lambdas capture nothing.
+  private final @Nullable Consumer<HistorySetup> history;
+
+  HistoryKind(int everyNthSeed, int remainder, @Nullable Consumer<HistorySetup> history) {
+    this.everyNthSeed = everyNthSeed;
+    this.remainder = remainder;
+    this.history = history;
+  }
+
+  /// Returns the kinds that a seed runs.
+  ///
+  /// @param only the one kind that every seed runs instead, if any
+  static List<HistoryKind> of(long seed, @Nullable HistoryKind only) {
+    return only != null
+        ? List.of(only)
+        : Arrays.stream(values()).filter(it -> seed % it.everyNthSeed == it.remainder).toList();
+  }
+
+  /// Returns the kind with this [#text].
+  ///
+  /// @throws IllegalArgumentException if there is none
+  static HistoryKind named(String text) {
+    return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  /// Returns the name on the command line.
+  String text() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /// Runs this kind of history for a seed.
+  ///
+  /// @param reader receives each line of the trace; null for no trace
+  /// @throws FailedHistoryException if a promise is broken or an invariant of the product fails
+  void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+    if (history == null) {
+      try (RandomHistory main = RandomHistory.inMemory(seed, schedulers, reader)) {
+        main.run();
+      }
+      return;
+    }
+    HistorySetup setup = new HistorySetup(seed, schedulers, reader);
+    try (setup) {
+      history.accept(setup);
+    } catch (RuntimeException | AssertionError failure) {
+      throw new FailedHistoryException(this, seed, setup.now(), failure, setup.trace.last());
+    }
+  }
+}

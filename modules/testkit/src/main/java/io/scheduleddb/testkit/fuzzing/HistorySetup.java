@@ -1,0 +1,76 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulationSettings;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import io.scheduleddb.testkit.store.MemoryJobStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What every [HistoryKind] other than the main one starts from: a random generator, a trace, and a
+/// cluster with in-memory stores.
+final class HistorySetup implements AutoCloseable {
+  final Random random;
+  final SimulationTrace trace;
+
+  private SchedulerFactory schedulers;
+  private @Nullable SimulatedCluster cluster;
+
+  HistorySetup(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+    // The first values of `Random` are similar for consecutive seeds.
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.trace = new SimulationTrace(reader);
+    this.schedulers = schedulers;
+  }
+
+  /// Changes the schedulers that the cluster will run.
+  HistorySetup adapt(UnaryOperator<SchedulerFactory> change) {
+    schedulers = change.apply(schedulers);
+    return this;
+  }
+
+  /// Starts three nodes with skewed clocks.
+  ///
+  /// @param sharing whether followers make calls for the leader
+  SimulatedCluster start(boolean sharing) {
+    return start(3, true, sharing);
+  }
+
+  SimulatedCluster start(int nodes, boolean skewed, boolean sharing) {
+    MemoryJobStore.Files files = new MemoryJobStore.Files();
+    List<Duration> clocks =
+        Stream.generate(() -> skewed ? SimulationSettings.drawClock(random) : Duration.ZERO)
+            .limit(nodes)
+            .toList();
+    cluster =
+        new SimulatedCluster(
+            new SimulationSettings(
+                random,
+                SimulatedCluster.START,
+                Duration.ofSeconds(10),
+                clocks,
+                _ -> new MemoryJobStore(files),
+                schedulers,
+                sharing));
+    return cluster;
+  }
+
+  Instant now() {
+    return cluster == null ? SimulatedCluster.START : cluster.now();
+  }
+
+  @Override
+  public void close() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+}
