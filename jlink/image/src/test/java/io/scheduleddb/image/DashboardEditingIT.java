@@ -28,11 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DashboardEditingIT {
   private static final String PAYLOAD = "{\"order\":1234567890123456789,\"price\":19.90}";
 
-  /// Changes every input and changes it back. An input can't hold every value, such as a carriage
-  /// return, so only those are used whose stored text is safe from that.
+  /// Changes every input and changes it back.
   private static final String RETYPE_EVERY_INPUT =
       """
-      const inputs = 'form :is(input, textarea):not([type=checkbox], #field-description)';
+      const inputs = 'form :is(input, textarea):not([type=checkbox])';
       for (const input of document.querySelectorAll(inputs)) {
         const original = input.value;
         for (const value of [input.type === 'datetime-local' ? '2040-01-01T00:00' : '7', original]) {
@@ -293,17 +292,17 @@ class DashboardEditingIT {
     GeneratedJobs jobs = new GeneratedJobs(seed);
     List<String> files = new ArrayList<>();
     browser.open("unknown").sees("Page not found");
-    for (int i = 0; i < Integer.getInteger("dashboard.jobs", 9); i++) {
+    for (int i = 0; i < Integer.getInteger("dashboard.jobs", 10); i++) {
       String id = "generated-" + i;
       String job = jobs.next();
       send("PUT", "/jobs/" + id, job);
       String before = stored(id);
       browser.go("jobs/" + id + "?edit=1").sees("What to run").run(RETYPE_EVERY_INPUT);
-      if (i % 2 == 0) {
+      if (i % 3 == 0) {
         browser.click("JSON").click("Form");
       }
       // A new payload object is saved with PUT, and any other change with PATCH.
-      boolean replaces = i % 3 == 0 && before.contains(GeneratedJobs.PAYLOAD_MARK);
+      boolean replaces = i % 2 == 1 && before.contains(GeneratedJobs.PAYLOAD_MARK);
       String field = replaces ? "Payload" : "Name";
       String mark = replaces ? GeneratedJobs.PAYLOAD_MARK : GeneratedJobs.NAME;
       browser

@@ -168,7 +168,7 @@ class DashboardIT {
     browser.open("billing", "now").sees("Stored jobs (limit 9)");
     assertEquals(List.of(), browser.accessibilityViolations());
     browser.click("Jobs").sees("1 found");
-    browser.click("Namespace: billing").click("All namespaces").sees("Namespace Job");
+    browser.click("Namespace: billing").click("All namespaces").sees("Job Namespace");
     browser.click("invoices").click("Pause").sees("invoices: paused.");
     assertTrue(api.get("/namespaces/billing/jobs/invoices").body().contains("\"paused\""));
 

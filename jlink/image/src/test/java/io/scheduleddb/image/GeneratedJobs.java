@@ -64,7 +64,7 @@ final class GeneratedJobs {
   String next() {
     members = new ArrayList<>();
     text("name", NAME);
-    addSchedule(count++ % 4);
+    addSchedule(count++ % 5);
     boolean isWebhook = random.nextInt(4) > 0;
     if (isWebhook) {
       addWebhook();
@@ -95,6 +95,10 @@ final class GeneratedJobs {
       return;
     }
     text("start_date", pick(TIMES));
+    if (kind == 4) {
+      text("fixed_delay", "PT90.5S");
+      return;
+    }
     switch (kind) {
       case 1 -> {
         boolean isQuartz = random.nextBoolean();

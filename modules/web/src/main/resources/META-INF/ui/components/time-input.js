@@ -26,12 +26,15 @@ export const invalidTimeMessage = ({ local }, zone) => local
   ? `${local.replace('T', ' ')} doesn't exist in ${zone} because of a daylight saving time transition.`
   : 'Enter a date and time.';
 
+/** @type {(local: string) => string} the input omits zero seconds, which would make an unchanged time look edited */
+const withSeconds = local => local.replace(/T\d\d:\d\d$/, '$&:00');
+
 /** @param {{value: TimeValue, zone: string, onChange: (value: TimeValue) => void}} props and attributes of the input */
 export function TimeInput({ value, zone, onChange, ...attributes }) {
   const instants = instantsAt(value.local, zone);
   return html`
     <input type="datetime-local" step="1" max="9999-12-31T23:59:59" value=${value.local} ...${attributes}
-      onInput=${event => onChange({ ...value, local: event.target.value })} />
+      onInput=${event => onChange({ ...value, local: withSeconds(event.target.value) })} />
     ${instants.length > 1 && html`
       <select aria-label="This time occurs twice" value=${value.pass}
         onChange=${event => onChange({ ...value, pass: Number(event.target.value) })}>

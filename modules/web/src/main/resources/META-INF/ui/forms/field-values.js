@@ -71,7 +71,8 @@ const listJson = items => items.length > 0 ? JSON.stringify(items) : undefined;
 /** @type {Record<string, Codec>} */
 const CODECS = {
   text: {
-    toInput: (json = '""') => json.startsWith('"') ? JSON.parse(json) : json,
+    // A text area turns every line break into a line feed.
+    toInput: (json = '""') => json.startsWith('"') ? JSON.parse(json).replace(/\r\n?/g, '\n') : json,
     toJson: text => text.trim() ? JSON.stringify(text.trim()) : undefined,
   },
   number: {
