@@ -240,22 +240,32 @@ final class Browser implements AutoCloseable {
   }
 
   boolean has(String button) {
-    return driver.findElements(By.xpath(BUTTON.formatted(button))).stream()
-        .anyMatch(WebElement::isDisplayed);
+    return findUsable(BUTTON.formatted(button)).isPresent();
   }
 
   String text() {
-    return driver.findElement(By.tagName("body")).getText();
+    return String.valueOf(driver.executeScript("return document.body?.innerText"))
+        .replace('\t', ' ');
+  }
+
+  /// Returns the first visible and enabled element. One script is much faster than asking the
+  /// driver about each element.
+  private Optional<WebElement> findUsable(String path) {
+    String script =
+        """
+        const found = document.evaluate(arguments[0], document, null, XPathResult.ORDERED_NODE_ITERATOR_TYPE);
+        for (let each; each = found.iterateNext(); ) {
+          if (!each.disabled && (each.closest('select') ?? each).checkVisibility()) return each;
+        }
+        """;
+    return Optional.ofNullable((WebElement) driver.executeScript(script, path));
   }
 
   /// Waits for an element and uses it, retrying if the page replaces it in between.
   private void use(String path, Consumer<WebElement> action) throws Exception {
     await(
         () -> {
-          Optional<WebElement> shown =
-              driver.findElements(By.xpath(path)).stream()
-                  .filter(element -> element.isDisplayed() && element.isEnabled())
-                  .findFirst();
+          Optional<WebElement> shown = findUsable(path);
           try {
             shown.ifPresent(action);
           } catch (ElementClickInterceptedException covered) {

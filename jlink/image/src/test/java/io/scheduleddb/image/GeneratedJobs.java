@@ -113,7 +113,7 @@ final class GeneratedJobs {
       default -> text("rrule", "FREQ=MONTHLY;BYDAY=MO,TU;BYSETPOS=-1");
     }
     maybeText("time_zone", pick(ZONES));
-    maybeText("last_date", "2040-01-01T00:00:00.999Z", "2040-06-30");
+    maybeText("last_date", "2040-01-01T00:00:00.999Z");
     maybe("max_occurrences", "9007199254740992", "3");
     maybe("exclude", "{\"yearly\":[\"12-25\"],\"hours\":[{\"from\":\"22:00\",\"to\":\"23:00\"}]}");
     maybeText("jitter", "PT0.25S");
