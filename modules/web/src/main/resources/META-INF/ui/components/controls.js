@@ -35,16 +35,19 @@ export function Tabs({ label, options, value, onChange }) {
 
 /** @param {string} text */
 async function copy(text) {
-  if (navigator.clipboard) {
-    await navigator.clipboard.writeText(text);
+  if (await navigator.clipboard?.writeText(text).then(() => true, () => false)) {
     return;
   }
   // Pages that are served over plain HTTP have no clipboard API, but they can intercept the copy command.
-  document.addEventListener('copy', event => {
+  /** @param {ClipboardEvent} event */
+  const intercept = event => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();
-  }, { once: true });
-  if (!document.execCommand('copy')) {
+  };
+  document.addEventListener('copy', intercept);
+  const copied = document.execCommand('copy');
+  document.removeEventListener('copy', intercept);
+  if (!copied) {
     throw new Error('The browser refused to copy. Select the text and copy it yourself.');
   }
 }

@@ -24,7 +24,7 @@ import { BROWSER_ZONE } from '../lib/time.js';
  * @typedef {{key: string, value: string}} Pair
  *
  * @typedef {object} Codec
- * @property {(json: string|undefined) => any} toInput
+ * @property {(json: string|undefined, field: Field) => any} toInput
  * @property {(input: any, path: string, field: Field, stored?: string) => string|undefined} toJson returns undefined
  *   for an empty input
  */
@@ -68,11 +68,19 @@ function pairsJson(pairs, path) {
 /** @type {(items: string[]) => string|undefined} */
 const listJson = items => items.length > 0 ? JSON.stringify(items) : undefined;
 
+/** @type {(text: string, field: Field) => string} */
+function editableText(text, { type }) {
+  if ((type === 'duration' || type === 'interval') && /^PT(\d+[HMS])+$/.test(text)) {
+    return text.slice(2).toLowerCase();
+  }
+  // A text area turns every line break into a line feed.
+  return text.replace(/\r\n?/g, '\n');
+}
+
 /** @type {Record<string, Codec>} */
 const CODECS = {
   text: {
-    // A text area turns every line break into a line feed.
-    toInput: (json = '""') => json.startsWith('"') ? JSON.parse(json).replace(/\r\n?/g, '\n') : json,
+    toInput: (json, field) => json?.startsWith('"') ? editableText(JSON.parse(json), field) : json ?? '',
     toJson: text => text.trim() ? JSON.stringify(text.trim()) : undefined,
   },
   number: {
@@ -132,7 +140,7 @@ const CODEC_NAMES = {
 export const codecName = ({ type }) => type in CODECS ? type : CODEC_NAMES[type] ?? 'json';
 
 /** @type {(field: Field, stored: string|undefined) => any} the initial state of a field's input */
-export const inputOf = (field, stored) => CODECS[codecName(field)].toInput(stored);
+export const inputOf = (field, stored) => CODECS[codecName(field)].toInput(stored, field);
 
 /**
  * Returns the stored values with the user's edits.

@@ -29,12 +29,17 @@ const KIND_NOTES = {
   none: 'The job makes no call, and each execution completes as soon as it is due.',
 };
 
-/** @returns {Record<string, string[]>} existing names to suggest, by field. The form also works without them. */
-function useSuggestions() {
+/**
+ * Returns existing names to suggest, by field. The form also works without them.
+ * @param {User} user a restricted key can't list secrets, and the denied request would be audited
+ * @returns {Record<string, string[]>}
+ */
+function useSuggestions(user) {
   /** @type {(kind: string) => Promise<string[]>} */
   const names = kind => get(`/${kind}?limit=200`)
     .then(page => page[kind].map((/** @type {{name: string}} */ each) => each.name), () => []);
-  return useData(async () => ({ queue: await names('queues'), signing_secret: await names('secrets') }), []).data ?? {};
+  const load = async () => ({ queue: await names('queues'), signing_secret: user.bound ? [] : await names('secrets') });
+  return useData(load, []).data ?? {};
 }
 
 /**
@@ -43,10 +48,11 @@ function useSuggestions() {
  * @param {import('./job-draft.js').Draft} props.draft
  * @param {readonly Api.ProblemError[]} props.errors
  * @param {boolean} props.isNew
+ * @param {User} props.user
  * @param {(draft: import('./job-draft.js').Draft) => void} props.onChange
  */
-export function JobFields({ schema, draft, errors, isNew, onChange }) {
-  const suggestions = useSuggestions();
+export function JobFields({ schema, draft, errors, isNew, user, onChange }) {
+  const suggestions = useSuggestions(user);
   const { fields, stored } = visibleFields(schema, draft);
   /** @param {string[]} names */
   const listOf = names => ({

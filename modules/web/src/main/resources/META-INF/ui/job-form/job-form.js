@@ -97,7 +97,7 @@ export function JobForm({ schema, initial, stored, user }) {
             <textarea class="wide mono" rows="24" aria-label="Job as JSON" spellcheck=${false} value=${draft.text}
               onInput=${event => edit({ ...draft, text: event.target.value })} />` : html`
             <${JobFields} schema=${schema} draft=${draft} errors=${errorsOf(failure ?? preview.error)} isNew=${!id}
-              onChange=${edit} />`}
+              user=${user} onChange=${edit} />`}
         </div>
         <footer>
           ${original && html`<${SideEffects} original=${original} draft=${draft} job=${preview.job} />`}

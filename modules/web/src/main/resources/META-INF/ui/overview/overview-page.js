@@ -29,7 +29,7 @@ async function load(can) {
     countJobs({ status: 'paused', count: !can.all }),
     countJobs({ retrying: true, count: true }),
     loadRecentlyUndelivered(),
-    get(can.overview ? '/activity' : namespacePath(currentNamespace())),
+    can.overview ? get('/activity') : isAll() ? {} : get(namespacePath(currentNamespace())),
   ]);
   return { health, queues, executions, counts: { total, pending, paused, retrying }, undelivered, scope };
 }
