@@ -3,8 +3,8 @@ package io.scheduleddb.cli.receiver;
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.SourceValue;
-import java.io.File;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -102,16 +102,16 @@ public record ListedCommand(
   /// @param notInherited the variables of this process that the command doesn't get
   /// @param variables environment variables in addition to the command's own
   public ProcessBuilder processBuilder(List<String> notInherited, Map<String, String> variables) {
-    var builder = new ProcessBuilder(environment.getOrDefault("SHELL", "/bin/sh"), "-c", run);
+    var builder = new ProcessBuilder();
     notInherited.forEach(builder.environment()::remove);
-    builder.environment().putAll(environment);
-    builder.environment().putAll(variables);
-    if (directory != null) {
+    Map<String, String> all = new HashMap<>(environment);
+    all.putAll(variables);
+    String where = directory;
+    if (where != null && (where.equals("~") || where.startsWith("~/"))) {
       String home = builder.environment().getOrDefault("HOME", System.getProperty("user.home"));
-      boolean inHome = directory.equals("~") || directory.startsWith("~/");
-      builder.directory(new File(inHome ? home + directory.substring(1) : directory));
+      where = all.getOrDefault("HOME", home) + where.substring(1);
     }
-    return builder;
+    return ShellProcess.prepare(builder, all.getOrDefault("SHELL", "/bin/sh"), run, where, all);
   }
 
   /// Returns the input with its placeholders replaced.

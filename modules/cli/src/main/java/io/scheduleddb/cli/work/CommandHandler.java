@@ -27,7 +27,7 @@ record CommandHandler(ListedCommand command, Terminal terminal) implements WorkH
     terminal.say(id + ": attempt " + job.attempt() + " started");
     String failure;
     try (var inputs = new CommandInputs(command, job);
-        var group = ProcessGroup.start(inputs.processBuilder(), CommandInputs.PRELUDE)) {
+        var group = ProcessGroup.start(inputs.processBuilder())) {
       // A command may write more than a pipe holds before it reads its input.
       Thread.ofPlatform().daemon().name("command-input").start(() -> inputs.feed(group.shell()));
       failure = supervise(group, job);

@@ -23,11 +23,6 @@ final class CommandInputs implements AutoCloseable {
   private static final String CHECKPOINT = "SCHEDULED_CHECKPOINT";
   private static final String AFTER_FILE = "SCHEDULED_AFTER_FILE";
 
-  /// The JDK replaces the characters in a variable that the locale lacks, so the checkpoint is
-  /// passed in octal escapes, which this shell command decodes.
-  static final String PRELUDE =
-      "[ -z \"$SCHEDULED_CHECKPOINT\" ] || SCHEDULED_CHECKPOINT=$(printf %b \"$SCHEDULED_CHECKPOINT\")\n";
-
   /// The worker's API key, and variables that would describe another job.
   private static final List<String> NOT_INHERITED =
       List.of("SCHEDULED_DB_KEY", "SCHEDULED_DB_KEY_FILE", "TRACEPARENT", CHECKPOINT, AFTER_FILE);
@@ -45,7 +40,7 @@ final class CommandInputs implements AutoCloseable {
     variables.put("SCHEDULED_ATTEMPT", Integer.toString(job.attempt()));
     variables.put("SCHEDULED_FENCE", Long.toString(job.fence()));
     job.traceparent().ifPresent(value -> variables.put("TRACEPARENT", value));
-    job.checkpointJson().ifPresent(json -> variables.put(CHECKPOINT, escaped(text(json))));
+    job.checkpointJson().ifPresent(json -> variables.put(CHECKPOINT, text(json)));
     input = input(job);
     afterFile = job.predecessors().isEmpty() ? null : Files.createTempFile("after-", ".json");
     if (afterFile != null) {
@@ -75,14 +70,6 @@ final class CommandInputs implements AutoCloseable {
     return JsonDocuments.read(json, "the checkpoint") instanceof JsonString text
         ? text.getString()
         : json;
-  }
-
-  private static String escaped(String text) {
-    StringBuilder escaped = new StringBuilder();
-    for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-      escaped.append("\\0%03o".formatted(each & 0xff));
-    }
-    return escaped.toString();
   }
 
   ProcessBuilder processBuilder() {

@@ -57,7 +57,7 @@ final class CommandReports {
       switch (words[0]) {
         case "progress" -> progress(value.strip());
         case "message" -> message(value);
-        case "checkpoint" -> job.saveCheckpointJson(jsonString(value));
+        case "checkpoint" -> checkpoint(value);
         case "result" -> result = JsonDocuments.compact(JsonDocuments.read(value, "the result"));
         default ->
             throw new IllegalArgumentException("expected progress, message, checkpoint or result");
@@ -84,6 +84,13 @@ final class CommandReports {
     if (parts.group(4) != null) {
       message(parts.group(4));
     }
+  }
+
+  private void checkpoint(String text) {
+    if (text.indexOf('\0') >= 0) {
+      throw new IllegalArgumentException("a variable can't hold a NUL character");
+    }
+    job.saveCheckpointJson(jsonString(text));
   }
 
   private void message(String text) {

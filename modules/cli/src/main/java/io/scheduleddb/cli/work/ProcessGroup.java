@@ -47,10 +47,8 @@ final class ProcessGroup implements AutoCloseable {
   }
 
   /// Starts the command of `builder`.
-  ///
-  /// @param prelude shell commands to run first
-  static ProcessGroup start(ProcessBuilder builder, String prelude) throws IOException {
-    List<String> command = inNewSession(prelude + REDIRECT);
+  static ProcessGroup start(ProcessBuilder builder) throws IOException {
+    List<String> command = inNewSession(REDIRECT);
     command.add("sh");
     command.addAll(builder.command());
     Process supervisor = helper(SUPERVISOR).redirectOutput(Redirect.DISCARD).start();

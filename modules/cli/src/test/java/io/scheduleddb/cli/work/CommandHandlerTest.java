@@ -88,6 +88,16 @@ class CommandHandlerTest {
   }
 
   @Test
+  void textThatIsNotAsciiArrivesInUtf8() {
+    run("mkdir é");
+    String script = "printf '%s|' \"$A\" \"${PWD##*/}\" 'ü\\n'";
+    run(new ListedCommand(script, "", Map.of(), Map.of("A", "ß\\c1\n"), folder + "/é", null));
+    assertEquals("ß\\c1\n|é|ü\\n|", output());
+    // Java can't name this directory in every locale.
+    run("rmdir é");
+  }
+
+  @Test
   void reportsSetTheProgressAndResultButOutputDoesNot() {
     run(
         """
