@@ -1,27 +1,52 @@
+import { type CallbackOptions, CallbackRunner } from './callback-runner.js';
 import { Executions } from './executions.js';
 import { Jobs } from './jobs.js';
+import { LeaseReporter } from './lease-reporter.js';
+import type { Handler } from './leased-job.js';
+import { Leases } from './leases.js';
 import { NamedResources, Queues } from './named-resources.js';
 import type { ApiRequest, RequestOptions } from './request.js';
 import type * as Api from './schemas.js';
 import { type ClientOptions, Transport } from './transport.js';
+import type { WebhookCall } from './webhook-call.js';
+import { Worker, type WorkerOptions } from './worker.js';
 
 /** A client for a Scheduled-DB cluster. Create one and share it. It needs no closing. */
 export class ScheduledDb {
   readonly jobs: Jobs;
   readonly executions: Executions;
+  readonly leases: Leases;
   readonly queues: Queues;
   readonly calendars: NamedResources<Api.CalendarRequest, Api.Calendar>;
   readonly secrets: NamedResources<Api.SecretRequest, Api.Secret>;
   readonly #transport: Transport;
+  readonly #reporter: LeaseReporter;
+  readonly #callbacks: CallbackRunner;
 
   /** @param options the options, or just a URL */
   constructor(options: ClientOptions | string = {}) {
     this.#transport = new Transport(typeof options === 'string' ? { url: options } : options);
     this.jobs = new Jobs(this.#transport);
     this.executions = new Executions(this.#transport);
+    this.leases = new Leases(this.#transport);
     this.queues = new Queues(this.#transport);
     this.calendars = new NamedResources(this.#transport, 'calendars');
     this.secrets = new NamedResources(this.#transport, 'secrets');
+    this.#reporter = new LeaseReporter(this.#transport);
+    this.#callbacks = new CallbackRunner(this.#reporter);
+  }
+
+  /** Starts a worker that runs the jobs of `queue` whose `handler` is a key of `handlers`. */
+  work(queue: string, handlers: Record<string, Handler>, options: WorkerOptions = {}): Worker {
+    return new Worker([this.#transport, this.#reporter], queue, handlers, options);
+  }
+
+  /**
+   * Runs the work of a call with `completion: 'callback'`, to which you respond with 202. The promise resolves when the
+   * outcome has been reported, and never rejects. Throws if the call has no lease.
+   */
+  runCallback(call: WebhookCall, handler: Handler, options: CallbackOptions = {}): Promise<void> {
+    return this.#callbacks.run(call, handler, options);
   }
 
   /** Returns the public keys with which a `WebhookVerifier` can verify calls. */

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import type { Problem, ProblemError } from './schemas.js';
 
 /** The base class of the errors that this package defines. */
@@ -80,5 +81,9 @@ export class UnavailableError extends ScheduledDbError {
 export class WebhookVerificationError extends ScheduledDbError {}
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message || error.name : String(error);
+  return error instanceof Error
+    ? String(error.message || error.name)
+    : typeof error === 'string'
+      ? error
+      : inspect(error);
 }

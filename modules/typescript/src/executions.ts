@@ -1,6 +1,10 @@
 import { type IdempotentOptions, once, path, type RequestOptions } from './request.js';
 import { type Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
+import { pause } from './transport.js';
+
+const WAIT_MS = 20_000;
+const REPEAT_PAUSE_MS = 100;
 
 /** Identifies an execution. `jobs.trigger` and `executions.list` return such objects. */
 export interface ExecutionId {
@@ -11,12 +15,39 @@ export interface ExecutionId {
 /** The operations on the executions of all jobs. */
 export class Executions extends Resource {
   /** Lists executions. Without a `status`, it lists those that failed or timed out. */
-  list(filter?: Api.ListAllExecutionsQuery, options?: RequestOptions): Listing<Api.SettledPage['executions'][number]> {
+  list(filter?: Api.ListAllExecutionsQuery, options?: RequestOptions): Listing<Api.SettledExecution> {
     return this.paged('/executions', 'executions', filter, options);
+  }
+
+  /** Returns an execution with its attempts and the request that it sends. */
+  async get(id: ExecutionId, options?: RequestOptions): Promise<Api.ExecutionDetails> {
+    return this.transport.send('GET', routeOf(id), options);
+  }
+
+  /** Waits until an execution has an outcome. To limit the wait, pass a signal such as `AbortSignal.timeout(ms)`. */
+  async wait(id: ExecutionId, options?: RequestOptions): Promise<Api.ExecutionDetails> {
+    const request = { ...options, query: { wait: `${WAIT_MS / 1000}s` }, waitMs: WAIT_MS };
+    for (;;) {
+      const execution = await this.transport.send<Api.ExecutionDetails>('GET', routeOf(id), request);
+      if (execution.outcome) {
+        return execution;
+      }
+      // A node that is stopping responds at once.
+      await pause(REPEAT_PAUSE_MS, options?.signal);
+    }
+  }
+
+  /** Cancels one open execution. The job keeps its schedule. */
+  async cancel(id: ExecutionId, body?: Api.ReasonRequest, options?: RequestOptions): Promise<Api.ExecutionDetails> {
+    return this.act(`${routeOf(id)}/cancel`, body, options);
   }
 
   /** Runs a finished execution again. */
   async redeliver(id: ExecutionId, body?: Api.ReasonRequest, options?: IdempotentOptions): Promise<Api.Placed> {
-    return this.act(path`/jobs/${id.job_id}/executions/${id.scheduled_at}/redeliver`, body, once(options));
+    return this.act(`${routeOf(id)}/redeliver`, body, once(options));
   }
+}
+
+function routeOf({ job_id, scheduled_at }: ExecutionId): string {
+  return path`/jobs/${job_id}/executions/${scheduled_at}`;
 }

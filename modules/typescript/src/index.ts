@@ -1,3 +1,4 @@
+export type { CallbackOptions } from './callback-runner.js';
 export { ScheduledDb } from './client.js';
 export {
   ApiError,
@@ -13,7 +14,17 @@ export {
   WebhookVerificationError,
 } from './errors.js';
 export type { ExecutionId, Executions } from './executions.js';
+export type { HandlerOptions } from './handler-options.js';
 export type { BatchOptions, JobPatch, Jobs } from './jobs.js';
+export {
+  type FailureOptions,
+  type Handler,
+  JobFailure,
+  JobStoppedError,
+  type LeasedJob,
+  type Predecessor,
+} from './leased-job.js';
+export type { Leases } from './leases.js';
 export type { NamedResources, Queues } from './named-resources.js';
 export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './request.js';
 export type { Listing, Page } from './resource.js';
@@ -22,3 +33,4 @@ export type { VerificationKey } from './signatures.js';
 export type { ClientOptions } from './transport.js';
 export { type RequestHeaders, WebhookCall } from './webhook-call.js';
 export { type VerifierOptions, WebhookVerifier } from './webhook-verifier.js';
+export type { Worker, WorkerOptions } from './worker.js';

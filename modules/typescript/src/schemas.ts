@@ -54,6 +54,52 @@ export interface Notification {
   from?: string;
 }
 
+export interface PollRequest {
+  /** The handlers that the worker can run */
+  handlers: string[];
+  /** The name under which the worker is shown */
+  worker?: string;
+  /** The most leases to return. The default is 1 */
+  max?: number;
+  /** How long to wait for work, at most 50 s. The default is 20 s */
+  wait?: string;
+  /**
+   * A repeated request with this ID gets the same leases while they are open, and ends the original if it is still
+   * waiting on the same node
+   */
+  request_id?: string;
+}
+
+export interface GrantedLeases {
+  leases: GrantedLease[];
+}
+
+export interface LeaseReport {
+  token: string;
+  /** Each action accepts the fields of its own route */
+  action: 'heartbeat' | 'complete' | 'fail' | 'release';
+  /** The fraction of the work that is done */
+  progress?: number;
+  /** Describes the progress */
+  message?: string;
+  /** Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint */
+  checkpoint?: unknown;
+  /** Any JSON value. Its first 1,024 bytes are kept in the history */
+  result?: unknown;
+  /** Its first 1,024 bytes are kept in the history */
+  error?: string;
+  /** Whether to skip the remaining attempts */
+  final?: boolean;
+  /** A duration of at most 30 days, with the effect of a `Retry-After` header */
+  retry_after?: string;
+  /** How long to wait before the execution is leased again, at most 30 days. The default is 0 */
+  delay?: string;
+}
+
+export interface LeaseReportResults {
+  results: LeaseReportResult[];
+}
+
 export interface JobRequest {
   /**
    * The job's ID, generated if omitted. Creating an identical job with the same ID again succeeds; a different job with
@@ -78,6 +124,11 @@ export interface JobRequest {
   /** How long after its creation a one-time job is due. At most 10 years */
   delay?: string;
   /**
+   * Limits how long repeated requests with `delay` can postpone a job: it is due at most this long after the first of
+   * them. Requires `delay`, and must not be shorter. At most 10 years
+   */
+  max_delay?: string;
+  /**
    * A cron expression in the syntax of `cron_dialect`. `unix`: five fields or a macro; supports names, `L W #`, and `~`
    * for a random value derived from the job's ID. `quartz`: six fields starting with seconds, and an optional year;
    * exactly one day field must be `?`; Sunday is 1. `spring`: six fields starting with seconds, or a macro; Sunday is 0
@@ -91,6 +142,11 @@ export interface JobRequest {
    * keep the time of day in `time_zone`
    */
   interval?: string;
+  /**
+   * The time from the end of one execution to the next scheduled time. The first execution is due at `start_date`, or
+   * immediately. Range: 1 s to 10 years
+   */
+  fixed_delay?: string;
   /**
    * An RFC 5545 recurrence rule, with or without the `RRULE:` prefix, evaluated in `time_zone`. The rule starts at
    * `anchor` or at a `DTSTART` given on the preceding line; the default is `start_date`, or the creation time if that
@@ -243,9 +299,11 @@ export interface Job {
   /** `one_time` or `recurring` */
   type: 'one_time' | 'recurring' | (string & {});
   timestamp?: string;
+  max_delay?: string;
   cron_expression?: string;
   cron_dialect?: string;
   interval?: string;
+  fixed_delay?: string;
   /** The rule in canonical form */
   rrule?: string;
   anchor?: string;
@@ -333,13 +391,16 @@ export interface Problem {
    * One of `/problems/invalid-request`, `/problems/unauthorized`, `/problems/forbidden`, `/problems/not-found`,
    * `/problems/method-not-allowed`, `/problems/conflict`, `/problems/precondition-failed`, `/problems/too-large`,
    * `/problems/unsupported-media-type`, `/problems/key-reused`, `/problems/limited`, `/problems/internal`,
-   * `/problems/unavailable`, `/problems/not-upgraded`, `/problems/capacity`
+   * `/problems/unavailable`, `/problems/not-upgraded`, `/problems/capacity`, `/problems/lease-not-found`,
+   * `/problems/lease-ended`
    */
-  type: '/problems/invalid-request' | '/problems/unauthorized' | '/problems/forbidden' | '/problems/not-found' | '/problems/method-not-allowed' | '/problems/conflict' | '/problems/precondition-failed' | '/problems/too-large' | '/problems/unsupported-media-type' | '/problems/key-reused' | '/problems/limited' | '/problems/internal' | '/problems/unavailable' | '/problems/not-upgraded' | '/problems/capacity' | (string & {});
+  type: '/problems/invalid-request' | '/problems/unauthorized' | '/problems/forbidden' | '/problems/not-found' | '/problems/method-not-allowed' | '/problems/conflict' | '/problems/precondition-failed' | '/problems/too-large' | '/problems/unsupported-media-type' | '/problems/key-reused' | '/problems/limited' | '/problems/internal' | '/problems/unavailable' | '/problems/not-upgraded' | '/problems/capacity' | '/problems/lease-not-found' | '/problems/lease-ended' | (string & {});
   title: string;
   status: number;
   detail: string;
   instance?: string;
+  /** For `/problems/lease-ended`, the outcome of the execution if it has one */
+  outcome?: string;
   errors?: ProblemError[];
 }
 
@@ -545,6 +606,10 @@ export interface Queue {
    * The number of attempts that the queue has admitted. Omitted for a queue without limits, whose calls aren't counted
    */
   in_flight?: number;
+  /** The number of open leases. Omitted if there is none */
+  leased?: number;
+  /** Up to 100 workers that hold a lease or have polled any node in the last minute. Omitted if there is none */
+  workers?: QueueWorker[];
 }
 
 export interface QueueRequest {
@@ -652,13 +717,86 @@ export interface SecretRequest {
   overlap?: string;
 }
 
+export interface ExecutionDetails {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  scheduled_at: string;
+  webhook_id: string;
+  origin: Origin;
+  outcome?: Outcome;
+  recorded_at?: string;
+  reason?: string;
+  attempts: Attempt[];
+  /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
+  state: string;
+  /** `queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  waiting_for?: string;
+  /** When a retrying or scheduled execution starts its next attempt */
+  next_attempt_at?: string;
+  /** The number of an open execution's last possible attempt */
+  attempts_limit?: number;
+  request?: AttemptRequest;
+}
+
+export interface LeasePage {
+  leases: Lease[];
+  next_cursor?: string;
+}
+
 /** `pending`, `in_progress`, `completed`, `failed`, `cancelled`, `timeout` or `paused` */
 export type Status = 'pending' | 'in_progress' | 'completed' | 'failed' | 'cancelled' | 'timeout' | 'paused' | (string & {});
+
+export type ExecutionStatus = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | 'running' | 'retrying' | 'waiting' | 'open' | 'all';
+
+export type JobId = string;
 
 /** `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown` */
 export type Outcome = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | (string & {});
 
-export type JobId = string;
+export interface GrantedLease {
+  /** The only credential for reports on this lease */
+  token: string;
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  webhook_id: string;
+  scheduled_at: string;
+  attempt: number;
+  /** The fencing token, which is greater for every later lease of the execution */
+  fence: number;
+  handler: string;
+  /** The job's payload, or null */
+  data?: unknown;
+  /** The last checkpoint of an earlier attempt, or null */
+  checkpoint?: unknown;
+  expires_at: string;
+  /** Send a heartbeat after a third of this duration */
+  heartbeat_timeout?: string;
+  work_timeout: string;
+  /** The outcomes and results of the predecessors of a dependent job, as in `Envelope` */
+  after?: unknown[];
+  /** The W3C trace context of the attempt, if it is traced */
+  traceparent?: string;
+}
+
+export interface LeaseReportResult {
+  index: number;
+  /** The HTTP status that the report would have had on its own */
+  status: number;
+  expires_at?: string;
+  /** Why the holder should stop: `cancelled` or `replaced` */
+  stop?: 'cancelled' | 'replaced' | (string & {});
+  /** False if the report repeats an earlier one and changed nothing */
+  applied?: boolean;
+  outcome?: Outcome;
+  /** When a failed execution is retried */
+  next_attempt_at?: string;
+  /** True if only the start of `result` was kept */
+  result_truncated?: boolean;
+  problem?: Problem;
+}
 
 /**
  * Times at which a job doesn't run. A job's own exclusions can have up to 100 entries, and their `time_zone` defaults
@@ -811,9 +949,10 @@ export interface ExplanationReason {
    * One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
    * `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
    * `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
-   * `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`
+   * `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
+   * `lease`
    */
-  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | 'worker' | 'lease' | (string & {});
   text: string;
   /** The values in `text` in machine-readable form: strings, numbers and times */
   parameters: Record<string, unknown>;
@@ -840,6 +979,12 @@ export interface SettledExecution {
   recorded_at?: string;
   reason?: string;
   attempts: Attempt[];
+  /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
+  state?: string;
+  /** `queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  waiting_for?: string;
+  /** When a retrying or scheduled execution starts its next attempt */
+  next_attempt_at?: string;
 }
 
 /** A JSON Web Key (RFC 7517) */
@@ -864,6 +1009,15 @@ export interface QueueRate {
   starts: number;
   /** The period, from 1 s to 7 days */
   per: string;
+}
+
+export interface QueueWorker {
+  /** Omitted for the workers that give no name */
+  worker?: string;
+  handlers: string[];
+  leased: number;
+  /** The time of its latest poll, lease or heartbeat */
+  last_seen: string;
 }
 
 export interface ExcludedHours {
@@ -904,9 +1058,61 @@ export interface Attempt {
   retry_after_ms?: number;
   response_time_ms: number;
   response_excerpt?: string;
-  /** `timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled` or `unknown` */
+  /**
+   * `timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled`, `unknown`,
+   * `lease_expired` or `work_failed`
+   */
   error_type?: 'timeout' | 'connection_error' | 'dns_error' | 'tls_error' | 'http_error' | 'blocked' | 'cancelled' | 'unknown' | 'lease_expired' | 'work_failed' | (string & {});
   error_message?: string;
+}
+
+/**
+ * The request of an attempt. Credentials in headers and the URL are masked, and stored secrets appear as their
+ * references. Signatures, a queue's OAuth token, `User-Agent`, `traceparent` and framing headers are omitted
+ */
+export interface AttemptRequest {
+  attempt: number;
+  /** False if the attempt is in flight or yet to start */
+  sent: boolean;
+  method: string;
+  url: string;
+  headers: RequestHeader[];
+  /** The body, unless it is empty or binary */
+  body?: string;
+  /** The body of a job with `payload_base64` */
+  body_base64?: string;
+  /** Present if the job's request was edited after the attempt */
+  job_changed?: boolean;
+  /** Present if the job may have had another request at the time, which is no longer known */
+  may_differ?: boolean;
+}
+
+export interface Lease {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  webhook_id: string;
+  scheduled_at: string;
+  attempt: number;
+  /** The fencing token, which is greater for every later lease of the execution */
+  fence: number;
+  queue?: string;
+  /** Omitted for a callback */
+  handler?: string;
+  worker?: string;
+  leased_at: string;
+  heartbeat_at?: string;
+  expires_at: string;
+  progress?: number;
+  message?: string;
+  /** Why the holder should stop: `cancelled` or `replaced` */
+  stop?: 'cancelled' | 'replaced' | (string & {});
+}
+
+export interface RequestHeader {
+  name: string;
+  value: string;
 }
 
 export interface ListJobsQuery {
@@ -969,17 +1175,34 @@ export interface ListExecutionsQuery {
 
 export interface ListAllExecutionsQuery {
   /**
-   * Only executions with one of these outcomes. Repeat the parameter, or separate values with commas. Default:
-   * `failed,timeout`
+   * Only executions in one of these states. `open` stands for `running`, `retrying` and `waiting`, and `all` for those
+   * and every outcome. Repeat the parameter, or separate values with commas. Default: `failed,timeout`
    */
-  status?: Outcome[];
+  status?: ExecutionStatus[];
   /** Only executions of the job with this ID */
   job?: JobId;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
+  /** Only executions of the jobs that are now in this queue */
+  queue?: string;
+  /**
+   * Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with
+   * commas
+   */
+  error_type?: string[];
+  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  error?: string;
   /** Only executions recorded at or after this time */
   from?: string | Date;
   /** Only executions recorded before this time */
   to?: string | Date;
+  limit?: number;
+}
+
+export interface ListLeasesQuery {
+  /** Only leases of jobs in this queue */
+  queue?: JobId;
+  /** Only executions of the job with this ID */
+  job?: JobId;
   limit?: number;
 }

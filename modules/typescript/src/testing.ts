@@ -3,6 +3,8 @@ import { createInterface } from 'node:readline';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ScheduledDb } from './client.js';
 import { ScheduledDbError } from './errors.js';
+import type { Handler } from './leased-job.js';
+import type { Worker, WorkerOptions } from './worker.js';
 
 const START_TIMEOUT_MS = 60_000;
 const ADVANCE_TIMEOUT_MS = 600_000;
@@ -34,6 +36,7 @@ export interface Advanced {
 export class TestNode {
   /** A client for this node, which ignores the environment's API key and namespace. */
   readonly client: ScheduledDb;
+  readonly #workers: Worker[] = [];
   readonly #stop: () => Promise<void>;
 
   private constructor(
@@ -64,6 +67,14 @@ export class TestNode {
     });
   }
 
+  /** Starts a worker that stops when the node is reset or stopped, and waits until the node knows it. */
+  async work(queue: string, handlers: Record<string, Handler>, options?: WorkerOptions): Promise<Worker> {
+    const worker = this.client.work(queue, handlers, { shutdownTimeoutMs: 0, ...options });
+    this.#workers.push(worker);
+    await worker.ready;
+    return worker;
+  }
+
   /** Advances the clock by a duration, such as `30d`, and waits until everything that became due has run. */
   advance(duration: string, options?: AdvanceOptions): Promise<Advanced> {
     return this.#move({ advance: duration }, options);
@@ -80,12 +91,18 @@ export class TestNode {
 
   /** Deletes all data, and sets the clock to `now` or to its initial time. */
   async reset(now?: Date | string): Promise<void> {
+    await this.#stopWorkers();
     await this.client.request('POST', '/test/reset', { body: { now }, repeatable: true, timeoutMs: START_TIMEOUT_MS });
   }
 
   /** Stops the node, which deletes its data. */
-  stop(): Promise<void> {
-    return this.#stop();
+  async stop(): Promise<void> {
+    await this.#stopWorkers();
+    await this.#stop();
+  }
+
+  async #stopWorkers(): Promise<void> {
+    await Promise.all(this.#workers.splice(0).map((worker) => worker.stop()));
   }
 
   async #move(target: object, { outage, maxCalls }: AdvanceOptions = {}): Promise<Advanced> {

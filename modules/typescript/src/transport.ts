@@ -30,7 +30,7 @@ export interface TransportRequest extends ApiRequest {
   /** The body, if it is already encoded. */
   json?: string;
   contentType?: string;
-  /** How long the server may hold the request before it responds. Extends the time limit. */
+  /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
   /** Omits the namespace from the path. */
   global?: boolean;
@@ -70,16 +70,18 @@ export class Transport {
     const { signal, waitMs = 0 } = request;
     const http = this.#prepare(method, route, request);
     const timeoutMs = inRange('timeoutMs', request.timeoutMs ?? this.timeoutMs, 1, MAX_TIMEOUT_MS);
-    const deadline = performance.now() + timeoutMs + waitMs;
+    let deadline = performance.now() + timeoutMs;
     const repeatable = request.repeatable ?? (method !== 'POST' || request.idempotencyKey !== undefined);
     // A hung node must leave time for the others.
-    const attemptMs = repeatable && this.#nodes.length > 1 ? timeoutMs / 3 + waitMs : Infinity;
+    const attemptMs = repeatable && this.#nodes.length > 1 ? timeoutMs / 3 : Infinity;
     const failures: Record<string, string> = {};
     let mayHaveBeenApplied = false;
     for (let attempt = 1, index = this.#preferred; ; attempt++, index = (index + 1) % this.#nodes.length) {
       signal?.throwIfAborted();
       const node = this.#nodes[index] as Connection;
-      const result = await node.send(http, Math.max(1, Math.min(attemptMs, deadline - performance.now())));
+      const start = performance.now();
+      const result = await node.send(http, Math.max(1, Math.min(attemptMs, deadline - start)) + waitMs);
+      deadline += Math.min(waitMs, performance.now() - start);
       signal?.throwIfAborted();
       if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
         this.#preferred = index;

@@ -40,11 +40,17 @@ describe('ScheduledDb', () => {
     assert.equal((await db.jobs.resume('a')).paused, false);
     const run = await db.jobs.trigger('a');
     await node().advance('1s');
+    const outcome = db.executions.wait(run);
+    assert.equal((await db.executions.get(run)).outcome, undefined);
     await db.jobs.retry('a');
     await node().advance('1s');
+    assert.equal((await outcome).attempts.length, 2);
     assert.equal((await db.jobs.executions('a').toArray())[0]?.outcome, 'failed');
     assert.equal((await db.executions.list({ job: 'a', from: new Date(START) }).toArray()).length, 1);
     assert.equal((await db.executions.redeliver(run)).webhook_id, run.webhook_id);
+    await node().advance('1s');
+    assert.equal((await db.executions.cancel(run)).outcome, 'cancelled');
+    assert.deepEqual(await db.leases.list().toArray(), []);
     assert.equal((await db.jobs.backfill('a', { from: new Date('2029-12-31T23:00:00Z'), to: START })).taken, 1);
     assert.equal((await db.jobs.explain('a', { at: START })).job_id, 'a');
     assert.equal((await db.jobs.createMany([LATER, { delay: 'soon' }])).refused, 1);

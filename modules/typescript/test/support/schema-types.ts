@@ -6,12 +6,28 @@ export const SDK_OPERATIONS = `
   createJob createJobs listJobs changeJobs getJob replaceJob patchJob deleteJob cancelJob pauseJob resumeJob triggerJob
   retryJob backfillJob listNext explainJob listExecutions listAllExecutions redeliverExecution listSigningKeys
   listQueues getQueue putQueue deleteQueue pauseQueue resumeQueue listCalendars getCalendar putCalendar deleteCalendar
-  listSecrets getSecret putSecret deleteSecret`
+  listSecrets getSecret putSecret deleteSecret getExecution cancelExecution listLeases`
   .trim()
   .split(/\s+/);
 
-const QUERIES = ['listJobs', 'changeJobs', 'listNext', 'explainJob', 'listExecutions', 'listAllExecutions'];
-const OTHER_SCHEMAS = ['Preview', 'Envelope', 'Notification'];
+const QUERIES = [
+  'listJobs',
+  'changeJobs',
+  'listNext',
+  'explainJob',
+  'listExecutions',
+  'listAllExecutions',
+  'listLeases',
+];
+const OTHER_SCHEMAS = [
+  'Preview',
+  'Envelope',
+  'Notification',
+  'PollRequest',
+  'GrantedLeases',
+  'LeaseReport',
+  'LeaseReportResults',
+];
 const LINE_LENGTH = 120;
 
 export function renderSchemaTypes(): string {

@@ -1,0 +1,70 @@
+import { Batcher } from './batcher.js';
+import { ApiError, apiError, UnavailableError } from './errors.js';
+import { encode } from './json.js';
+import type * as Api from './schemas.js';
+import { pause, type Transport } from './transport.js';
+
+/** A hung node must not use up the shortest `heartbeat_timeout`, which is 5 s. Each node gets a third of this. */
+const TIMEOUT_MS = 6000;
+const RETRY_PAUSE_MS = 500;
+
+export type Report = Api.LeaseReport;
+export type ReportResult = Api.LeaseReportResult;
+
+interface PendingReport {
+  json: string;
+  resolve(result: ReportResult): void;
+  reject(error: unknown): void;
+}
+
+/** Returns whether repeating a request later may succeed. */
+export function isTemporary(error: unknown): boolean {
+  return error instanceof ApiError ? error.status >= 500 || error.status === 429 : error instanceof UnavailableError;
+}
+
+/** Sends the heartbeats and outcomes of leases. Concurrent reports share a request, and all are safe to repeat. */
+export class LeaseReporter {
+  readonly #transport: Transport;
+  readonly #batcher = new Batcher<PendingReport>((reports) => this.#sendBatch(reports));
+
+  constructor(transport: Transport) {
+    this.#transport = transport;
+  }
+
+  send(report: Report): Promise<ReportResult> {
+    return new Promise((resolve, reject) => this.#batcher.add({ json: encode(report), resolve, reject }));
+  }
+
+  /** Repeats a report while the cluster is unavailable, until `signal` is aborted. Leases outlast such an outage. */
+  async deliver(report: Report, signal: AbortSignal): Promise<ReportResult> {
+    for (;;) {
+      try {
+        return await this.send(report);
+      } catch (error) {
+        if (!isTemporary(error) || signal.aborted) {
+          throw error;
+        }
+        await pause(RETRY_PAUSE_MS, signal);
+      }
+    }
+  }
+
+  async #sendBatch(reports: PendingReport[]): Promise<void> {
+    const json = `{"reports":[${reports.map((each) => each.json).join(',')}]}`;
+    const request = { json, global: true, repeatable: true, timeoutMs: TIMEOUT_MS };
+    try {
+      const { results } = await this.#transport.send<Api.LeaseReportResults>('POST', '/leases/batch', request);
+      reports.forEach(({ resolve, reject }, index) => {
+        const result = results[index] as ReportResult;
+        result.problem ? reject(apiError(result.problem)) : resolve(result);
+      });
+    } catch (error) {
+      if (reports.length > 1 && error instanceof ApiError && [400, 413].includes(error.status)) {
+        // One invalid report must not fail the others.
+        await Promise.all(reports.map((each) => this.#sendBatch([each])));
+      } else {
+        reports.forEach(({ reject }) => reject(error));
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import { ScheduledDbError } from './errors.js';
+import type { Outcome } from './schemas.js';
+
+/** A job that the running job depends on. */
+export interface Predecessor {
+  job_id: string;
+  outcome?: Outcome;
+  /** Its result or response body. */
+  result?: unknown;
+  /** Whether the result was left out, because all results together were too large. */
+  result_omitted?: boolean;
+}
+
+/** One attempt of a job, as its handler sees it. The types of the payload and the checkpoint are not checked. */
+export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
+  readonly id: string;
+  /** Identifies the execution. It is the same for all attempts, so use it to detect duplicates. */
+  readonly webhookId: string;
+  readonly scheduledAt: Date;
+  /** Starts at 1. */
+  readonly attempt: number;
+  /** Is higher for each later attempt. Store it with your writes, and reject lower ones. */
+  readonly fence: number;
+  /** The job's payload. */
+  readonly data: Data;
+  /** The last checkpoint of an earlier attempt. */
+  readonly checkpoint: Checkpoint | undefined;
+  /** The outcomes and results of the jobs that this job depends on. */
+  readonly after: Predecessor[];
+  readonly traceparent: string | undefined;
+  /** Is aborted with a `JobStoppedError` when the handler should stop. */
+  readonly signal: AbortSignal;
+  /** Reports progress from 0 to 1, without waiting. The latest value is sent within a second. */
+  progress(fraction: number, message?: string): void;
+  /** Stores up to 4,096 bytes of JSON for the next attempt. Rejects if the lease has ended. */
+  saveCheckpoint(checkpoint: Checkpoint): Promise<void>;
+}
+
+/**
+ * Does the work of a job. Returning completes the execution with the returned value as its result, and throwing fails
+ * the attempt. It is declared as a method so that a handler can name a narrower type for its payload.
+ */
+export type Handler = { handle(job: LeasedJob): unknown }['handle'];
+
+export interface FailureOptions {
+  /** Ends the execution, even if attempts remain. */
+  final?: boolean | undefined;
+  /** The delay before the next attempt, such as `10m`. */
+  retryAfter?: string | undefined;
+  /** Is kept in the history, and passed to dependent jobs. */
+  result?: unknown;
+  cause?: unknown;
+}
+
+/** Thrown by a handler to control what happens after its failure. */
+export class JobFailure extends ScheduledDbError {
+  constructor(
+    message: string,
+    readonly options: FailureOptions = {},
+  ) {
+    super(message, options);
+  }
+}
+
+/** The reason of a job's `signal`. */
+export class JobStoppedError extends ScheduledDbError {
+  constructor(readonly reason: 'cancelled' | 'replaced' | 'lease_lost' | 'shutdown' | (string & {})) {
+    super(`The handler was stopped: ${reason}`);
+  }
+}
