@@ -32,6 +32,8 @@ class ExamplesIT {
     NIGHTLY_REPORT("sleep 5", "sleep 10", "sleep 3", "sleep 10"),
     RATE_LIMITED_API("300", "25", "recent[0] < 1", "recent[0] < 0.5"),
     RECEIVER,
+    LONG_EXPORT,
+    PYTHON_WORKER,
     CAMPAIGN(
         "10000+",
         "300",

@@ -45,8 +45,7 @@ final class LeaseCommands {
             TableColumn.field("ATTEMPT", "attempt"),
             TableColumn.field("QUEUE", "queue"),
             TableColumn.of("WORKER", LeaseText::holder),
-            TableColumn.of(
-                "STARTED", row -> TimeText.since(now, JsonFields.instant(row, "leased_at"))),
+            TableColumn.of("AGE", row -> TimeText.since(now, JsonFields.instant(row, "leased_at"))),
             TableColumn.of("PROGRESS", LeaseText::progress),
             TableColumn.wide("HANDLER", row -> JsonFields.text(row, "handler")),
             TableColumn.wide(

@@ -1,0 +1,3 @@
+commands:
+  export:
+    run: sh export.sh
