@@ -93,7 +93,8 @@ def work(queue: str, handlers: dict[str, Callable[[Job], Any]]) -> None:
     """Runs jobs until SIGTERM or Ctrl-C, and then finishes the current job."""
     for number in signal.SIGTERM, signal.SIGINT:
         signal.signal(number, lambda *_: stopping.set())
-    poll = {"worker": f"{socket.gethostname()}-{os.getpid()}", "handlers": list(handlers), "wait": f"{WAIT_SECONDS}s"}
+    name = f"{socket.gethostname()}-{os.getpid()}"
+    poll: Json = {"worker": name, "handlers": list(handlers), "wait": f"{WAIT_SECONDS}s"}
     while not stopping.is_set():
         # If the response is lost, the repeated request has the same ID and gets the same lease.
         request = {**poll, "request_id": str(uuid.uuid4())}

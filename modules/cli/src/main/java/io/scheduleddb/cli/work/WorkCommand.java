@@ -95,7 +95,7 @@ public final class WorkCommand {
               .heartbeatInterval(HEARTBEAT_INTERVAL)
               .shutdownTimeout(timeout);
       String name = invocation.option("--name");
-      return builder.name(name == null ? HostName.withProcessId() : name);
+      return builder.name(name == null ? WorkerName.ofThisProcess() : name);
     } catch (IllegalArgumentException e) {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The default name of a worker. Shells don't export `HOSTNAME`, and a DNS lookup can be slow.
-final class HostName {
-  private HostName() {}
+final class WorkerName {
+  private WorkerName() {}
 
-  static String withProcessId() {
+  static String ofThisProcess() {
     String host;
     try {
       host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
