@@ -11,6 +11,7 @@ module io.scheduleddb.api {
   exports io.scheduleddb.api.cluster;
   exports io.scheduleddb.api.codec;
   exports io.scheduleddb.api.delivery;
+  exports io.scheduleddb.api.dependency;
   exports io.scheduleddb.api.job;
   exports io.scheduleddb.api.lease;
   exports io.scheduleddb.api.log;

@@ -190,6 +190,7 @@ paths:
             commas. For a one-time job, the outcome follows from its status
           schema: {type: array, items: {type: string}}
         - {name: retrying, in: query, description: Filter by whether an execution of the job has a failed attempt and will be retried, schema: {type: boolean}}
+        - {name: after, in: query, description: Only the jobs that depend directly on the job with this ID, schema: {type: string}}
         - name: sort
           in: query
           description: |
@@ -352,6 +353,7 @@ paths:
         - {name: q, in: query, schema: {type: string}}
         - {name: last_outcome, in: query, schema: {type: array, items: {type: string}}}
         - {name: retrying, in: query, schema: {type: boolean}}
+        - {name: after, in: query, schema: {type: string}}
         - {$ref: '#/components/parameters/cursor'}
         - {name: limit, in: query, description: The maximum number of jobs to change, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
       requestBody:
@@ -596,7 +598,8 @@ paths:
         Starts an extra execution whose scheduled time is the time of the request, without changing the schedule. A
         pending one-time job runs now instead of at its scheduled time, and a finished one runs again. A paused job
         stays paused, and a cancelled job can't be triggered. A one-time job that is waiting for a retry gets a second
-        execution with another `webhook-id`; use `/jobs/{id}/retry` to start the retry instead.
+        execution with another `webhook-id`; use `/jobs/{id}/retry` to start the retry instead. A `payload` requires the
+        scope `write`, unless the job is `manual`.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
@@ -624,7 +627,9 @@ paths:
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '422': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/retry:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -1049,6 +1054,34 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Explanation'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /jobs/{id}/graph:
+    get:
+      tags: [jobs]
+      operationId: getJobGraph
+      summary: Get a job's dependency graph and its status
+      description: |
+        Lists the jobs that are connected to this one by `after`, each after its predecessors, with their states in one
+        run. A job without dependencies is a graph of one job. The list has at most 2500 jobs.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - name: scheduled_at
+          in: query
+          description: The run of a recurring graph. The default is the newest run that has begun
+          schema: {type: string, format: date-time}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The graph
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobGraph'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -2624,7 +2657,11 @@ components:
             The scheduled time of a one-time job. With `cron_expression` and `type: recurring`, it is
             the time of the first execution, which starts immediately if that time has passed. The
             expression then schedules the later ones, and responses return this value as `start_date`
-        delay: {type: string, description: 'How long after its creation a one-time job is due. At most 10 years'}
+        delay:
+          type: string
+          description: |
+            How long after its creation a one-time job is due. With `after`, how long the job waits
+            once its predecessors have ended. At most 10 years
         max_delay:
           type: string
           description: |
@@ -2662,6 +2699,25 @@ components:
             the default is `start_date`, or the creation time if that is not set. The start is a
             scheduled time only if it matches the rule. `COUNT` is limited to 10000 and `INTERVAL` to
             1000000
+        after:
+          type: array
+          maxItems: 1000
+          items: {type: string}
+          description: |
+            The IDs of the jobs that this job depends on, instead of a schedule. They must be in the
+            same namespace, and exist already or be in the same atomic batch. After one-time jobs, the
+            job runs once; after recurring jobs, it runs once for each of their scheduled times
+        after_outcome:
+          type: string
+          enum: [completed, failed, any]
+          description: |
+            When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one
+            has failed. `any`: all have ended. Otherwise the execution is `skipped`. Default: `completed`
+        manual:
+          type: boolean
+          description: |
+            If `true`, the job has no schedule and runs only when it is triggered, any number of times.
+            Its `type` is `recurring`
         anchor:
           type: string
           format: date-time
@@ -2704,7 +2760,8 @@ components:
           enum: [fire_all, fire_last, skip]
           description: |
             Which overdue executions are delivered after an outage: all, only the newest, or none.
-            The default is `fire_last` for a recurring job and `fire_all` for a one-time job
+            The default is `fire_last` for a recurring job, and `fire_all` for a one-time job and
+            with `after`
         misfire_max_age: {type: string, description: 'Misfires older than this are recorded as `missed`, regardless of `misfire_policy`. Range: 10 s to 10 years'}
         overlap_policy:
           type: string
@@ -2984,12 +3041,16 @@ components:
         name: {type: string}
         type: {type: string, x-extensible-enum: [one_time, recurring], description: '`one_time` or `recurring`'}
         timestamp: {type: string, format: date-time}
+        delay: {type: string, example: PT30S, description: 'Present only with `after`. Otherwise, it is shown as `timestamp`'}
         max_delay: {type: string, example: PT30S}
         cron_expression: {type: string}
         cron_dialect: {type: string}
         interval: {type: string, example: PT30S}
         fixed_delay: {type: string, example: PT30S}
         rrule: {type: string, description: 'The rule in canonical form'}
+        after: {type: array, items: {type: string}}
+        after_outcome: {type: string}
+        manual: {type: boolean}
         anchor: {type: string, format: date-time}
         time_zone: {type: string}
         dst_gap: {type: string, description: 'In lists, present only if it was set explicitly'}
@@ -3352,6 +3413,7 @@ components:
       type: object
       additionalProperties: false
       properties:
+        payload: {description: 'Replaces the job''s payload for this execution, including its retries and redeliveries'}
         overlap_policy:
           type: string
           enum: [skip, allow, queue, replace]
@@ -3423,6 +3485,43 @@ components:
         attempt: {type: integer, format: int32, description: 'The attempt number, starting at 1'}
         data: {description: 'The job''s payload, or null'}
         checkpoint: {description: 'With `completion: callback`, the last checkpoint of an earlier attempt'}
+        after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'For a job with `after`, the predecessors that had ended when it was released'}
+    Predecessor:
+      type: object
+      additionalProperties: true
+      description: How a predecessor of a dependent job ended
+      required: [job_id, outcome]
+      properties:
+        job_id: {type: string}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        result: {description: 'The stored response body or result of its last attempt: a JSON value if it is valid JSON, and otherwise a string'}
+        result_omitted: {type: boolean, description: Present instead of `result` once the results exceed 256 KiB in total}
+    JobGraph:
+      type: object
+      additionalProperties: true
+      required: [jobs, truncated]
+      properties:
+        scheduled_at: {type: string, format: date-time, description: 'The run. Omitted for one-time jobs, and for a manual job that hasn''t run'}
+        jobs: {type: array, items: {$ref: '#/components/schemas/GraphJob'}, description: Each job after its predecessors}
+        truncated: {type: boolean, description: Whether the graph has more jobs than are listed}
+    GraphJob:
+      type: object
+      additionalProperties: true
+      required: [id, state]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        after: {type: array, items: {type: string}, description: 'Its predecessors, including those that were deleted or aren''t listed'}
+        after_outcome: {type: string, x-extensible-enum: [completed, failed, any], description: '`completed`, `failed` or `any`'}
+        state:
+          type: string
+          x-extensible-enum: [idle, waiting, scheduled, running, retrying, completed, failed, timeout, cancelled, skipped, missed, unknown]
+          description: |
+            `idle` if the job has no execution in the run. Otherwise `waiting`, `scheduled`, `running`, `retrying`, or the
+            outcome: `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown`
+        scheduled_at: {type: string, format: date-time, description: The scheduled time of its execution}
+        waiting_for: {type: array, items: {type: string}, description: The predecessors that haven't ended}
+        reason: {type: string}
     Notification:
       type: object
       additionalProperties: true
@@ -3581,7 +3680,7 @@ components:
         expires_at: {type: string, format: date-time}
         heartbeat_timeout: {type: string, description: 'Send a heartbeat after a third of this duration'}
         work_timeout: {type: string}
-        after: {type: array, items: {}, description: 'The outcomes and results of the predecessors of a dependent job, as in `Envelope`'}
+        after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'The outcomes and results of the predecessors of a dependent job, as in `Envelope`'}
         traceparent: {type: string, description: 'The W3C trace context of the attempt, if it is traced'}
     LeasePage:
       type: object
@@ -4110,14 +4209,14 @@ components:
           type: string
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
-                              concurrency_key, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
-                              grant, under_way, scheduled, ahead, reckoned_otherwise, creation, no_record, worker, lease]
+                              concurrency_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
+                              grant, under_way, worker, lease, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
             `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
-            `lease`
+            `lease`, `dependency`
         text: {type: string}
         parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}
     SimulationRequest:
@@ -4393,11 +4492,13 @@ components:
             - /problems/capacity
             - /problems/lease-not-found
             - /problems/lease-ended
+            - /problems/dependency-cycle
           description: |
             One of `/problems/invalid-request`, `/problems/unauthorized`, `/problems/forbidden`, `/problems/not-found`,
             `/problems/method-not-allowed`, `/problems/conflict`, `/problems/precondition-failed`, `/problems/too-large`,
             `/problems/unsupported-media-type`, `/problems/key-reused`, `/problems/limited`, `/problems/internal`, `/problems/unavailable`,
-            `/problems/not-upgraded`, `/problems/capacity`, `/problems/lease-not-found`, `/problems/lease-ended`
+            `/problems/not-upgraded`, `/problems/capacity`, `/problems/lease-not-found`, `/problems/lease-ended`,
+            `/problems/dependency-cycle`
         title: {type: string}
         status: {type: integer, format: int32}
         detail: {type: string}

@@ -59,6 +59,7 @@ CREATE TABLE call_claim (
   checksum INTEGER,
   PRIMARY KEY (slot, job, due, attempt)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE checksum_backfill (one INTEGER PRIMARY KEY) STRICT;
 CREATE TABLE deleted_job (
   number INTEGER PRIMARY KEY
 ) STRICT;
@@ -70,6 +71,51 @@ CREATE TABLE delivery_state (
   term          INTEGER,
   started_until INTEGER
 , checksum INTEGER) STRICT;
+CREATE TABLE dependency (
+  job         INTEGER NOT NULL,
+  name        TEXT    NOT NULL,
+  predecessor INTEGER NOT NULL,
+  closed      INTEGER NOT NULL,
+  checksum    INTEGER,
+  PRIMARY KEY (job, name)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE dependent_run (
+  job        INTEGER NOT NULL,
+  due        INTEGER NOT NULL,
+  state      INTEGER NOT NULL,
+  graph      INTEGER NOT NULL,
+  depth      INTEGER NOT NULL,
+  version    INTEGER NOT NULL,
+  skipped_at INTEGER,
+  ended      INTEGER NOT NULL,
+  completed  INTEGER NOT NULL,
+  failed     INTEGER NOT NULL,
+  checksum   INTEGER,
+  PRIMARY KEY (job, due)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE execution_input (
+  job      INTEGER NOT NULL,
+  due      INTEGER NOT NULL,
+  name     TEXT    NOT NULL,
+  outcome  INTEGER,
+  content  TEXT,
+  checksum INTEGER,
+  PRIMARY KEY (job, due, name)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE graph_mark (
+  job      INTEGER NOT NULL,
+  kind     INTEGER NOT NULL,
+  at       INTEGER NOT NULL,
+  checksum INTEGER,
+  PRIMARY KEY (job, kind)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE graph_node (
+  job      INTEGER PRIMARY KEY,
+  root     INTEGER NOT NULL,
+  depth    INTEGER NOT NULL,
+  version  INTEGER NOT NULL,
+  checksum INTEGER
+) STRICT;
 CREATE TABLE idempotency_key (
   key         TEXT PRIMARY KEY,
   job         INTEGER NOT NULL,
@@ -179,6 +225,19 @@ CREATE TABLE notice_default (
   on_failure TEXT,
   on_success TEXT
 , checksum INTEGER) STRICT;
+CREATE TABLE outcome_signal (
+  graph     INTEGER NOT NULL,
+  due       INTEGER NOT NULL,
+  job       INTEGER NOT NULL,
+  idx       INTEGER NOT NULL,
+  reached   INTEGER NOT NULL,
+  outcome   INTEGER,
+  result    TEXT,
+  origin    INTEGER,
+  abandoned INTEGER,
+  checksum  INTEGER,
+  PRIMARY KEY (graph, due, job)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE past_spec (
   job         INTEGER NOT NULL,
   until_index INTEGER NOT NULL,
@@ -273,6 +332,10 @@ CREATE TABLE zone_data (
 CREATE INDEX api_key_by_namespace ON api_key (namespace, id);
 CREATE INDEX audit_by_subject ON audit (subject) WHERE subject IS NOT NULL;
 CREATE INDEX calendar_by_revision ON calendar (revision);
+CREATE INDEX dependency_by_predecessor ON dependency (predecessor, job, closed);
+CREATE INDEX dependency_open ON dependency (job) WHERE closed = 0;
+CREATE INDEX dependent_run_by_graph ON dependent_run (graph, due, state, depth, job) WHERE state < 2;
+CREATE INDEX dependent_run_open ON dependent_run (job, due) WHERE state < 2;
 CREATE INDEX idempotency_key_by_age ON idempotency_key (used_at);
 CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT NULL;
 CREATE INDEX job_by_state ON job (status, recurring);
@@ -283,6 +346,7 @@ CREATE INDEX lease_by_queue ON lease (queue, request_id) WHERE expires_at IS NOT
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
+CREATE INDEX outcome_signal_by_age ON outcome_signal (idx);
 CREATE INDEX purge_mark_by_age ON purge_mark (through);
 CREATE INDEX rollup_by_age ON rollup (span_ms, start);
 CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);

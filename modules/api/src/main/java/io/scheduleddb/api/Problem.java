@@ -33,7 +33,8 @@ public record Problem(
     NOT_UPGRADED(503, "Not all nodes support this yet"),
     CAPACITY(507, "A server limit has been reached"),
     LEASE_NOT_FOUND(404, "No such lease"),
-    LEASE_ENDED(409, "The lease has ended");
+    LEASE_ENDED(409, "The lease has ended"),
+    DEPENDENCY_CYCLE(409, "The dependencies form a cycle");
 
     private final int status;
     private final String title;

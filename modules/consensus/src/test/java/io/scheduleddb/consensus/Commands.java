@@ -28,6 +28,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -42,6 +43,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -82,7 +84,9 @@ public final class Commands {
   }
 
   private Command command() {
-    return switch (random.nextInt(55)) {
+    return switch (random.nextInt(57)) {
+      case 55 -> new DependencyCommand.ReleaseDependents();
+      case 56 -> new DependencyCommand.MarkRestored(number());
       case 0 -> create();
       case 1 ->
           new JobCommand.CancelJob(
@@ -362,8 +366,15 @@ public final class Commands {
   }
 
   private Schedule schedule() {
-    return switch (random.nextInt(5)) {
+    return switch (random.nextInt(7)) {
       case 0 -> new Schedule.Once(time());
+      case 5 -> new Schedule.Manual();
+      case 6 ->
+          new Schedule.After(
+              List.of(text(), text()),
+              any(AfterOutcome.values()),
+              span(),
+              maybe(random::nextBoolean));
       case 3 ->
           new Schedule.Recurrence(
               text(),

@@ -32,6 +32,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -46,6 +47,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -214,6 +216,21 @@ public final class LogSamples {
                 Instant.ofEpochSecond(1_790_000_000),
                 "Europe/Berlin",
                 LocalDateTime.parse("2026-09-23T19:33:20"))));
+    all.put(
+        "create-job-after",
+        create(
+            new Schedule.After(
+                List.of("export", "import"), AfterOutcome.ANY, Duration.ofMinutes(5), true)));
+    all.put(
+        "create-job-after-unresolved",
+        create(new Schedule.After(List.of("export"), AfterOutcome.FAILED, Duration.ZERO, null)));
+    all.put("create-job-manual", create(new Schedule.Manual()));
+    all.put("release-dependents", new DependencyCommand.ReleaseDependents());
+    all.put("mark-restored", new DependencyCommand.MarkRestored(7));
+    all.put(
+        "trigger-job-payload",
+        new ManualRunCommand.TriggerJob(
+            new JobId("report"), TIME, null, null, null, List.of(), "{}"));
     all.put("create-job-fixed-delay", create(new Schedule.FixedDelay(Duration.ofMinutes(5))));
     all.put(
         "create-job-debounced",

@@ -237,7 +237,8 @@ class RequestTest {
             List.of(),
             List.of(),
             false,
-            callback);
+            callback,
+            null);
     CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
     courier.deliver(delivery, result::complete);
     assertEquals(200, result.get(20, TimeUnit.SECONDS).httpStatus());

@@ -76,6 +76,7 @@ class SignedRequestTest {
             secrets,
             List.of(),
             true,
+            null,
             null);
     byte[] bytes = OutgoingRequest.of(delivery, now, "test", signed, EgressProxies.NONE).bytes();
     String text = new String(bytes, StandardCharsets.UTF_8);

@@ -80,7 +80,7 @@ public final class ScheduleCalculator {
           effective(every.dst(), every.dst().overlap() == Overlap.TWICE);
       case Schedule.Once once -> null;
       case Schedule.Every every -> null;
-      case Schedule.FixedDelay fixed -> null;
+      case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> null;
       case Schedule.Recurrence recurrence -> null;
     };
   }

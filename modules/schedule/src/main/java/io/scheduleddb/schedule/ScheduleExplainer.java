@@ -35,6 +35,10 @@ final class ScheduleExplainer {
           at.isBefore(every.anchor())
               ? List.of(start("anchor", every.anchor()))
               : List.of(every(every, at, due));
+      case Schedule.After _ ->
+          List.of(Reason.of(Code.SCHEDULE, "the job runs when its predecessors have ended"));
+      case Schedule.Manual _ ->
+          List.of(Reason.of(Code.SCHEDULE, "the job runs only when it is triggered"));
       case Schedule.FixedDelay(Duration delay) ->
           List.of(
               Reason.of(

@@ -36,7 +36,7 @@ final class ScheduleTimes {
           case Schedule.Once once -> after -> once.due().isAfter(after) ? once.due() : null;
           case Schedule.Cron cron -> successor(cron, job.id());
           case Schedule.Every every -> after -> next(every, after);
-          case Schedule.FixedDelay _ -> _ -> null;
+          case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> _ -> null;
           case Schedule.EveryPeriod every -> after -> next(every, after);
           case Schedule.Recurrence recurrence -> ZonedRecurrence.of(recurrence)::next;
         };

@@ -31,6 +31,7 @@ import io.scheduleddb.scheduler.dispatch.SecretCourier;
 import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
+import io.scheduleddb.scheduler.leader.DependentReleaser;
 import io.scheduleddb.scheduler.leader.EarlyPurger;
 import io.scheduleddb.scheduler.leader.Housekeeper;
 import io.scheduleddb.scheduler.leader.LeaderContext;
@@ -267,6 +268,7 @@ public final class Scheduler {
     List<LeaderTask> tasks =
         List.of(
             new QueueReleaser(context, processor::isCrowded, processor::inFlight),
+            new DependentReleaser(context, processor::isCrowded),
             new PauseTimer(context),
             new LeaseTimer(context, retries),
             new NoticeSender(context, capacity),

@@ -66,6 +66,7 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   @Override
   public void removeIfWithoutHistory(Job job) {
     if (!table.hasHistory(job.number())) {
+      history.attempts(job.number(), Integer.MAX_VALUE); // Only its inputs are left.
       writer.forget(job);
     }
   }

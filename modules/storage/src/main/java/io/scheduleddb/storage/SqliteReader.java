@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
@@ -208,6 +209,11 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public boolean hasPrecedence(long job, Instant due, Instant now) {
     return ask(session -> new SlotTable(session).hasPrecedence(job, due, now));
+  }
+
+  @Override
+  public DependencyStore.Reader dependencies() {
+    return new DependencyReader(store);
   }
 
   @Override

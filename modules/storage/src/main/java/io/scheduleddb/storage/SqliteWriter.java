@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
@@ -31,6 +32,7 @@ import io.scheduleddb.storage.table.AuditTable;
 import io.scheduleddb.storage.table.CalendarTable;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
+import io.scheduleddb.storage.table.ExecutionInputTable;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
@@ -84,6 +86,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final NamespaceTable namespaces;
   private final QueueWriter queues;
   private final LeaseTable leases;
+  private final DependencyWriter dependencies;
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
 
@@ -101,7 +104,9 @@ final class SqliteWriter implements JobStore.Writer {
     usage = new UsageTable(session);
     rollups = new RollupTable(session);
     pastSpecs = new PastSpecTable(session, usage);
-    history = new HistoryRows(session, usage, pastSpecs);
+    ExecutionInputTable inputs = new ExecutionInputTable(session, usage);
+    dependencies = new DependencyWriter(session, inputs);
+    history = new HistoryRows(session, usage, pastSpecs, inputs);
     redeliveries = new RedeliveryTable(session, history);
     keys = new IdempotencyKeyTable(session);
     calendars = new CalendarTable(session);
@@ -291,6 +296,7 @@ final class SqliteWriter implements JobStore.Writer {
     queues.removeAll(job.number());
     pastSpecs.removeAll(job.number());
     leases.removeAll(job.number());
+    dependencies.removeAll(job.number());
     usage.removeJob(job.number());
     jobs.delete(job);
     counts.add(job.number(), job.status(), -1);
@@ -389,6 +395,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public void putIdempotencyKey(String key, JobStore.KeyUse use, Instant usedAt) {
     keys.put(key, use, usedAt);
+  }
+
+  @Override
+  public DependencyStore.Writer dependencies() {
+    return dependencies;
   }
 
   @Override

@@ -38,7 +38,17 @@ public final class StoreRepair {
 
   private static final List<String> TABLES_BY_JOB =
       List.of(
-          "job_label", "slot_entry", "turn", "lease", "job_calendar", "job_behind", "past_spec");
+          "job_label",
+          "slot_entry",
+          "turn",
+          "lease",
+          "job_calendar",
+          "job_behind",
+          "dependency",
+          "graph_node",
+          "graph_mark",
+          "dependent_run",
+          "past_spec");
 
   private static final String HALF_JOBS =
       """

@@ -23,6 +23,10 @@ import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobNotices;
@@ -38,6 +42,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -154,6 +159,29 @@ class CopyTest {
       writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
       writer.queues().hold("mail", at(9));
       writer.leases().put(LeaseStoreTest.lease(number, "r-1", 70));
+      DependencyStore.Writer dependencies = writer.dependencies();
+      dependencies.put(new Dependency(number, "export", 1, false));
+      dependencies.place(number, 1, 2, 3);
+      dependencies.setMark(number, DependencyStore.Mark.RESTORED, at(9));
+      dependencies.put(
+          new DependentRun(
+              number,
+              at(60),
+              DependentRun.State.SKIPPED,
+              1,
+              2,
+              3,
+              at(60),
+              DependentRun.Tally.NONE));
+      dependencies.put(number, at(60), new PredecessorResult("export", Outcome.FAILED, "no"));
+      dependencies.put(
+          new OutcomeSignal(
+              1,
+              at(60),
+              number,
+              2,
+              3,
+              new OutcomeSignal.Ending(Outcome.FAILED, "no", SlotEntry.Origin.SCHEDULED, false)));
       writer.leases().nextStart(NamespaceName.DEFAULT, 5);
       if (writer.leases().tokenKey() == null) {
         writer.leases().tokenKey("a2V5");

@@ -12,6 +12,7 @@ import io.scheduleddb.web.endpoint.DashboardEndpoints;
 import io.scheduleddb.web.endpoint.DeliveryEndpoints;
 import io.scheduleddb.web.endpoint.ExecutionEndpoints;
 import io.scheduleddb.web.endpoint.ExecutionListEndpoints;
+import io.scheduleddb.web.endpoint.GraphEndpoints;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
 import io.scheduleddb.web.endpoint.InsightEndpoints;
 import io.scheduleddb.web.endpoint.JobControlEndpoints;
@@ -112,6 +113,10 @@ final class Endpoints {
             "/jobs/{id}/explain",
             Set.of("at", QueryParameters.CONSISTENCY),
             InsightEndpoints::explain),
+        Endpoint.get(
+            "/jobs/{id}/graph",
+            Set.of("scheduled_at", QueryParameters.CONSISTENCY),
+            GraphEndpoints::graph),
         Endpoint.post("/simulate", Set.of(), InsightEndpoints::simulate).needing(Permission.READ),
         Endpoint.put("/calendars/{name}", Set.of("dry_run", "time_zone"), CalendarEndpoints::put),
         Endpoint.get("/calendars/{name}", consistency, CalendarEndpoints::get),

@@ -254,6 +254,8 @@ public final class RunningServer implements AutoCloseable {
       HttpRequest request, HttpResponse<String> response) {
     return RELEASED.clientIncompatibilities(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
+        // Only dependent jobs, which the first release can't create, have this reason.
+        .filter(each -> !each.matches(".*/code: does not have a value .*\"code\":\"dependency\".*"))
         // Only jobs with leases, which the first release can't create, have these error types.
         .filter(each ->
             !each.matches(

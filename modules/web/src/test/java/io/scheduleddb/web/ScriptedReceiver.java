@@ -6,6 +6,8 @@ import io.scheduleddb.api.job.ErrorType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,7 @@ public final class ScriptedReceiver implements Courier {
 
   public final List<Delivery> calls = new CopyOnWriteArrayList<>();
 
+  private final Map<String, Attempt.Result> byJob = new ConcurrentHashMap<>();
   private volatile Attempt.Result result = result(200, null, null, null);
 
   /// Answers later calls with this status and body.
@@ -23,6 +26,11 @@ public final class ScriptedReceiver implements Courier {
         status < 300
             ? result(status, body, null, null)
             : result(status, body, ErrorType.HTTP_ERROR, "status " + status);
+  }
+
+  /// Answers the later calls of one job with this status and body.
+  public void respondTo(String job, int status, @Nullable String body) {
+    byJob.put(job, result(status, body, status < 300 ? null : ErrorType.HTTP_ERROR, null));
   }
 
   /// Makes later calls fail without a response.
@@ -39,7 +47,7 @@ public final class ScriptedReceiver implements Courier {
   public Ongoing deliver(Delivery delivery, Caller caller) {
     if (caller.mayStart()) {
       calls.add(delivery);
-      caller.ended(result);
+      caller.ended(byJob.getOrDefault(delivery.job().value(), result));
     } else {
       caller.withheld();
     }

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Target.Body;
 import io.scheduleddb.api.job.Target.Completion;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
 import java.util.List;
@@ -28,6 +29,8 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(Body.ENVELOPE, Body.RAW, Body.BASE64));
   public static final ProtoEnums<Completion> COMPLETION =
       new ProtoEnums<>(List.of(Completion.RESPONSE, Completion.CALLBACK));
+  public static final ProtoEnums<AfterOutcome> AFTER_OUTCOME =
+      new ProtoEnums<>(List.of(AfterOutcome.COMPLETED, AfterOutcome.FAILED, AfterOutcome.ANY));
   public static final ProtoEnums<Dialect> DIALECT =
       new ProtoEnums<>(List.of(Dialect.UNIX, Dialect.QUARTZ, Dialect.SPRING));
   public static final ProtoEnums<DstRules.Gap> DST_GAP =

@@ -100,6 +100,7 @@ public interface Courier extends AutoCloseable {
   /// @param others the names of other nodes that may make the call
   /// @param confidential whether the call contains secrets
   /// @param callback null unless a 202 response opens a lease
+  /// @param after the JSON array of the job's predecessors for the envelope, or null if it has none
   record Delivery(
       JobId job,
       boolean recurring,
@@ -113,7 +114,8 @@ public interface Courier extends AutoCloseable {
       List<String> signing,
       List<String> others,
       boolean confidential,
-      @Nullable Callback callback) {
+      @Nullable Callback callback,
+      @Nullable String after) {
     public Delivery {
       signing = List.copyOf(signing);
       others = List.copyOf(others);
@@ -131,7 +133,7 @@ public interface Courier extends AutoCloseable {
         @Nullable TraceContext trace) {
       this(
           job, recurring, target, due, attempt, webhookId, fence, trace, null, List.of(), List.of(),
-          false, null);
+          false, null, null);
     }
 
     /// Returns a copy with a different target.
@@ -149,7 +151,8 @@ public interface Courier extends AutoCloseable {
           signing,
           others,
           confidential,
-          callback);
+          callback,
+          after);
     }
 
     /// Returns a copy that is marked as confidential. `other` is the target with its secrets
@@ -157,7 +160,7 @@ public interface Courier extends AutoCloseable {
     public Delivery with(Target.Http other, List<String> secrets) {
       return new Delivery(
           job, recurring, other, due, attempt, webhookId, fence, trace, queue, secrets, others,
-          true, callback);
+          true, callback, after);
     }
   }
 }

@@ -68,6 +68,7 @@ public final class RequestBody {
             + JsonText.MILLIS.format(delivery.due())
             + "\",\"attempt\":"
             + delivery.attempt()
+            + (delivery.after() == null ? "" : ",\"after\":" + delivery.after())
             + ",\"data\":"
             + payload
             + (checkpoint == null ? "" : ",\"checkpoint\":" + checkpoint)

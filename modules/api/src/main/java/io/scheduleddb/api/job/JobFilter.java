@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param newestFirst whether to sort by descending creation order
 /// @param namespace null for any namespace
 /// @param retrying whether the job has a pending retry; null for either
+/// @param after a job that this job directly depends on; null for any
 public record JobFilter(
     Set<JobStatus> statuses,
     @Nullable Boolean recurring,
@@ -28,7 +29,33 @@ public record JobFilter(
     Set<Outcome> lastOutcomes,
     boolean newestFirst,
     @Nullable NamespaceName namespace,
-    @Nullable Boolean retrying) {
+    @Nullable Boolean retrying,
+    @Nullable JobId after) {
+
+  /// Creates a filter that ignores dependencies.
+  public JobFilter(
+      Set<JobStatus> statuses,
+      @Nullable Boolean recurring,
+      Map<String, String> labels,
+      Set<String> queues,
+      @Nullable String text,
+      Set<Outcome> lastOutcomes,
+      boolean newestFirst,
+      @Nullable NamespaceName namespace,
+      @Nullable Boolean retrying) {
+    this(
+        statuses,
+        recurring,
+        labels,
+        queues,
+        text,
+        lastOutcomes,
+        newestFirst,
+        namespace,
+        retrying,
+        null);
+  }
+
   /// Matches every job.
   public static final JobFilter ALL = new JobFilter(Set.of(), null, Map.of());
 
@@ -71,7 +98,8 @@ public record JobFilter(
         lastOutcomes,
         newestFirst,
         namespace,
-        retrying);
+        retrying,
+        after);
   }
 
   /// Returns whether a job meets every condition.
@@ -91,6 +119,9 @@ public record JobFilter(
         && (queues.isEmpty()
             || (spec.placement().queue() != null && queues.contains(spec.placement().queue())))
         && spec.labels().entrySet().containsAll(labels.entrySet())
+        && (after == null
+            || (after.namespace().has(spec.id().value())
+                && spec.schedule().predecessors().contains(after.name())))
         && (lastOutcomes.isEmpty()
             || (job.lastOutcome() != null && lastOutcomes.contains(job.lastOutcome())))
         && (text == null || hasText(spec, text.toLowerCase(Locale.ROOT)));

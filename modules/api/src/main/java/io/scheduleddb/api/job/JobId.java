@@ -34,6 +34,11 @@ public record JobId(String value) implements Comparable<JobId> {
     return NamespaceName.local(value);
   }
 
+  /// Returns the ID of the job with this name in the same namespace.
+  public JobId sibling(String name) {
+    return new JobId(namespace().qualify(name));
+  }
+
   /// Returns whether this is the ID of a job that delivers a notification.
   public boolean isNotice() {
     return value.contains("notice-") && NOTICE_NAME.matcher(name()).matches();

@@ -142,6 +142,9 @@ public record JobSpec(
     int length = url == null ? 0 : url.length();
     length += payload == null ? 0 : payload.length();
     length += metadata.length() + notices.length();
+    for (String predecessor : schedule.predecessors()) {
+      length += predecessor.length();
+    }
     for (Target.Header header : target.headers()) {
       length += header.name().length() + header.value().length();
     }

@@ -134,6 +134,12 @@ public sealed interface Target {
       return new Http(url, method, headers, payload, body, timeout, proof, lease);
     }
 
+    /// Returns a copy with a different payload, which is JSON even if the current one is binary.
+    public Http withJsonPayload(String json) {
+      return new Http(
+          url, method, headers, json, isBinary() ? Body.RAW : body, timeout, proof, lease);
+    }
+
     /// Returns a copy with one more header.
     public Http with(Header header) {
       return with(url, Stream.concat(headers.stream(), Stream.of(header)).toList(), payload);

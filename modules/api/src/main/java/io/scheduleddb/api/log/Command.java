@@ -16,6 +16,7 @@ public sealed interface Command
         OccurrenceCommand,
         QueueCommand,
         LeaseCommand,
+        DependencyCommand,
         CalendarCommand,
         NamespaceCommand,
         CredentialCommand,

@@ -19,6 +19,7 @@ final class CommandTypes {
     add(OccurrenceCommand.Types.ALL);
     add(QueueCommand.Types.ALL);
     add(LeaseCommand.Types.ALL);
+    add(DependencyCommand.Types.ALL);
     add(CalendarCommand.Types.ALL);
     add(NamespaceCommand.Types.ALL);
     add(CredentialCommand.Types.ALL);

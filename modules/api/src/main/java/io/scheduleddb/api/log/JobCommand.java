@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface JobCommand extends Command {
   /// Stores a job and its first slot entry.
   ///
-  /// @param firstDue the scheduled time of the first occurrence
+  /// @param firstDue the scheduled time of the first occurrence; unused if the schedule has no
+  ///   instants
   /// @param fingerprint a digest of the request. Set only if the request has a job ID or an
   ///   idempotency key, which makes it safe to repeat
   /// @param idempotencyKey the client's key, or null
@@ -31,6 +32,11 @@ public sealed interface JobCommand extends Command {
       @Nullable String idempotencyKey,
       @Nullable TraceContext trace)
       implements JobCommand, ClientCommand<Reply.Stored>, StoringCommand {
+
+    /// Returns a copy with a different spec.
+    public CreateJob with(JobSpec other) {
+      return new CreateJob(other, firstDue, fingerprint, idempotencyKey, trace);
+    }
 
     /// Creates the command for an untraced request.
     public CreateJob(
@@ -83,6 +89,11 @@ public sealed interface JobCommand extends Command {
 
     public JobId id() {
       return job.spec().id();
+    }
+
+    /// Returns a copy with a different spec.
+    public ReplaceJob with(JobSpec other) {
+      return new ReplaceJob(job.with(other), from, inFlight, due, missed);
     }
 
     /// Returns a copy with a different one-time schedule.

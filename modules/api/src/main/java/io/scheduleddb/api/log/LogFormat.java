@@ -85,7 +85,7 @@ public final class LogFormat {
     return switch (schedule) {
       case Schedule.Once once -> once.debounce() == null ? FIRST : RELEASE_1_1;
       case Schedule.Every _ -> FIRST;
-      case Schedule.FixedDelay _ -> RELEASE_1_1;
+      case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> RELEASE_1_1;
       case Schedule.Cron cron ->
           cron.dialect() == Schedule.Dialect.UNIX ? of(cron.dst()) : RELEASE_0_1;
       case Schedule.EveryPeriod every -> of(every.dst());

@@ -22,16 +22,29 @@ public sealed interface ManualRunCommand extends Command {
   ///   time, the next free millisecond is used
   /// @param overlap overrides the job's overlap policy; null to use the job's
   /// @param inFlight as in [JobCommand.CancelJob]
+  /// @param payload JSON text that replaces the job's payload for this occurrence, or null
   record TriggerJob(
       JobId id,
       Instant at,
       @Nullable Overlap overlap,
       @Nullable String reason,
       @Nullable IdempotencyKey key,
-      List<Instant> inFlight)
-      implements ManualRunCommand, ClientCommand<Reply.Placed> {
+      List<Instant> inFlight,
+      @Nullable String payload)
+      implements ManualRunCommand, ClientCommand<Reply.Placed>, StoringCommand {
     public TriggerJob {
       inFlight = List.copyOf(inFlight);
+    }
+
+    /// Creates the command for an occurrence that uses the job's payload.
+    public TriggerJob(
+        JobId id,
+        Instant at,
+        @Nullable Overlap overlap,
+        @Nullable String reason,
+        @Nullable IdempotencyKey key,
+        List<Instant> inFlight) {
+      this(id, at, overlap, reason, key, inFlight, null);
     }
   }
 
@@ -99,6 +112,7 @@ public sealed interface ManualRunCommand extends Command {
                   out.maybeText(4, it.reason());
                   out.maybeMessage(5, it.key(), JobCommand.Types::writeKey);
                   out.times(6, it.inFlight());
+                  out.maybeText(7, it.payload());
                 })
                 .read(in ->
                     new TriggerJob(
@@ -107,8 +121,9 @@ public sealed interface ManualRunCommand extends Command {
                         in.maybeConstant(3, ProtoEnums.OVERLAP),
                         in.maybeText(4),
                         in.maybeMessage(5, JobCommand.Types::readKey),
-                        in.times(6)))
-                .since(RELEASE_0_1)
+                        in.times(6),
+                        in.maybeText(7)))
+                .since(it -> it.payload() == null ? RELEASE_0_1 : RELEASE_1_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -119,8 +134,9 @@ public sealed interface ManualRunCommand extends Command {
                             it.overlap(),
                             it.reason(),
                             it.key(),
-                            calls.of(it.id())))
-                .exemptFromStorageLimits()
+                            calls.of(it.id()),
+                            it.payload()))
+                .stores(it -> it.payload() == null ? 0 : it.payload().length())
                 .advancesNoJob(),
             CommandType.define(65, RetryJob.class)
                 .write((out, it) -> {

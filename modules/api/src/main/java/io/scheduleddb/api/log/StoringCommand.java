@@ -7,6 +7,7 @@ public sealed interface StoringCommand
         JobCommand.CreateJobs,
         JobCommand.ReplaceJob,
         ManualRunCommand.BackfillJob,
+        ManualRunCommand.TriggerJob,
         CalendarCommand.PutCalendar,
         CredentialCommand.PutSecret,
         QueueCommand.PutQueue,

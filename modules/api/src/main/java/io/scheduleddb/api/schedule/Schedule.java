@@ -1,10 +1,12 @@
 package io.scheduleddb.api.schedule;
 
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.Period;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Defines when a job is due. Time zones are stored by name, because a job must stay readable on a
@@ -87,6 +89,49 @@ public sealed interface Schedule {
     public Recurrence {
       Invariant.check(anchor.getNano() == 0, "anchor with a fraction of a second", anchor);
     }
+  }
+
+  /// Due when other jobs have ended.
+  ///
+  /// @param predecessors the IDs of those jobs, without the namespace, which is that of this job
+  /// @param delay the time from the deciding outcome to the start
+  /// @param repeats whether the predecessors are recurring. The state machine resolves this, so it
+  ///   is null only in a request that doesn't state the job's type
+  record After(
+      List<String> predecessors, AfterOutcome outcome, Duration delay, @Nullable Boolean repeats)
+      implements Schedule {
+    public After {
+      predecessors = List.copyOf(predecessors);
+      Invariant.check(!predecessors.isEmpty(), "no predecessors", outcome);
+    }
+
+    /// Returns the problem for a predecessor that doesn't exist, or that the caller may not see.
+    public static Problem unknown(int index, String name) {
+      return Problem.field("/after/" + index, "there is no job \"" + name + "\" in this namespace");
+    }
+
+    public After resolved(boolean recurring) {
+      return new After(predecessors, outcome, delay, recurring);
+    }
+
+    @Override
+    public boolean recurring() {
+      return Boolean.TRUE.equals(repeats);
+    }
+  }
+
+  /// Never due: the job runs only when it is triggered.
+  record Manual() implements Schedule {}
+
+  /// Returns whether the schedule itself makes the job due. If not, the job has no due time while
+  /// it waits, and doesn't end for lack of one.
+  default boolean hasInstants() {
+    return !(this instanceof After || this instanceof Manual);
+  }
+
+  /// Returns the IDs of the jobs that this job depends on, without their namespace.
+  default List<String> predecessors() {
+    return List.of();
   }
 
   /// Returns the schedule's time zone, or null if it doesn't depend on one.

@@ -39,6 +39,9 @@ public sealed interface FieldType<T> {
   /// true and false.
   record Flag(String yes, String no) implements FieldType<Boolean> {}
 
+  /// A JSON boolean.
+  record Bool() implements FieldType<Boolean> {}
+
   record Whole(long min, long max) implements FieldType<Long> {}
 
   record Decimal(int min, int max) implements FieldType<Double> {}

@@ -18,6 +18,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -114,8 +115,16 @@ public final class JobSchema {
 
   public static final JobField<Duration> DELAY =
       add(
-          row("delay", new FieldType.Span(Duration.ZERO, TEN_YEARS)),
-          "How long after its creation a one-time job is due");
+          row("delay", new FieldType.Span(Duration.ZERO, TEN_YEARS))
+              .from(spec ->
+                  spec.schedule() instanceof Schedule.After after && !after.delay().isZero()
+                      ? after.delay()
+                      : null)
+              .reply("Present only with `after`. Otherwise, it is shown as `timestamp`"),
+          """
+          How long after its creation a one-time job is due. With `after`, how long the job waits
+          once its predecessors have ended\
+          """);
 
   public static final JobField<Duration> MAX_DELAY =
       add(
@@ -175,6 +184,37 @@ public final class JobSchema {
           the default is `start_date`, or the creation time if that is not set. The start is a
           scheduled time only if it matches the rule. `COUNT` is limited to 10000 and `INTERVAL` to
           1000000\
+          """);
+
+  public static final JobField<List<String>> AFTER =
+      add(
+          row("after", new FieldType.Names(1_000))
+              .from(spec ->
+                  spec.schedule() instanceof Schedule.After after ? after.predecessors() : null),
+          """
+          The IDs of the jobs that this job depends on, instead of a schedule. They must be in the
+          same namespace, and exist already or be in the same atomic batch. After one-time jobs, the
+          job runs once; after recurring jobs, it runs once for each of their scheduled times\
+          """);
+
+  public static final JobField<AfterOutcome> AFTER_OUTCOME =
+      add(
+          row("after_outcome", new FieldType.Choice<>(ProtoEnums.AFTER_OUTCOME))
+              .from(
+                  spec -> spec.schedule() instanceof Schedule.After after ? after.outcome() : null)
+              .standard("completed"),
+          """
+          When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one
+          has failed. `any`: all have ended. Otherwise the execution is `skipped`\
+          """);
+
+  public static final JobField<Boolean> MANUAL =
+      add(
+          row("manual", new FieldType.Bool())
+              .from(spec -> spec.schedule() instanceof Schedule.Manual ? true : null),
+          """
+          If `true`, the job has no schedule and runs only when it is triggered, any number of times.
+          Its `type` is `recurring`\
           """);
 
   public static final JobField<Instant> ANCHOR =
@@ -272,7 +312,8 @@ public final class JobSchema {
               .required(POLICIES, 1, 1),
           """
           Which overdue executions are delivered after an outage: all, only the newest, or none.
-          The default is `fire_last` for a recurring job and `fire_all` for a one-time job\
+          The default is `fire_last` for a recurring job, and `fire_all` for a one-time job and
+          with `after`\
           """);
 
   public static final JobField<Duration> MISFIRE_MAX_AGE =
@@ -613,9 +654,10 @@ public final class JobSchema {
   private static final List<JobField<?>> ADDED_LATER =
       FIELDS.stream().filter(field -> field.place() != null && field.place().since() > 1).toList();
 
-  /// The fields that define a schedule. A job has exactly one of them.
+  /// The fields that define a schedule. A job has exactly one of them, but `delay` may accompany
+  /// `after`.
   public static final List<JobField<?>> SCHEDULES =
-      List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, FIXED_DELAY, RRULE);
+      List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, FIXED_DELAY, RRULE, AFTER, MANUAL);
 
   /// Returns all fields in order. The fields of a group are adjacent.
   public static List<JobField<?>> fields() {
@@ -668,7 +710,12 @@ public final class JobSchema {
       case Schedule.Every every -> every.anchor();
       case Schedule.EveryPeriod every -> every.anchor();
       case Schedule.Recurrence rule -> rule.anchor();
-      case Schedule.Once _, Schedule.FixedDelay _, Schedule.Cron _ -> null;
+      case Schedule.Once _,
+          Schedule.FixedDelay _,
+          Schedule.Cron _,
+          Schedule.After _,
+          Schedule.Manual _ ->
+          null;
     };
   }
 

@@ -57,6 +57,9 @@ public final class JobSpecCodec {
     }
     steps.put(ScheduleCodec.FIRST, (out, spec) -> ScheduleCodec.write(out, spec.schedule()));
     steps.put(ScheduleCodec.LATER, (out, spec) -> ScheduleCodec.writeLater(out, spec.schedule()));
+    steps.put(
+        ScheduleCodec.AFTER,
+        (out, spec) -> ScheduleCodec.writeWithoutInstants(out, spec.schedule()));
     return List.copyOf(steps.values());
   }
 
@@ -122,7 +125,7 @@ public final class JobSpecCodec {
       }
       case FieldType.Choice<?> choice ->
           out.number(number, choice.numbers().constants().indexOf(value));
-      case FieldType.Flag _ -> out.flag(number, (Boolean) value);
+      case FieldType.Flag _, FieldType.Bool _ -> out.flag(number, (Boolean) value);
       case FieldType.Whole _ -> out.number(number, (Long) value);
       case FieldType.Decimal _ -> out.decimal(number, (Double) value);
       case FieldType.Span _ when place.required() -> out.span(number, (Duration) value);
@@ -224,7 +227,7 @@ public final class JobSpecCodec {
               FieldType.Json _ ->
               in.text();
           case FieldType.Choice<?> choice -> choice.numbers().read(in);
-          case FieldType.Flag _ -> in.flag();
+          case FieldType.Flag _, FieldType.Bool _ -> in.flag();
           case FieldType.Whole _ -> in.number();
           case FieldType.Decimal _ -> in.decimal();
           case FieldType.Span _ -> in.span();
@@ -292,7 +295,7 @@ public final class JobSpecCodec {
       Object zero =
           switch (field.type()) {
             case FieldType.Choice<?> choice -> choice.numbers().constants().getFirst();
-            case FieldType.Flag _ -> false;
+            case FieldType.Flag _, FieldType.Bool _ -> false;
             case FieldType.Whole _ -> 0L;
             case FieldType.Decimal _ -> 0.0;
             case FieldType.Span _ -> Duration.ZERO;

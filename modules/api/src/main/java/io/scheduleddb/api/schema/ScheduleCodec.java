@@ -1,6 +1,7 @@
 package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.codec.ProtoEnums;
+import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.schedule.DstRules;
@@ -15,7 +16,8 @@ import java.time.Period;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes a schedule as exactly one of the fields 2 to 5 and 12 of `JobSpec` in `log.proto`.
+/// Encodes a schedule as exactly one of the fields 2 to 5, 12, 21 and 22 of `JobSpec` in
+/// `log.proto`.
 final class ScheduleCodec {
   /// The lowest field number of a schedule.
   static final int FIRST = 2;
@@ -23,14 +25,17 @@ final class ScheduleCodec {
   /// The field number of recurrence rules, which were added later.
   static final int LATER = 12;
 
+  static final int AFTER = 21;
+  private static final int MANUAL = 22;
+
   private ScheduleCodec() {}
 
   /// Returns whether a field of `JobSpec` holds the schedule.
   static boolean isSchedule(int field) {
-    return (field >= FIRST && field <= 5) || field == LATER;
+    return (field >= FIRST && field <= 5) || field == LATER || field == AFTER || field == MANUAL;
   }
 
-  /// Writes one of the fields 2 to 5, or nothing for a recurrence rule.
+  /// Writes one of the fields 2 to 5, or nothing for a schedule that has a higher number.
   static void write(ProtoWriter out, Schedule schedule) {
     switch (schedule) {
       case Schedule.Once once -> out.message(2, once, ScheduleCodec::writeOnce);
@@ -38,7 +43,7 @@ final class ScheduleCodec {
       case Schedule.Every every -> out.message(4, every, ScheduleCodec::writeEvery);
       case Schedule.FixedDelay fixed -> out.message(4, fixed, ScheduleCodec::writeFixedDelay);
       case Schedule.EveryPeriod every -> out.message(5, every, ScheduleCodec::writePeriod);
-      case Schedule.Recurrence _ -> {}
+      case Schedule.Recurrence _, Schedule.After _, Schedule.Manual _ -> {}
     }
   }
 
@@ -50,6 +55,15 @@ final class ScheduleCodec {
     }
   }
 
+  /// Writes field 21 or 22, if the schedule is one of those.
+  static void writeWithoutInstants(ProtoWriter out, Schedule schedule) {
+    if (schedule instanceof Schedule.After after) {
+      out.message(AFTER, after, ScheduleCodec::writeAfter);
+    } else if (schedule instanceof Schedule.Manual manual) {
+      out.message(MANUAL, manual, (_, _) -> {});
+    }
+  }
+
   /// Reads the current field as a schedule.
   static Schedule read(ProtoReader in) {
     return switch (in.field()) {
@@ -57,6 +71,12 @@ final class ScheduleCodec {
       case 3 -> in.message(ScheduleCodec::readCron);
       case 4 -> in.message(ScheduleCodec::readEvery);
       case 5 -> in.message(ScheduleCodec::readPeriod);
+      case AFTER -> in.message(ScheduleCodec::readAfter);
+      case MANUAL ->
+          in.message(message -> {
+            var _ = message.fields();
+            return new Schedule.Manual();
+          });
       default -> in.message(ScheduleCodec::readRecurrence);
     };
   }
@@ -83,6 +103,23 @@ final class ScheduleCodec {
       }
     }
     return new Schedule.Once(due, since == null ? null : new Schedule.Debounce(since, maxDelay));
+  }
+
+  private static void writeAfter(ProtoWriter out, Schedule.After after) {
+    after.predecessors().forEach(name -> out.maybeText(1, name));
+    out.number(2, ProtoEnums.AFTER_OUTCOME.number(after.outcome()));
+    out.span(3, after.delay());
+    out.flag(4, after.recurring());
+    out.flag(5, after.repeats() == null);
+  }
+
+  private static Schedule readAfter(ProtoReader message) {
+    ProtoFields in = message.fields();
+    return new Schedule.After(
+        in.all(1, ProtoReader::text),
+        in.constant(2, ProtoEnums.AFTER_OUTCOME),
+        in.span(3),
+        in.flag(5) ? null : in.flag(4));
   }
 
   private static void writeCron(ProtoWriter out, Schedule.Cron cron) {

@@ -115,6 +115,8 @@ public record Explanation(
     QUEUE,
     /// The occurrence is waiting, or waited, for other jobs with the same key.
     CONCURRENCY_KEY,
+    /// The job is waiting for its predecessors, or their outcomes made it skip the occurrence.
+    DEPENDENCY,
     /// An earlier occurrence was open.
     OVERLAP,
     /// The occurrence is a misfire.

@@ -47,6 +47,9 @@ public interface JobService {
   /// Returns the job that [#create] would store, with its first scheduled times.
   Preview preview(JobDraft draft, int count);
 
+  /// Returns the jobs that [#createAll] would store, each with its first scheduled time.
+  List<Preview> previewAll(List<JobDraft> drafts);
+
   /// Replaces the job that has the draft's ID. If there is none, creates it and sets `created` in
   /// the reply.
   Reply.Stored replace(JobDraft draft, Precondition expected);
@@ -61,12 +64,24 @@ public interface JobService {
   /// Runs a job now, in addition to its schedule.
   ///
   /// @param overlap overrides the job's overlap policy; null to use the job's
+  /// @param payload JSON text that replaces the job's payload for this execution, or null
   Reply.Placed trigger(
       JobId id,
       @Nullable Overlap overlap,
       @Nullable String reason,
+      @Nullable String payload,
       @Nullable IdempotencyKey key,
       Precondition expected);
+
+  /// Runs a job now with its own payload.
+  default Reply.Placed trigger(
+      JobId id,
+      @Nullable Overlap overlap,
+      @Nullable String reason,
+      @Nullable IdempotencyKey key,
+      Precondition expected) {
+    return trigger(id, overlap, reason, null, key, expected);
+  }
 
   Job job(JobId id, Consistency consistency);
 

@@ -172,6 +172,8 @@ public interface JobStore extends AutoCloseable {
 
     LeaseStore.Writer leases();
 
+    DependencyStore.Writer dependencies();
+
     /// Returns the recorded attempts of an occurrence, in order.
     List<Attempt> attempts(long job, Instant due);
 
@@ -290,6 +292,8 @@ public interface JobStore extends AutoCloseable {
     QueueStore.Reader queues();
 
     LeaseStore.Reader leases();
+
+    DependencyStore.Reader dependencies();
 
     /// Returns up to `limit` non-empty slots from `from` to `to` (both inclusive), in order.
     List<SlotLoad> slots(long from, long to, int limit);

@@ -31,6 +31,9 @@ public final class StoredSize {
   /// The fixed size of an attempt.
   public static final int ATTEMPT = 70;
 
+  /// The fixed size of a predecessor's result or a trigger's payload.
+  public static final int INPUT = 40;
+
   /// The fixed size of a calendar, secret, queue or API key.
   public static final int RESOURCE = 100;
 
@@ -69,6 +72,10 @@ public final class StoredSize {
 
   public static long ofCalendar(String name, Exclusions exclusions, @Nullable String description) {
     return RESOURCE + utf8(name) + utf8(exclusions.text()) + utf8(description);
+  }
+
+  public static long ofInput(String name, @Nullable String content) {
+    return INPUT + utf8(name) + utf8(content);
   }
 
   public static long ofOutcome(@Nullable String reason) {

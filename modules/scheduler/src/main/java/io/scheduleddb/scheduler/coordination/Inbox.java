@@ -113,6 +113,12 @@ public final class Inbox {
     /// The dispatcher has paused a job for `reason`.
     record PausedFor(JobId job, @Nullable String reason) implements Message {}
 
+    /// Outcomes are waiting to be passed to dependent jobs.
+    record SignalsWait() implements ForTasks {}
+
+    /// The log has applied a command of the `DependentReleaser`.
+    record SignalsPassed() implements ForTasks {}
+
     /// Notifications are waiting to be sent.
     record NoticesWait() implements ForTasks {}
 

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
@@ -49,10 +50,17 @@ public record CallStarter(
       InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
+    ExecutionInputs inputs =
+        ExecutionInputs.of(
+            context.reader(),
+            job.number(),
+            job.spec(),
+            entry.due(),
+            ExecutionInputs.mayBeTriggered(entry));
     return new Courier.Delivery(
         job.id(),
         job.spec().schedule().recurring(),
-        (Target.Http) job.spec().target(),
+        inputs.applyTo((Target.Http) job.spec().target()),
         entry.due(),
         entry.attempt(),
         WebhookIds.of(job.id(), entry.due()),
@@ -62,7 +70,8 @@ public record CallStarter(
         List.of(),
         flight.reportsSending() ? List.of() : grant.owners(),
         false,
-        job.spec().target().lease() == null ? null : callback(entry));
+        job.spec().target().lease() == null ? null : callback(entry),
+        inputs.after());
   }
 
   private Courier.Callback callback(SlotEntry entry) {

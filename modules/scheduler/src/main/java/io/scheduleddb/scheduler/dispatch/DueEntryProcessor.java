@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -214,7 +215,7 @@ public final class DueEntryProcessor implements LeaderTask {
             entry,
             job,
             HostLimiter.host(job.spec().target()),
-            DueQueue.bytes(job),
+            DueQueue.bytes(job) + ExecutionInputs.bytes(context.reader(), job, entry),
             token,
             tokens.recorded(token, grant),
             epoch,

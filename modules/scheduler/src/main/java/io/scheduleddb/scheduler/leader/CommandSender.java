@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
@@ -119,6 +120,7 @@ public final class CommandSender {
         refusedNotices.add(send);
         inbox.put(new Inbox.Message.NoticesWait());
       }
+      case DependencyCommand _ -> inbox.put(new Inbox.Message.SignalsPassed());
       case SlotCommand.ReleaseGrants _ -> inbox.put(new Inbox.Message.GrantsReleased());
       // The dispatcher learns the effects of the other commands from the state machine.
       case JobCommand _,

@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
@@ -150,12 +151,13 @@ public final class DispatchRules {
     DispatchDecision decision =
         entry.isFirst() ? first(entry, job, now) : new DispatchDecision.Deliver();
     if (uncertain
-        && entry.cause().origin() == Origin.TRIGGERED
+        && (entry.cause().origin() == Origin.TRIGGERED
+            || job.spec().schedule() instanceof Schedule.After)
         && decision instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
       // An earlier leader may already have delivered this triggered occurrence. The overlap can
       // have arisen afterward, if the job was resumed and opened an occurrence with an earlier due
-      // time. So wait instead of skipping.
+      // time. A dependent job can be released out of order, too. So wait instead of skipping.
       return oneTimeOverlaps.applyTo(job)
           ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
           : new DispatchDecision.Wait();

@@ -4,6 +4,7 @@ import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
+import io.scheduleddb.api.delivery.OccurrenceState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
@@ -72,9 +74,28 @@ public final class OverlapRules {
           ? new DispatchDecision.Wait()
           : new DispatchDecision.Deliver();
     }
+    if (job.spec().schedule() instanceof Schedule.After after) {
+      return overlapping(entry, job, overlap, lateness(entry, job, after, now), now);
+    }
     // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());
     return overlapping(entry, job, overlap, Duration.between(entry.due(), nominal), now);
+  }
+
+  /// Returns how late a dependent job is, not counting the time that its predecessors took. It is
+  /// also late if it was due before an earlier occurrence was released, because its predecessors
+  /// are then working through a backlog.
+  private Duration lateness(SlotEntry entry, Job job, Schedule.After after, Instant now) {
+    Instant planned = job.spec().startOf(entry.due()).plus(after.delay());
+    return reader.entries(entry.job()).stream()
+        .filter(open ->
+            open.due().isBefore(entry.due())
+                && open.isFirst()
+                && open.state() instanceof OccurrenceState.Timed)
+        .map(open -> Duration.between(planned, open.at()))
+        .reduce(
+            Duration.between(entry.at(), now),
+            (one, other) -> one.compareTo(other) > 0 ? one : other);
   }
 
   private DispatchDecision overlapping(

@@ -35,7 +35,7 @@ public final class UnknownZones {
   }
 
   /// Returns the result of `computation`, or null if the time zone is unknown.
-  static <T> @Nullable T known(Supplier<@Nullable T> computation) {
+  public static <T> @Nullable T known(Supplier<@Nullable T> computation) {
     try {
       return computation.get();
     } catch (ZoneRulesException e) {

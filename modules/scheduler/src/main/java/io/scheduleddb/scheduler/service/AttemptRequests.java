@@ -13,6 +13,7 @@ import io.scheduleddb.api.service.ExecutionService.AttemptRequest;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -39,9 +40,10 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
     if (used == null || !(shown(used.spec()) instanceof Target.Http target)) {
       return null;
     }
+    Instant due = snapshot.execution().due();
+    ExecutionInputs inputs = ExecutionInputs.of(reader, snapshot.job(), used.spec(), due, true);
     Courier.Delivery delivery =
-        delivery(
-            used.spec(), target, snapshot.execution().due(), attempt.number(), attempt.fence());
+        delivery(used.spec(), target, inputs, due, attempt.number(), attempt.fence());
     CallPreview call = CallPreview.of(delivery, attempt.result().startedAt());
     return new AttemptRequest(attempt.number(), true, call, used.replaced(), used.certain());
   }
@@ -53,8 +55,11 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
     }
     Instant start =
         entry.state() instanceof OccurrenceState.Timed(Instant at) ? at : clock.instant();
+    ExecutionInputs inputs =
+        ExecutionInputs.of(reader, job.number(), job.spec(), entry.due(), true);
     CallPreview call =
-        CallPreview.of(delivery(job.spec(), target, entry.due(), entry.attempt(), NO_FENCE), start);
+        CallPreview.of(
+            delivery(job.spec(), target, inputs, entry.due(), entry.attempt(), NO_FENCE), start);
     return new AttemptRequest(entry.attempt(), false, call, false, true);
   }
 
@@ -64,11 +69,16 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
   }
 
   static Courier.Delivery delivery(
-      JobSpec spec, Target.Http target, Instant due, int attempt, long fence) {
+      JobSpec spec,
+      Target.Http target,
+      ExecutionInputs inputs,
+      Instant due,
+      int attempt,
+      long fence) {
     return new Courier.Delivery(
         spec.id(),
         spec.schedule().recurring(),
-        target,
+        inputs.applyTo(target),
         due,
         attempt,
         WebhookIds.of(spec.id(), due),
@@ -78,6 +88,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
         List.of(),
         List.of(),
         false,
-        target.lease() == null ? null : new Courier.Callback(Target.Header.MASK, null));
+        target.lease() == null ? null : new Courier.Callback(Target.Header.MASK, null),
+        inputs.after());
   }
 }

@@ -48,6 +48,13 @@ public final class Explainer {
     SlotEntry entry = entry(job, at);
     Execution execution = reader.execution(job.number(), at);
     boolean known = execution != null || entry != null;
+    if (!known && job.spec().schedule() instanceof Schedule.After) {
+      List<Reason> reasons = new ArrayList<>();
+      Verdict verdict =
+          new DependencyExplainer(reader).withoutRecord(job, at, now, dueTimes, reasons);
+      return new Explanation(
+          job, at, verdict, verdict != Verdict.NOT_DUE, reasons, null, null, null);
+    }
     boolean stored =
         known ? origin(execution, entry) == Origin.SCHEDULED : at.equals(job.nextDue());
     DueStatus dueStatus = dueStatus(job.spec(), at, stored);
@@ -104,11 +111,14 @@ public final class Explainer {
   }
 
   /// @param stored whether the store has `at` as a scheduled time, which alone decides for a fixed
-  ///   delay
+  ///   delay and for a dependent job
   private DueStatus dueStatus(JobSpec spec, Instant at, boolean stored) {
     try {
       boolean due =
-          spec.schedule() instanceof Schedule.FixedDelay ? stored : dueTimes.isDue(spec, at);
+          spec.schedule() instanceof Schedule.FixedDelay
+                  || spec.schedule() instanceof Schedule.After
+              ? stored
+              : dueTimes.isDue(spec, at);
       List<Reason> reasons = new ArrayList<>(dueTimes.reasons(spec, at));
       if (due && spec.jitter() != null) {
         reasons.add(

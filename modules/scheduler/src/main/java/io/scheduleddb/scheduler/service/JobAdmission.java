@@ -92,7 +92,7 @@ public final class JobAdmission {
     all.complete(JobSchema.ID, () -> draft.namespace().qualify(ids.next().value()));
     completeBounds(draft, schedule, all);
     completeExclusions(schedule, all);
-    defaults.complete(schedule.recurring(), all);
+    defaults.complete(schedule.recurring() && !(schedule instanceof Schedule.After), all);
     JobSpec spec = all.spec(schedule);
     checkJitter(spec, now);
     checkReceiver(spec);
@@ -235,6 +235,9 @@ public final class JobAdmission {
   ///
   /// @throws ProblemException if the job is never due
   Instant firstDue(JobSpec spec, Instant now) {
+    if (!spec.schedule().hasInstants()) {
+      return now.truncatedTo(ChronoUnit.MILLIS); // The state machine ignores it.
+    }
     if (spec.schedule() instanceof Schedule.Once once) {
       Duration late = Duration.between(once.due(), now);
       if (MisfireRules.isBacklog(late) && spec.policies().misfire() == Misfire.SKIP) {
@@ -260,6 +263,8 @@ public final class JobAdmission {
             case Schedule.Cron _ -> "/cron_expression";
             case Schedule.Recurrence _ -> "/rrule";
             case Schedule.FixedDelay _ -> "/fixed_delay";
+            case Schedule.After _ -> "/after";
+            case Schedule.Manual _ -> "/manual";
             case Schedule.Once _, Schedule.Every _, Schedule.EveryPeriod _ -> "/interval";
           };
       String why = last == null ? "is never due" : "is not due before last_date " + last;

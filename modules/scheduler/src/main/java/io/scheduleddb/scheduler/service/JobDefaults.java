@@ -26,8 +26,11 @@ record JobDefaults(SchedulerOptions.Defaults options) {
           .toList();
 
   /// Fills in missing values, and rejects values that conflict.
-  void complete(boolean recurring, JobValues all) {
-    all.complete(JobSchema.MISFIRE_POLICY, () -> recurring ? Misfire.FIRE_LAST : Misfire.FIRE_ALL);
+  ///
+  /// @param dropsMisfires whether a newer occurrence makes an overdue one unnecessary
+  void complete(boolean dropsMisfires, JobValues all) {
+    all.complete(
+        JobSchema.MISFIRE_POLICY, () -> dropsMisfires ? Misfire.FIRE_LAST : Misfire.FIRE_ALL);
     all.complete(JobSchema.OVERLAP_POLICY, () -> Overlap.SKIP);
     all.complete(JobSchema.DELIVERY, () -> Guarantee.AT_LEAST_ONCE);
     completeTarget(all);

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
@@ -54,7 +55,16 @@ public final class OccurrenceExplainer {
     attempted(execution, reasons);
     Reason reason =
         Reason.of(code(outcome), ended(job, execution, outcome)).with("outcome", outcome.text());
-    reasons.add(policy(job, outcome, reason).with("recorded_at", execution.recordedAt()));
+    if (outcome == Outcome.SKIPPED
+        && job.spec().schedule() instanceof Schedule.After after
+        && new DependencyExplainer(reader).wasSkipped(job, execution.due())) {
+      reason =
+          new Reason(Code.DEPENDENCY, reason.text(), reason.parameters())
+              .with("after_outcome", after.outcome().text());
+    } else {
+      reason = policy(job, outcome, reason);
+    }
+    reasons.add(reason.with("recorded_at", execution.recordedAt()));
     return switch (outcome) {
       case COMPLETED -> Verdict.RAN;
       case FAILED, TIMEOUT -> Verdict.FAILED;

@@ -58,6 +58,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
   /// cause only one more.
   static JobCommand.@Nullable ReplaceJob debounced(JobDraft draft, JobCommand.ReplaceJob replace) {
     if (draft.get(JobSchema.DELAY) == null
+        || draft.get(JobSchema.AFTER) != null
         || draft.get(JobSchema.MAX_DELAY) != null
         || replace.job().spec().policies().overlap() != Policies.Overlap.QUEUE) {
       return null;
@@ -97,7 +98,12 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
       case Schedule.Every every -> every.anchor();
       case Schedule.EveryPeriod every -> every.anchor();
       case Schedule.Recurrence rule -> rule.anchor();
-      case Schedule.Once _, Schedule.FixedDelay _, Schedule.Cron _ -> null;
+      case Schedule.Once _,
+          Schedule.FixedDelay _,
+          Schedule.Cron _,
+          Schedule.After _,
+          Schedule.Manual _ ->
+          null;
     };
   }
 
@@ -108,7 +114,12 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
       case Schedule.EveryPeriod every ->
           new Schedule.EveryPeriod(every.interval(), every.anchor(), every.zone());
       case Schedule.Once once -> new Schedule.Once(once.due());
-      case Schedule.Every _, Schedule.FixedDelay _, Schedule.Recurrence _ -> schedule;
+      case Schedule.Every _,
+          Schedule.FixedDelay _,
+          Schedule.Recurrence _,
+          Schedule.After _,
+          Schedule.Manual _ ->
+          schedule;
     };
   }
 

@@ -1,7 +1,9 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.dependency.JobGraph;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.Explanation;
@@ -11,6 +13,8 @@ import io.scheduleddb.api.service.ZoneImpact;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Serves explanations, simulations and time zone impact reports.
 public record ReplicatedInsightService(
@@ -26,6 +30,14 @@ public record ReplicatedInsightService(
     commandClient.catchUp(consistency);
     Job job = commandClient.job(id);
     return explainer.explain(job, at, clock.instant());
+  }
+
+  @Override
+  public JobGraph graph(
+      JobId id, @Nullable Instant due, Predicate<JobSpec> visible, Consistency consistency) {
+    commandClient.catchUp(consistency);
+    return new GraphReader(commandClient.reader(), visible, clock.instant())
+        .read(commandClient.job(id), due);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
@@ -31,6 +32,7 @@ import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -161,8 +164,44 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Preview preview(JobDraft draft, int count) {
     JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
+    if (!admitted.spec().schedule().hasInstants()) {
+      return previewWithoutInstants(admitted.spec(), null);
+    }
     List<Instant> next = upcoming(admitted.spec(), admitted.firstDue(), 1, count);
     return new Preview(admitted.spec(), outlook(admitted.spec(), next));
+  }
+
+  private Preview previewWithoutInstants(JobSpec spec, @Nullable Job stored) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    JobSpec resolved = new DependencyRules(reader.dependencies()).resolve(spec, stored).spec();
+    return new Preview(resolved, outlook(resolved, List.of()));
+  }
+
+  @Override
+  public List<Preview> previewAll(List<JobDraft> drafts) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    List<Preview> previews = new ArrayList<>(drafts.size());
+    Map<Integer, JobSpec> specs = new TreeMap<>();
+    for (JobDraft draft : drafts) {
+      try {
+        JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
+        JobSpec spec = admitted.spec();
+        specs.put(previews.size(), spec);
+        previews.add(
+            new Preview(
+                spec,
+                outlook(
+                    spec,
+                    spec.schedule().hasInstants() ? List.of(admitted.firstDue()) : List.of())));
+      } catch (ProblemException refusal) {
+        throw new ProblemException(refusal.problem().of(previews.size()));
+      }
+    }
+    new DependencyRules(reader.dependencies())
+        .resolveAll(specs)
+        .forEach(
+            (index, spec) -> previews.set(index, new Preview(spec, previews.get(index).outlook())));
+    return previews;
   }
 
   @Override
@@ -179,6 +218,9 @@ public final class ReplicatedJobService implements JobService {
     }
     Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     JobCommand.CreateJob job = replaceCommands.replacement(draft, stored, from, null).job();
+    if (!job.spec().schedule().hasInstants()) {
+      return previewWithoutInstants(job.spec(), stored);
+    }
     boolean over = stored.nextDue() == null;
     List<Instant> next =
         job.spec().isDueAs(stored.spec())
@@ -271,14 +313,20 @@ public final class ReplicatedJobService implements JobService {
       JobId id,
       @Nullable Overlap overlap,
       @Nullable String reason,
+      @Nullable String payload,
       @Nullable IdempotencyKey key,
       Precondition expected) {
     Job job = job(id, Consistency.LINEARIZABLE);
+    if (payload != null
+        && job.spec().target() instanceof Target.Http http
+        && (http.method().equals("GET") || http.method().equals("HEAD"))) {
+      throw JobAdmission.bad("/payload", "a " + http.method() + " request can't have a payload");
+    }
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant at =
         Objects.requireNonNull(UnknownZones.nextOr(now, () -> firstUnscheduled(job.spec(), now)));
     ManualRunCommand.TriggerJob trigger =
-        new ManualRunCommand.TriggerJob(id, at, overlap, reason, key, List.of());
+        new ManualRunCommand.TriggerJob(id, at, overlap, reason, key, List.of(), payload);
     return commandClient.submit(id, expected.pinnedTo(job), trigger);
   }
 

@@ -21,6 +21,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.policy.LeaseRetryRules;
@@ -109,6 +110,8 @@ public final class ReplicatedLeaseService implements LeaseService {
         || !target.handler().equals(lease.holder().handler())) {
       return null;
     }
+    ExecutionInputs inputs =
+        ExecutionInputs.of(reader, job.number(), job.spec(), lease.due(), true);
     return new GrantedLease(
         tokens.of(lease.id()),
         job.id(),
@@ -116,11 +119,11 @@ public final class ReplicatedLeaseService implements LeaseService {
         lease.due(),
         lease.attempt(),
         lease.fence(),
-        target.payload(),
+        inputs.payload() != null ? inputs.payload() : target.payload(),
         lease.progress().checkpoint(),
         lease.timing().expiresAt(),
         lease.timing().terms(),
-        null,
+        inputs.after(),
         tracing.leased(job, lease));
   }
 

@@ -174,6 +174,14 @@ public record ReplicatedRedeliveryService(
   private Span span(JobId id, Backfill backfill) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Job job = commandClient.job(id);
+    if (!job.spec().schedule().hasInstants()) {
+      String instead =
+          job.spec().schedule() instanceof Schedule.Manual
+              ? "trigger it"
+              : "backfill the first job of its graph";
+      throw new ProblemException(
+          Problem.Kind.CONFLICT, "job \"" + id + "\" has no schedule of its own: " + instead);
+    }
     if (!job.spec().schedule().recurring()) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -18,7 +19,9 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,10 +47,19 @@ record ScheduleParser(JobDraft draft, Instant now) {
     if (draft.get(JobSchema.DELAY) == null) {
       rejectIfSet("/max_delay", draft.get(JobSchema.MAX_DELAY), "delay");
     }
+    if (draft.get(JobSchema.MANUAL, false)) {
+      rejectTimes("manual");
+      return new Schedule.Manual();
+    }
     Duration fixedDelay = draft.get(JobSchema.FIXED_DELAY);
     if (fixedDelay != null) {
       return fixedDelay(fixedDelay);
     }
+    List<String> after = draft.get(JobSchema.AFTER);
+    if (after != null) {
+      return after(after);
+    }
+    rejectIfSet("/after_outcome", draft.get(JobSchema.AFTER_OUTCOME), "after");
     String cron = draft.get(JobSchema.CRON_EXPRESSION);
     if (cron != null) {
       return cron(cron);
@@ -64,13 +76,14 @@ record ScheduleParser(JobDraft draft, Instant now) {
     List<String> present = new ArrayList<>(1);
     for (JobField<?> field : JobSchema.SCHEDULES) {
       boolean first = field == JobSchema.TIMESTAMP && firstRun(draft) != null;
-      if (draft.get(field) != null && !first) {
+      boolean wait = field == JobSchema.DELAY && draft.get(JobSchema.AFTER) != null;
+      if (draft.get(field) != null && !first && !wait) {
         present.add(field.name());
       }
     }
     String rule =
-        "a job needs exactly one of timestamp, delay, cron_expression, interval, fixed_delay and"
-            + " rrule";
+        "a job needs exactly one of timestamp, delay, cron_expression, interval, fixed_delay,"
+            + " rrule, after and manual";
     if (present.isEmpty()) {
       throw JobAdmission.bad("/timestamp", "is missing; " + rule);
     }
@@ -138,6 +151,43 @@ record ScheduleParser(JobDraft draft, Instant now) {
     Exclusions own = draft.get(JobSchema.EXCLUDE);
     rejectIfSet("/exclude", own == null || own.size() == 0 ? null : own, computable);
     return new Schedule.FixedDelay(delay);
+  }
+
+  private Schedule after(List<String> predecessors) {
+    if (predecessors.isEmpty()) {
+      throw JobAdmission.bad("/after", "must name at least one job");
+    }
+    Set<String> seen = new HashSet<>();
+    for (String name : predecessors) {
+      if (!seen.add(name)) {
+        throw JobAdmission.bad("/after/" + seen.size(), "\"" + name + "\" is listed twice");
+      }
+    }
+    rejectTimes("after");
+    return new Schedule.After(
+        predecessors,
+        draft.get(JobSchema.AFTER_OUTCOME, AfterOutcome.COMPLETED),
+        draft.get(JobSchema.DELAY, Duration.ZERO).truncatedTo(ChronoUnit.MILLIS),
+        draft.get(JobSchema.TYPE));
+  }
+
+  /// Rejects the fields that shape scheduled times, for a job that has none of its own.
+  private void rejectTimes(String schedule) {
+    zone(); // The zone is unused, but it must be valid.
+    for (JobField<?> field :
+        List.of(
+            JobSchema.MAX_DELAY,
+            JobSchema.ANCHOR,
+            JobSchema.START_DATE,
+            JobSchema.LAST_DATE,
+            JobSchema.MAX_OCCURRENCES,
+            JobSchema.EXCLUDE_CALENDARS,
+            JobSchema.EXCLUDE)) {
+      Object value = draft.get(field);
+      if (value != null && !value.equals(List.of())) {
+        throw JobAdmission.bad("/" + field, "can't be combined with " + schedule);
+      }
+    }
   }
 
   private Schedule cron(String expression) {

@@ -11,8 +11,10 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.TestCallLimiter;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +64,16 @@ public final class TestCallSender {
             http.body(),
             timeout,
             http.proof());
-    Courier.Delivery delivery = AttemptRequests.delivery(spec, target, now, 1, 0);
+    Courier.Delivery delivery =
+        AttemptRequests.delivery(
+            spec,
+            target,
+            spec.schedule() instanceof Schedule.After
+                ? new ExecutionInputs(null, "[]")
+                : ExecutionInputs.NONE,
+            now,
+            1,
+            0);
     Attempt.Result result = calls.call(namespace, delivery);
     return new ExecutionService.TestCall(
         delivery.webhookId(), CallPreview.of(delivery, result.startedAt()), result);

@@ -82,6 +82,7 @@ final class DeliveryCodec {
       out.text(19, callback.url());
       out.maybeText(20, callback.checkpoint());
     }
+    out.maybeText(21, delivery.after());
   }
 
   private static Delivery read(ProtoReader in) {
@@ -103,6 +104,7 @@ final class DeliveryCodec {
     @Nullable String queue = null;
     @Nullable String leaseUrl = null;
     @Nullable String checkpoint = null;
+    @Nullable String after = null;
     List<String> signing = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
@@ -129,6 +131,7 @@ final class DeliveryCodec {
         case 18 -> oauth = OAuthClient.parse(in.text());
         case 19 -> leaseUrl = in.text();
         case 20 -> checkpoint = in.text();
+        case 21 -> after = in.text();
         default -> in.skip();
       }
     }
@@ -148,7 +151,8 @@ final class DeliveryCodec {
         signing,
         List.of(),
         false,
-        leaseUrl == null ? null : new Courier.Callback(leaseUrl, checkpoint));
+        leaseUrl == null ? null : new Courier.Callback(leaseUrl, checkpoint),
+        after);
   }
 
   static Delivery required(@Nullable Delivery delivery) {

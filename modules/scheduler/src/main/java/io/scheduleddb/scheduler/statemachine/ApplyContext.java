@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
@@ -42,6 +43,10 @@ record ApplyContext(
   /// Returns whether the entry is applied with `feature`, which depends on its log format.
   boolean has(LogFeature feature) {
     return feature.isIn(entry.format());
+  }
+
+  DependencyStore.Writer dependencies() {
+    return writer.dependencies();
   }
 
   OccurrenceLifecycle occurrences() {

@@ -3,10 +3,15 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.scheduler.policy.DependencyRules;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +35,12 @@ final class BatchTransitions {
     if (rejectionReason != null) {
       return new Reply.Refused(rejectionReason);
     }
+    Map<Integer, JobSpec> linked;
+    try {
+      linked = resolve(create.jobs(), context);
+    } catch (ProblemException refusal) {
+      return new Reply.Refused(refusal.problem());
+    }
     Reply.Refused limit = limit(create.jobs(), context);
     if (limit != null) {
       return limit;
@@ -37,7 +48,37 @@ final class BatchTransitions {
     if (key != null) {
       IdempotencyTransitions.use(key, context);
     }
-    return new Reply.StoredAll(create.jobs().stream().map(each -> store(each, context)).toList());
+    List<Reply.Stored> stored = new ArrayList<>(create.jobs().size());
+    for (JobCommand.CreateJob job : create.jobs()) {
+      stored.add(store(job.with(linked.getOrDefault(stored.size(), job.spec())), context));
+    }
+    linked.forEach((index, spec) -> {
+      if (stored.get(index).created() && spec.schedule() instanceof Schedule.After) {
+        DependencyRules.Links links =
+            new DependencyRules(context.dependencies()).resolve(spec, null);
+        stored.set(
+            index,
+            new Reply.Stored(
+                GraphTransitions.link(stored.get(index).job(), null, links, context), true));
+      }
+    });
+    return new Reply.StoredAll(stored);
+  }
+
+  /// Returns the resolved specs of the new jobs by position, each after its predecessors. The
+  /// result is empty if no job has any.
+  private static Map<Integer, JobSpec> resolve(
+      List<JobCommand.CreateJob> jobs, ApplyContext context) {
+    if (jobs.stream().noneMatch(job -> job.spec().schedule() instanceof Schedule.After)) {
+      return Map.of();
+    }
+    Map<Integer, JobSpec> specs = new TreeMap<>();
+    for (int i = 0; i < jobs.size(); i++) {
+      if (JobTransitions.repeatedRequestReply(jobs.get(i), context) == null) {
+        specs.put(i, jobs.get(i).spec());
+      }
+    }
+    return new DependencyRules(context.dependencies()).resolveAll(specs);
   }
 
   private static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {

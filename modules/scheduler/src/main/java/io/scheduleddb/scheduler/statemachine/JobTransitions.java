@@ -29,28 +29,37 @@ final class JobTransitions {
     if (repeated != null) {
       return repeated;
     }
-    Reply rejectionReason =
-        NamespaceTransitions.rejectionReason(create.spec().id().namespace(), 1, context);
-    return rejectionReason != null ? rejectionReason : store(create, context);
+    return GraphTransitions.withLinks(
+        create.spec(),
+        null,
+        context,
+        (spec, _) -> {
+          Reply rejectionReason =
+              NamespaceTransitions.rejectionReason(spec.id().namespace(), 1, context);
+          return rejectionReason != null ? rejectionReason : store(create.with(spec), context);
+        });
   }
 
   /// Stores a new job.
   static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
     Instant now = context.now();
+    Instant first = create.spec().schedule().hasInstants() ? create.firstDue() : null;
     Job job =
         new Job(
             context.writer().nextNumber(create.spec().id().namespace()),
             create.spec(),
             JobStatus.PENDING,
-            create.firstDue(),
-            1,
+            first,
+            first == null ? 0 : 1,
             now,
             now,
             1,
             null,
             create.trace());
     context.writer().insert(job, create.fingerprint());
-    context.occurrences().schedule(job, create.firstDue());
+    if (first != null) {
+      context.occurrences().schedule(job, first);
+    }
     if (create.idempotencyKey() != null) {
       IdempotencyTransitions.put(
           create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
@@ -95,6 +104,7 @@ final class JobTransitions {
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
+    DependencyTransitions.cancelling(job, cancel.reason(), context);
     boolean open = dropPending(job, cancel.inFlight(), cancel.reason(), context);
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !hasNext(job, open, context)) {
       context.occurrences().pass(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
@@ -162,6 +172,7 @@ final class JobTransitions {
       context.effects().add(new Inbox.Message.Removed(entry));
       QueueTicketTransitions.leave(entry, context);
     }
+    DependencyTransitions.deleting(job, context);
     context.writer().delete(job);
     return new Reply.Deleted();
   }

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -32,7 +33,7 @@ final class OccurrenceEvents {
       boolean concluded) {}
 
   private static final List<BiConsumer<Ended, ApplyContext>> SUBSCRIBERS =
-      List.of(RedeliveryTransitions::ended, NoticeTransitions::ended);
+      List.of(RedeliveryTransitions::ended, NoticeTransitions::ended, DependencyTransitions::ended);
 
   final Deque<Ended> ended = new ArrayDeque<>();
 
@@ -47,6 +48,12 @@ final class OccurrenceEvents {
 
   private Instant earliestDeadline = Instant.MAX;
   private boolean publishing;
+
+  /// The signals that were raised for dependent jobs.
+  final Deque<OutcomeSignal> signals = new ArrayDeque<>();
+
+  /// How much more work the log entry may do for dependent jobs.
+  int steps = SignalTransitions.STEPS_PER_ENTRY;
 
   /// Notes that a lease, or the wait for one, ends at `deadline`.
   void expiresAt(Instant deadline) {
@@ -70,6 +77,7 @@ final class OccurrenceEvents {
   void finish(ApplyContext context) {
     do {
       publish(context);
+      SignalTransitions.passRaised(context);
       QueueTicketTransitions.releaseTickets(context);
     } while (!ended.isEmpty());
   }

@@ -202,7 +202,7 @@ final class OccurrenceTransitions {
   /// If that occurrence was the last one that `max_occurrences` allowed, the job may now get
   /// another one.
   static Job decrementCount(Job job, ApplyContext context) {
-    if (!job.spec().schedule().recurring()) {
+    if (!job.spec().schedule().recurring() || !job.spec().schedule().hasInstants()) {
       return job;
     }
     Job after = job.replaced(job.spec(), job.nextDue(), job.occurrences() - 1, context.now());
@@ -229,7 +229,10 @@ final class OccurrenceTransitions {
   }
 
   private static void endRecurring(Job job, ApplyContext context) {
-    if (!job.status().isFinal() && job.nextDue() == null && context.entries(job).isEmpty()) {
+    if (job.spec().schedule().hasInstants()
+        && !job.status().isFinal()
+        && job.nextDue() == null
+        && context.entries(job).isEmpty()) {
       context.writer().update(job, job.moved(JobStatus.COMPLETED, null, context.now()));
     } else {
       OverlapTransitions.startParked(job.number(), context);
@@ -241,7 +244,7 @@ final class OccurrenceTransitions {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
       return;
     }
-    boolean last = context.entries(job).isEmpty();
+    boolean last = context.entries(job).isEmpty() && !DependencyTransitions.isWaiting(job, context);
     Job after = job.moved(last ? status(job, outcome) : job.status(), null, context.now());
     context.writer().update(job, last && reason != null ? after.because(reason) : after);
   }

@@ -66,6 +66,9 @@ final class PauseTransitions {
         && !entry.cause().origin().isRepair()
         && entry.attempt() == 1
         && !inFlight.contains(next)
+        // On resume, the occurrence would count as scheduled, and lose the payload of its trigger.
+        && !(entry.cause().origin() == SlotEntry.Origin.TRIGGERED
+            && context.dependencies().payload(entry.job(), entry.due()) != null)
         && !GrantTransitions.mayHaveStarted(entry, context)) {
       context.occurrences().remove(entry);
     }
@@ -91,7 +94,8 @@ final class PauseTransitions {
     boolean missed = next != null && !open && !next.isAfter(until);
     // If the job's last occurrence was waiting when the pause began, the pause skipped that
     // occurrence, so the job is now finished.
-    boolean over = next == null && context.entries(job).isEmpty();
+    boolean over =
+        next == null && job.spec().schedule().hasInstants() && context.entries(job).isEmpty();
     Job after =
         job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())
             .because(end.reason())
@@ -143,7 +147,10 @@ final class PauseTransitions {
     }
     Instant next = next(job, resume.nextDue(), context);
     boolean over =
-        next == null && context.has(LogFeature.PAUSE_OUTCOMES) && context.entries(job).isEmpty();
+        next == null
+            && context.has(LogFeature.PAUSE_OUTCOMES)
+            && job.spec().schedule().hasInstants()
+            && context.entries(job).isEmpty();
     JobStatus status = over ? JobStatus.COMPLETED : JobStatus.PENDING;
     Job after = job.moved(status, next, context.now()).because(null).with(null);
     context.writer().update(job, after);

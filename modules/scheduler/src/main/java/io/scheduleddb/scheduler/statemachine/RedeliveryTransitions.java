@@ -67,7 +67,11 @@ public final class RedeliveryTransitions {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
-      if (job != null && same && rejectionReason(job, each.due(), context) == null) {
+      // An execution that was skipped for a predecessor follows when that one is redelivered.
+      if (job != null
+          && same
+          && rejectionReason(job, each.due(), context) == null
+          && !DependencyTransitions.wasSkipped(job, each.due(), context)) {
         int before = context.writer().redeliveries().reopen(each.job(), each.due());
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
         fill(open(job, each.due(), cause, context), context);
@@ -93,7 +97,7 @@ public final class RedeliveryTransitions {
     if (due.isAfter(context.now())) {
       return Problem.of(Problem.Kind.CONFLICT, which + " isn't due yet");
     }
-    return context.writer().redeliveries().count(job.number(), MAX_OPEN) < MAX_OPEN
+    return !isFull(job, context)
         ? null
         : Problem.of(
             Problem.Kind.UNAVAILABLE,
@@ -102,6 +106,10 @@ public final class RedeliveryTransitions {
                 + "\" already has "
                 + MAX_OPEN
                 + " open redeliveries and backfills");
+  }
+
+  static boolean isFull(Job job, ApplyContext context) {
+    return context.writer().redeliveries().count(job.number(), MAX_OPEN) >= MAX_OPEN;
   }
 
   static Reply backfill(ManualRunCommand.BackfillJob wanted, ApplyContext context) {

@@ -37,27 +37,40 @@ final class ReplacementTransitions {
 
   static Reply replace(JobCommand.ReplaceJob request, ApplyContext context) {
     Job job = context.writer().job(request.id());
+    return GraphTransitions.withLinks(
+        request.job().spec(),
+        job,
+        context,
+        (spec, relinks) -> replace(request.with(spec), job, relinks, context));
+  }
+
+  /// @param relinks whether the job gets other predecessors, even if they have the same IDs
+  private static Reply replace(
+      JobCommand.ReplaceJob request, @Nullable Job job, boolean relinks, ApplyContext context) {
     JobCommand.ReplaceJob replace =
         job == null ? request : DebounceTransitions.inRound(request, job, context);
     JobSpec spec = replace.job().spec();
-    if (job != null && spec.equals(job.spec())) {
+    if (job != null && spec.equals(job.spec()) && !relinks) {
       return new Reply.Stored(job, false);
     }
     if (job != null) {
       GrantTransitions.claimStarted(job, replace, context);
     }
-    if (job != null && spec.isDueAs(job.spec())) {
+    if (job != null && spec.isDueAs(job.spec()) && !relinks) {
       keepSpec(job, replace, context);
       return replaceKeepingSchedule(job, replace.job(), context);
     }
-    if (spec.schedule().recurring() && !replace.job().firstDue().isAfter(replace.from())) {
+    if (spec.schedule().recurring()
+        && spec.schedule().hasInstants()
+        && !replace.job().firstDue().isAfter(replace.from())) {
       // The proposer assumed an unchanged schedule, but the job has changed since.
       return new Reply.Stale();
     }
     if (job != null) {
       return reschedule(job, replace, context);
     }
-    if (EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
+    if (spec.schedule().hasInstants()
+        && EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
       return Objects.requireNonNull(EarlyPurgeTransitions.rejectionReason(spec.id(), context));
     }
     Reply rejectionReason = NamespaceTransitions.rejectionReason(spec.id().namespace(), 1, context);
@@ -90,6 +103,9 @@ final class ReplacementTransitions {
   }
 
   private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
+    if (!replace.job().spec().schedule().hasInstants()) {
+      return new Reply.Stored(switchSchedule(job, replace, null, context), false);
+    }
     Instant first = replace.job().firstDue();
     boolean over =
         context.writer().outcome(job.number(), first) != null
@@ -106,6 +122,22 @@ final class ReplacementTransitions {
               Problem.Kind.CONFLICT,
               "the execution of job \"" + job.id() + "\" at " + first + " has already finished"));
     }
+    Job after = switchSchedule(job, replace, first, context);
+    if (FixedDelayTransitions.awaitsEnd(after, context)) {
+      return new Reply.Stored(FixedDelayTransitions.withdrawNext(after, context), false);
+    }
+    if (after.status() != JobStatus.PAUSED && !open) {
+      Timed start = new Timed(startOf(after.spec().startOf(first), same, context));
+      context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
+    }
+    return new Reply.Stored(after, false);
+  }
+
+  /// Stores the new spec, and settles the occurrences of the old schedule.
+  ///
+  /// @param first the new schedule's first instant, or null if it has none
+  private static Job switchSchedule(
+      Job job, JobCommand.ReplaceJob replace, @Nullable Instant first, ApplyContext context) {
     keepSpec(job, replace, context);
     long removed =
         (context.has(LogFeature.MISSED_NOT_COUNTED) ? uncounted(job, replace, context) : 0)
@@ -115,7 +147,10 @@ final class ReplacementTransitions {
     long passed = passed(job, replace.due(), replace) + missed;
     Job after =
         job.replaced(
-            replace.job().spec(), first, job.occurrences() - removed + passed + 1, context.now());
+            replace.job().spec(),
+            first,
+            job.occurrences() - removed + passed + (first == null ? 0 : 1),
+            context.now());
     after =
         job.status() == JobStatus.PAUSED
             ? after
@@ -128,14 +163,7 @@ final class ReplacementTransitions {
     } else if (job.status() == JobStatus.PAUSED && context.has(LogFeature.PAUSE_OUTCOMES)) {
       settlePaused(job, replace, context);
     }
-    if (FixedDelayTransitions.awaitsEnd(after, context)) {
-      return new Reply.Stored(FixedDelayTransitions.withdrawNext(after, context), false);
-    }
-    if (after.status() != JobStatus.PAUSED && !open) {
-      Timed start = new Timed(startOf(after.spec().startOf(first), same, context));
-      context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
-    }
-    return new Reply.Stored(after, false);
+    return after;
   }
 
   /// Returns whether a kept entry is due at or after `first`, so that the new schedule could

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.HistoryCommand;
@@ -165,7 +166,10 @@ public final class SchedulerStateMachine implements StateMachine {
       }
       List<Reply> entryReplies = new ArrayList<>(entry.commands().size());
       for (Command command : entry.commands()) {
-        entryReplies.add(compact(apply(command, context)));
+        SignalTransitions.begin(context);
+        Reply reply = apply(command, context);
+        entryReplies.add(compact(reply));
+        DependencyTransitions.applied(reply, context);
         context.events().finish(context);
         if (JobLocks.takes(command)) {
           effects.add(new Inbox.Message.Settled(command));
@@ -247,6 +251,8 @@ public final class SchedulerStateMachine implements StateMachine {
       case LeaseCommand.ExpireLease expire -> LeaseTransitions.expire(expire, context);
       case LeaseCommand.ExtendLease extend -> LeaseTransitions.extend(extend, context);
       case LeaseCommand.ExpireWaiting _ -> WorkerTransitions.expireWaiting(context);
+      case DependencyCommand.ReleaseDependents _ -> SignalTransitions.release(context);
+      case DependencyCommand.MarkRestored mark -> GraphTransitions.markRestored(mark, context);
       case QueueCommand.PutQueue put -> QueueTransitions.put(put, context);
       case QueueCommand.DeleteQueue delete -> QueueTransitions.delete(delete, context);
       case QueueCommand.PauseQueue pause -> QueueTransitions.pause(pause, context);

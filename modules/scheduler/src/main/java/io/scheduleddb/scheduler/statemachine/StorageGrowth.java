@@ -59,6 +59,8 @@ record StorageGrowth(
       }
       case ManualRunCommand.BackfillJob backfill ->
           backfill.dues().size() * (StoredSize.ofOutcome(backfill.reason()) + StoredSize.ATTEMPT);
+      case ManualRunCommand.TriggerJob trigger ->
+          trigger.payload() == null ? 0 : StoredSize.ofInput("", trigger.payload());
       case CalendarCommand.PutCalendar put -> {
         Calendar before = calendars.apply(put.name());
         yield StoredSize.ofCalendar(put.name(), put.exclusions(), put.description())

@@ -50,6 +50,8 @@ final class StorageQuotas {
           limited ? growth(replace.id().namespace(), command, context) : null;
       case ManualRunCommand.BackfillJob backfill ->
           limited ? growth(backfill.id().namespace(), command, context) : null;
+      case ManualRunCommand.TriggerJob trigger ->
+          trigger.payload() == null ? null : growth(trigger.id().namespace(), command, context);
       case CalendarCommand.PutCalendar put ->
           item(
               NamespaceName.of(put.name()),

@@ -50,6 +50,13 @@ final class TriggerTransitions {
     SlotEntry pending = pending(job, context);
     if (pending != null && isMovable(pending, trigger, context)) {
       if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
+        if (trigger.payload() != null) {
+          return JobTransitions.refused(
+              Problem.Kind.CONFLICT,
+              "job \""
+                  + job.id()
+                  + "\" is already due, and its execution can't get another payload");
+        }
         // The pending occurrence is already due and will start as soon as it can, so leave it as it
         // is.
         IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
@@ -60,7 +67,12 @@ final class TriggerTransitions {
       }
       context.occurrences().remove(pending);
     }
-    Instant due = free(job, afterStarted(job, trigger.at(), context), context);
+    Instant due =
+        DependencyTransitions.reserve(job, afterStarted(job, trigger.at(), context), context);
+    DependencyTransitions.triggered(job, context);
+    if (trigger.payload() != null) {
+      context.dependencies().putPayload(job.number(), due, trigger.payload());
+    }
     Job after = job;
     if (!job.spec().schedule().recurring() && job.status() != JobStatus.PAUSED) {
       after = job.moved(JobStatus.PENDING, due, context.now()).because(null);

@@ -39,6 +39,7 @@ class CallPoolTest {
           List.of(),
           List.of("n1", "n2"),
           false,
+          null,
           null);
 
   private final List<String> recorded = new ArrayList<>();

@@ -42,7 +42,8 @@ class DeliveryCodecTest {
             List.of(),
             List.of(),
             false,
-            new Courier.Callback("https://jobs.test/leases/sdbl_1", "{\"page\":2}"));
+            new Courier.Callback("https://jobs.test/leases/sdbl_1", "{\"page\":2}"),
+            null);
     ProtoWriter out = new ProtoWriter();
     DeliveryCodec.write(out, sent, SecretCipher.NONE);
     ProtoReader in = new ProtoReader(out.toBytes());

@@ -45,6 +45,24 @@ public final class CheckedTables {
 
   public static final CheckedTable LEASE_RATE =
       CheckedTable.of("lease_rate", "namespace", "namespace, next_start");
+  public static final CheckedTable DEPENDENCY =
+      CheckedTable.of("dependency", "job, name", "job, name, predecessor, closed");
+  public static final CheckedTable GRAPH_NODE =
+      CheckedTable.of("graph_node", "job", "job, root, depth, version");
+  public static final CheckedTable GRAPH_MARK =
+      CheckedTable.of("graph_mark", "job, kind", "job, kind, at");
+  public static final CheckedTable DEPENDENT_RUN =
+      CheckedTable.of(
+          "dependent_run",
+          "job, due",
+          "job, due, state, graph, depth, version, skipped_at, ended, completed, failed");
+  public static final CheckedTable OUTCOME_SIGNAL =
+      CheckedTable.of(
+          "outcome_signal",
+          "graph, due, job",
+          "graph, due, job, idx, reached, outcome, result, origin, abandoned");
+  public static final CheckedTable EXECUTION_INPUT =
+      CheckedTable.of("execution_input", "job, due, name", "job, due, name, outcome, content");
   public static final CheckedTable QUEUE =
       CheckedTable.of(
           "queue",
@@ -117,6 +135,12 @@ public final class CheckedTables {
           LEASE,
           LEASE_KEY,
           LEASE_RATE,
+          DEPENDENCY,
+          GRAPH_NODE,
+          GRAPH_MARK,
+          DEPENDENT_RUN,
+          OUTCOME_SIGNAL,
+          EXECUTION_INPUT,
           QUEUE,
           QUEUE_HOLD,
           CALENDAR,

@@ -5,6 +5,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.DependencyStore;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -106,6 +108,25 @@ final class EnumCodes<E extends Enum<E>> {
                 case UNKNOWN -> 7;
                 case LEASE_EXPIRED -> 8;
                 case WORK_FAILED -> 9;
+              });
+
+  static final EnumCodes<DependentRun.State> RUN_STATE =
+      new EnumCodes<>(
+          DependentRun.State.class,
+          state ->
+              switch (state) {
+                case WAITING -> 0;
+                case RELEASED -> 1;
+                case SKIPPED -> 2;
+              });
+
+  static final EnumCodes<DependencyStore.Mark> MARK =
+      new EnumCodes<>(
+          DependencyStore.Mark.class,
+          mark ->
+              switch (mark) {
+                case LAST_TRIGGER -> 0;
+                case RESTORED -> 1;
               });
 
   static final EnumCodes<QueueTicket.Stage> STAGE =

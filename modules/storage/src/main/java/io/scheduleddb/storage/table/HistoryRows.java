@@ -48,21 +48,27 @@ public final class HistoryRows {
   private final Session session;
   private final UsageTable usage;
   private final PastSpecTable pastSpecs;
+  private final ExecutionInputTable inputs;
 
-  public HistoryRows(Session session, UsageTable usage, PastSpecTable pastSpecs) {
+  public HistoryRows(
+      Session session, UsageTable usage, PastSpecTable pastSpecs, ExecutionInputTable inputs) {
     this.session = session;
     this.usage = usage;
     this.pastSpecs = pastSpecs;
+    this.inputs = inputs;
   }
 
-  /// Deletes the oldest attempts of a job.
+  /// Deletes the inputs and the oldest attempts of a job.
   public int attempts(long job, int limit) {
-    return delete(job, session.sql(JOB_ATTEMPTS).number(job).number(limit));
+    int deleted = inputs.purge(job, Long.MIN_VALUE, Long.MAX_VALUE, limit);
+    return deleted + delete(job, session.sql(JOB_ATTEMPTS).number(job).number(limit - deleted));
   }
 
-  /// Deletes the first attempts of one execution, and the past specs that are no longer needed.
+  /// Deletes the inputs and the first attempts of one execution, and the past specs that are no
+  /// longer needed.
   public int attempts(long job, Instant due, int limit) {
-    int deleted = delete(job, session.sql(ATTEMPTS).number(job).instant(due).number(limit));
+    int deleted = inputs.purge(job, due.toEpochMilli(), due.toEpochMilli(), limit);
+    deleted += delete(job, session.sql(ATTEMPTS).number(job).instant(due).number(limit - deleted));
     pastSpecs.removeUnused(job);
     return deleted;
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.storage.sqlite.Row;
@@ -61,6 +62,13 @@ public final class JobSearch {
           """
           SELECT number FROM spec INDEXED BY spec_by_queue
           WHERE queue = ? AND number >= ? ORDER BY number LIMIT 1\
+          """);
+
+  private static final Query BY_PREDECESSOR =
+      Query.of(
+          """
+          SELECT job FROM dependency INDEXED BY dependency_by_predecessor
+          WHERE predecessor = (SELECT number FROM job WHERE id = ?) AND job >= ? ORDER BY job LIMIT 1\
           """);
 
   private static final Query RETRYING =
@@ -249,6 +257,10 @@ public final class JobSearch {
     if (filter.retrying() != null) {
       Query query = filter.retrying() ? RETRYING : NOT_RETRYING;
       conditions.add(from -> first(query, from, UnaryOperator.identity()));
+    }
+    JobId after = filter.after();
+    if (after != null) {
+      conditions.add(from -> first(BY_PREDECESSOR, from, query -> query.text(after.value())));
     }
     String text = filter.text();
     if (text != null) {

@@ -52,6 +52,11 @@ public final class LedgerTable {
       FROM attempt WHERE job = ? AND due BETWEEN ? AND ? ORDER BY due DESC, number DESC\
       """;
 
+  private static final String LAST_ENDED =
+      "SELECT due FROM ledger WHERE job = ? ORDER BY +recorded_at DESC, due DESC LIMIT 1";
+  private static final String LAST_RESPONSE =
+      "SELECT excerpt FROM attempt WHERE job = ? AND due = ? ORDER BY number DESC LIMIT 1";
+
   private final Session session;
 
   public LedgerTable(Session session) {
@@ -130,6 +135,14 @@ public final class LedgerTable {
       }
     }
     return new PartialPage<>(whole, found.stream().skip(whole.size()).map(Execution::due).toList());
+  }
+
+  public @Nullable Instant lastEnded(long job) {
+    return session.sql(LAST_ENDED).number(job).first(Row::instant);
+  }
+
+  public @Nullable String lastResponse(long job, Instant due) {
+    return session.sql(LAST_RESPONSE).number(job).instant(due).first(Row::textOrNull);
   }
 
   /// Returns the attempts of one occurrence.

@@ -43,6 +43,7 @@ public final class UsageMigration {
     byNumber(Usage.Kind.HISTORY, "attempt", "job", HistoryRows.ATTEMPT_BYTES);
     if (Schema.version(session) == Schema.CURRENT) {
       byNumber(Usage.Kind.HISTORY, "past_spec", "job", PastSpecTable.BYTES);
+      byNumber(Usage.Kind.HISTORY, "execution_input", "job", ExecutionInputTable.BYTES);
     }
     byName(Usage.Kind.CALENDARS, "calendar", CalendarTable.BYTES);
     byName(Usage.Kind.SECRETS, "secret", SecretTable.BYTES);

@@ -36,7 +36,7 @@ public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
     Instant from = horizon.minus(SPAN);
     return switch (schedule) {
       case Schedule.Once once -> new TreeSet<>(List.of(once.due()));
-      case Schedule.FixedDelay _ -> new TreeSet<>();
+      case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> new TreeSet<>();
       case Schedule.Every every -> every(every, from, horizon);
       case Schedule.EveryPeriod every -> NaivePeriod.between(every, from, horizon);
       case Schedule.Recurrence rule -> every(exactly(rule), from, horizon);

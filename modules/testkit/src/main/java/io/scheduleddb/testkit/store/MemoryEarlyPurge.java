@@ -103,6 +103,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
 
   @Override
   public void removeExecution(long job, Instant due) {
+    var _ = writer.dependencies().purge(job, due, due, Integer.MAX_VALUE);
     List.copyOf(tables.attempts(job, due, due).keySet())
         .forEach(attempt -> writer.set(tables.attempts, attempt, null));
     writer.pastSpecs().removeUnused(job);
@@ -115,6 +116,8 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
         Tables.of(job.number(), tables.ledger).isEmpty()
             && tables.attempts(job.number(), Instant.MIN, Instant.MAX).isEmpty();
     if (empty) {
+      var _ =
+          writer.dependencies().purge(job.number(), Instant.MIN, Instant.MAX, Integer.MAX_VALUE);
       writer.forget(job);
     }
   }

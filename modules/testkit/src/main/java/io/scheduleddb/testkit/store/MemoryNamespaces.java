@@ -149,6 +149,11 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
 
   @Override
   public int purgeExecution(long job, Instant due, int limit) {
+    int inputs = writer.dependencies().purge(job, due, due, limit);
+    return inputs + purgeHistory(job, due, limit - inputs);
+  }
+
+  private int purgeHistory(long job, Instant due, int limit) {
     List<Tables.Try> attempts =
         tables.attempts(job, due, due).keySet().stream().limit(limit).toList();
     attempts.forEach(attempt -> writer.set(tables.attempts, attempt, null));

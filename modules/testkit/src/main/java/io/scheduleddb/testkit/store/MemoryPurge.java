@@ -74,6 +74,7 @@ final class MemoryPurge {
   }
 
   private void history(long job) {
+    rows += writer.dependencies().purge(job, Instant.MIN, Instant.MAX, limit - rows);
     take(tables.attempts, tables.attempts(job, Instant.MIN, Instant.MAX).keySet());
     take(tables.ledger, Tables.of(job, tables.ledger).keySet());
   }
@@ -82,6 +83,7 @@ final class MemoryPurge {
     if (rows == limit) {
       return;
     }
+    rows += writer.dependencies().purge(it.job(), it.due(), it.due(), limit - rows);
     take(tables.attempts, tables.attempts(it.job(), it.due(), it.due()).keySet());
     writer.pastSpecs().removeUnused(it.job());
     take(tables.ledger, List.of(it));

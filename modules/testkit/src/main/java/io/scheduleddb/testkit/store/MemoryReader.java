@@ -19,6 +19,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
@@ -318,6 +319,11 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public LeaseStore.Reader leases() {
     return new MemoryLeaseReader(store);
+  }
+
+  @Override
+  public DependencyStore.Reader dependencies() {
+    return new MemoryDependencyReader(store);
   }
 
   @Override

@@ -56,6 +56,7 @@ record MemoryUsage(Tables tables) {
       case HISTORY ->
           Stream.of(
                   pastSpecSizes(owned),
+                  inputSizes(owned),
                   sizes(
                       tables.ledger,
                       it -> owned.test(it.job()),
@@ -70,6 +71,12 @@ record MemoryUsage(Tables tables) {
               .filter(key -> key.binding().owner().equals(name))
               .map(key -> () -> StoredSize.of(key));
     };
+  }
+
+  private Stream<LongSupplier> inputSizes(Predicate<Long> owned) {
+    return tables.dependencies.inputs.entrySet().stream()
+        .filter(each -> owned.test(each.getKey().execution().job()))
+        .map(each -> () -> StoredSize.ofInput(each.getKey().name(), each.getValue().text()));
   }
 
   private Stream<LongSupplier> pastSpecSizes(Predicate<Long> owned) {

@@ -200,6 +200,7 @@ final class MemoryWriter implements JobStore.Writer {
         .forEach(occurrence -> set(tables.turns, occurrence, null));
     List.copyOf(Tables.of(job.number(), tables.leases).keySet())
         .forEach(occurrence -> set(tables.leases, occurrence, null));
+    dependencies().removeAll(job.number());
     set(tables.jobs, job.number(), null);
     set(tables.ids, job.id().value(), null);
     set(tables.prints, job.number(), null);
@@ -332,6 +333,11 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public void putIdempotencyKey(String key, JobStore.KeyUse use, Instant usedAt) {
     set(tables().keys, key, new Tables.Key(use, usedAt));
+  }
+
+  @Override
+  public MemoryDependencies dependencies() {
+    return new MemoryDependencies(tables(), this);
   }
 
   @Override

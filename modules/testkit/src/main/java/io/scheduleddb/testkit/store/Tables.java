@@ -79,6 +79,8 @@ final class Tables {
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
   final NavigableMap<Long, String> jobZoneData = new TreeMap<>();
 
+  final DependencyTables dependencies = new DependencyTables(jobs, ids);
+
   /// Caches the size of each spec, because computing a size encodes the spec. The cache is not part
   /// of the store's content.
   private final IdentityHashMap<JobSpec, Long> sizes = new IdentityHashMap<>();
@@ -152,6 +154,12 @@ final class Tables {
         starts,
         holds,
         turns,
+        dependencies.edges,
+        dependencies.positions,
+        dependencies.marks,
+        dependencies.runs,
+        dependencies.signals,
+        dependencies.inputs,
         leases,
         leaseKey,
         leaseStarts,
@@ -184,7 +192,11 @@ final class Tables {
 
   /// Returns whether a job meets every condition of a filter.
   boolean matches(JobFilter filter, Job job) {
-    return filter.shows(job, () -> nextRetry(job.number()) != null);
+    Job after = filter.after() == null ? null : job(filter.after());
+    return filter.shows(job, () -> nextRetry(job.number()) != null)
+        && (filter.after() == null
+            || dependencies.predecessors(job.number()).stream()
+                .anyMatch(edge -> after != null && edge.predecessor() == after.number()));
   }
 
   @Nullable Job job(JobId id) {

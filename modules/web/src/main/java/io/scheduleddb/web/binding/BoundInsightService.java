@@ -1,6 +1,8 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.dependency.JobGraph;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.Explanation;
@@ -8,6 +10,8 @@ import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.ZoneImpact;
 import java.time.Instant;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// An [InsightService] for a key that is restricted to some jobs or must not see credentials.
 record BoundInsightService(BoundJobs jobs, InsightService all) implements InsightService {
@@ -24,6 +28,13 @@ record BoundInsightService(BoundJobs jobs, InsightService all) implements Insigh
         full.execution() == null ? null : jobs.shown(id, full.execution()),
         full.before(),
         full.after());
+  }
+
+  @Override
+  public JobGraph graph(
+      JobId id, @Nullable Instant due, Predicate<JobSpec> visible, Consistency consistency) {
+    var _ = jobs.job(id, consistency);
+    return all.graph(id, due, visible.and(jobs.binding()::covers), consistency);
   }
 
   /// A simulation stores nothing, so the key doesn't have to cover the job.

@@ -39,7 +39,7 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
-    drafts.forEach(jobs::require);
+    jobs.requireEach(drafts);
     return jobs.all().createAll(drafts, key);
   }
 
@@ -52,6 +52,12 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   public Preview preview(JobDraft draft, int count) {
     jobs.require(draft);
     return jobs.all().preview(draft, count);
+  }
+
+  @Override
+  public List<Preview> previewAll(List<JobDraft> drafts) {
+    jobs.requireEach(drafts);
+    return jobs.all().previewAll(drafts);
   }
 
   @Override
@@ -79,9 +85,10 @@ record BoundJobService(BoundJobs jobs) implements JobService {
       JobId id,
       @Nullable Overlap overlap,
       @Nullable String reason,
+      @Nullable String payload,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    return jobs.all().trigger(id, overlap, reason, key, jobs.require(id, expected));
+    return jobs.all().trigger(id, overlap, reason, payload, key, jobs.require(id, expected));
   }
 
   @Override

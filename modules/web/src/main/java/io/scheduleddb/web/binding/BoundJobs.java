@@ -14,15 +14,19 @@ import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Restricts access to the jobs that a key covers. Other jobs appear not to exist.
@@ -92,6 +96,49 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
 
   /// Throws unless the key may create the job.
   void require(JobDraft draft) {
+    requireOwnFields(draft);
+    requirePredecessors(draft, Set.of(), Set.of());
+  }
+
+  /// Throws unless the key may create all jobs of an atomic batch.
+  void requireEach(List<JobDraft> drafts) {
+    drafts.forEach(this::requireOwnFields);
+    Set<String> inBatch =
+        drafts.stream()
+            .map(JobDraft::id)
+            .filter(Objects::nonNull)
+            .map(JobId::name)
+            .collect(Collectors.toSet());
+    for (int i = 0; i < drafts.size(); i++) {
+      try {
+        requirePredecessors(drafts.get(i), inBatch, Set.of());
+      } catch (ProblemException refusal) {
+        throw new ProblemException(refusal.problem().of(i));
+      }
+    }
+  }
+
+  /// Throws unless the key covers the predecessors, whose results the job receives.
+  ///
+  /// @param covered the names that need no check
+  /// @param optional the names of predecessors that may have been deleted
+  private void requirePredecessors(JobDraft draft, Set<String> covered, Set<String> optional) {
+    List<String> names = binding.isBound() ? draft.get(JobSchema.AFTER, List.of()) : List.of();
+    Consistency consistency = Consistency.LEADER;
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      if (covered.contains(name)) {
+        continue;
+      }
+      Job job = found(new JobId(draft.namespace().qualify(name)), consistency);
+      consistency = Consistency.LOCAL;
+      if (job == null ? !optional.contains(name) : !binding.covers(job.spec())) {
+        throw new ProblemException(Schedule.After.unknown(i, name));
+      }
+    }
+  }
+
+  private void requireOwnFields(JobDraft draft) {
     if (!binding.covers(draft.get(JobSchema.QUEUE), draft.get(JobSchema.LABELS, Map.of()))) {
       throw forbidden("a job must have " + binding);
     }
@@ -121,21 +168,25 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     if (!binding.isBound()) {
       return expected;
     }
-    require(draft);
+    requireOwnFields(draft);
     JobId id = draft.id();
-    Job before = id == null ? null : found(id);
+    Job before = id == null ? null : found(id, Consistency.LEADER);
     if (before != null && !binding.covers(before.spec())) {
       throw forbidden("it doesn't cover job \"" + id + "\"");
     }
+    requirePredecessors(
+        draft,
+        Set.of(),
+        before == null ? Set.of() : Set.copyOf(before.spec().schedule().predecessors()));
     if (before != null) {
       return expected.pinnedTo(before);
     }
     return expected instanceof Precondition.None ? new Precondition.Absent() : expected;
   }
 
-  private @Nullable Job found(JobId id) {
+  private @Nullable Job found(JobId id, Consistency consistency) {
     try {
-      return all.job(id, Consistency.LEADER);
+      return all.job(id, consistency);
     } catch (ProblemException e) {
       if (e.problem().kind() == Problem.Kind.NOT_FOUND) {
         return null;

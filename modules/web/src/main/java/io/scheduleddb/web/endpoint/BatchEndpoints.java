@@ -4,10 +4,12 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.body.BatchBody;
 import io.scheduleddb.web.http.ApiRequest;
@@ -18,9 +20,12 @@ import io.scheduleddb.web.job.JobForm;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// `POST /jobs/batch`.
@@ -44,6 +49,9 @@ public final class BatchEndpoints {
   private final BatchResponse response = new BatchResponse();
   private final Deque<Proposed> window = new ArrayDeque<>();
   private int windowBytes;
+
+  /// The IDs that were proposed since the window was last emptied.
+  private final Set<String> unsettled = new HashSet<>();
 
   private record Proposed(int index, CompletableFuture<Reply.Stored> stored) {}
 
@@ -85,6 +93,9 @@ public final class BatchEndpoints {
   }
 
   private ApiResponse preview(boolean atomic) {
+    if (atomic && hasDependents()) {
+      return previewGraph();
+    }
     for (int i = 0; i < body.count(); i++) {
       try {
         JobDraft draft = draft(i);
@@ -99,7 +110,23 @@ public final class BatchEndpoints {
     return response.respond(Status.OK_200);
   }
 
-  private ApiResponse storeAll() {
+  private boolean hasDependents() {
+    return IntStream.range(0, body.count())
+        .anyMatch(index -> body.text(index).contains("\"after\""));
+  }
+
+  /// Previews jobs that may depend on each other.
+  private ApiResponse previewGraph() {
+    List<JobDraft> drafts = drafts();
+    List<JobService.Preview> previews = scheduling.previewAll(drafts);
+    for (int i = 0; i < previews.size(); i++) {
+      response.previewed(i, drafts.get(i).id(), previews.get(i));
+    }
+    return response.respond(Status.OK_200);
+  }
+
+  /// Parses all jobs of an atomic batch.
+  private List<JobDraft> drafts() {
     List<JobDraft> drafts = new ArrayList<>(body.count());
     long bytes = 0;
     for (int i = 0; i < body.count(); i++) {
@@ -117,7 +144,11 @@ public final class BatchEndpoints {
                 + " bytes once encoded; split it, or omit atomic");
       }
     }
-    List<Reply.Stored> stored = scheduling.createAll(drafts, key);
+    return drafts;
+  }
+
+  private ApiResponse storeAll() {
+    List<Reply.Stored> stored = scheduling.createAll(drafts(), key);
     for (int i = 0; i < stored.size(); i++) {
       response.stored(i, stored.get(i));
     }
@@ -149,9 +180,26 @@ public final class BatchEndpoints {
 
   private CompletableFuture<Reply.Stored> propose(int index) {
     try {
-      return scheduling.propose(draft(index));
+      JobDraft draft = draft(index);
+      awaitPredecessors(draft);
+      CompletableFuture<Reply.Stored> stored = scheduling.propose(draft);
+      JobId id = draft.id();
+      if (id != null) {
+        unsettled.add(id.name());
+      }
+      return stored;
     } catch (ProblemException refusal) {
       return CompletableFuture.failedFuture(refusal);
+    }
+  }
+
+  /// Waits for the earlier jobs of the batch if `draft` depends on one of them.
+  private void awaitPredecessors(JobDraft draft) {
+    if (draft.get(JobSchema.AFTER, List.of()).stream().anyMatch(unsettled::contains)) {
+      while (!window.isEmpty()) {
+        settleFirst();
+      }
+      unsettled.clear();
     }
   }
 

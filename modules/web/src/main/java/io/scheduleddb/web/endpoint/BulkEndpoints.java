@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// `POST /jobs/bulk`: applies one action to the jobs that match a filter, or to a list of jobs.
 public final class BulkEndpoints {
   private static final List<String> FILTER =
-      List.of("status", "type", "label", "queue", "q", "last_outcome", "retrying");
+      List.of("status", "type", "label", "queue", "q", "last_outcome", "retrying", "after");
 
   public static final Set<String> QUERY =
       Stream.concat(FILTER.stream(), Stream.of("cursor", "limit", "dry_run"))

@@ -5,9 +5,12 @@ import static java.time.temporal.ChronoUnit.MILLIS;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -20,11 +23,22 @@ public final class JobControlEndpoints {
 
   public static ApiResponse trigger(ApiRequest exchange) {
     String body = exchange.content().text();
-    ControlForm form = ControlForm.read(body, "overlap_policy", "reason");
+    ControlForm form = ControlForm.read(body, "overlap_policy", "payload", "reason");
     JobService scheduling = exchange.parts().scheduling();
+    if (form.payload != null
+        && !(scheduling.job(exchange.id(), Consistency.LEADER).spec().schedule()
+            instanceof Schedule.Manual)) {
+      // Only the receiver of a manual job expects its payload to come from whoever may trigger it.
+      exchange.rights().require(Permission.WRITE);
+    }
     Reply.Placed placed =
         scheduling.trigger(
-            exchange.id(), form.overlap, form.reason, exchange.key(body), exchange.ifMatch());
+            exchange.id(),
+            form.overlap,
+            form.reason,
+            form.payload,
+            exchange.key(body),
+            exchange.ifMatch());
     Job job = placed.job();
     boolean retryPending =
         !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;

@@ -1,9 +1,12 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -23,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// `GET /jobs`.
 public final class JobListEndpoints {
@@ -35,6 +39,7 @@ public final class JobListEndpoints {
           "q",
           "last_outcome",
           "retrying",
+          "after",
           "sort",
           "due_from",
           "due_to",
@@ -80,6 +85,7 @@ public final class JobListEndpoints {
             && filter.queues().isEmpty()
             && filter.lastOutcomes().isEmpty()
             && filter.retrying() == null
+            && filter.after() == null
             && !exchange.rights().binding().isBound();
     NamespaceService namespaces = exchange.parts().services().namespaces();
     return new ListResponse<Job, Long>(
@@ -157,7 +163,23 @@ public final class JobListEndpoints {
         query.some("last_outcome", Outcome.class, Outcome::text),
         NEWEST_FIRST.equals(sort),
         exchange.in(),
-        query.one("retrying") == null ? null : query.bool("retrying"));
+        query.one("retrying") == null ? null : query.bool("retrying"),
+        predecessor(exchange));
+  }
+
+  private static @Nullable JobId predecessor(ApiRequest exchange) {
+    String name = exchange.query().one("after");
+    if (name == null) {
+      return null;
+    }
+    NamespaceName namespace = exchange.in();
+    if (namespace == null) {
+      throw QueryParameters.bad("after", "requires a single namespace");
+    }
+    if (!ResourceName.isValid(name)) {
+      throw QueryParameters.bad("after", "must be a job ID, which matches " + ResourceName.PATTERN);
+    }
+    return new JobId(namespace.qualify(name));
   }
 
   static Map<String, String> labels(QueryParameters query) {

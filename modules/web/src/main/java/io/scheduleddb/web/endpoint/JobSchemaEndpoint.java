@@ -48,6 +48,7 @@ public final class JobSchemaEndpoint {
       case FieldType.Choice<?> choice ->
           writeChoices(choice.words().stream().map(Scalars::word).toList(), out);
       case FieldType.Flag flag -> writeChoices(List.of(flag.no(), flag.yes()), out);
+      case FieldType.Bool _ -> out.text("boolean");
       case FieldType.Whole whole ->
           out.text("integer")
               .name("minimum")

@@ -44,11 +44,16 @@ public final class ControlForm {
           field(
               in -> JobValueReader.read(JobSchema.MISFIRE_POLICY.type(), in),
               (form, v) -> form.misfire = v),
+          "payload",
+          field(
+              in -> JobValueReader.read(JobSchema.PAYLOAD.type(), in),
+              (form, v) -> form.payload = v),
           "include_completed",
           field(Scalars::bool, (form, v) -> form.completed = v));
 
   public @Nullable String reason;
   public @Nullable Overlap overlap;
+  public @Nullable String payload;
   public @Nullable Instant from;
   public @Nullable Instant to;
   public boolean completed;

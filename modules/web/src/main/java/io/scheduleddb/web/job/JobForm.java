@@ -55,6 +55,9 @@ public final class JobForm {
       return;
     }
     values.set(field, JobValueReader.read(field.type(), in));
+    if (field == JobSchema.MANUAL && !values.get(JobSchema.MANUAL, true)) {
+      values.set(JobSchema.MANUAL, null);
+    }
     if (field == JobSchema.INTERVAL) {
       interval = in.text();
     }
@@ -129,6 +132,9 @@ public final class JobForm {
   }
 
   private void checkType(FieldErrors errors) {
+    if (isSet(JobSchema.AFTER) || isSet(JobSchema.MANUAL)) {
+      return; // The scheduler checks the type of these jobs.
+    }
     Boolean recurring = values.get(JobSchema.TYPE);
     // With `type: recurring` and a cron expression, `timestamp` is the first scheduled time.
     boolean first = Boolean.TRUE.equals(recurring) && isSet(JobSchema.CRON_EXPRESSION);

@@ -33,6 +33,7 @@ final class JobValueReader {
       case FieldType.Names(int max) -> Scalars.list(in, max, Scalars::name);
       case FieldType.Choice<?> choice -> Scalars.choice(in, words(choice.words()));
       case FieldType.Flag flag -> flag(flag, in);
+      case FieldType.Bool _ -> Scalars.bool(in);
       case FieldType.Whole(long min, long max) -> Scalars.integer(in, min, max);
       case FieldType.Decimal(int min, int max) -> Scalars.decimal(in, min, max);
       case FieldType.Span(var min, var max) -> Scalars.duration(in, min, max);

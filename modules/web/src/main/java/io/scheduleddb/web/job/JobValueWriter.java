@@ -24,6 +24,7 @@ final class JobValueWriter {
     switch (type) {
       case FieldType.Choice<?> _ -> out.name(name).text(Scalars.word((Enum<?>) value));
       case FieldType.Flag flag -> out.name(name).text((Boolean) value ? flag.yes() : flag.no());
+      case FieldType.Bool _ -> out.name(name).bool((Boolean) value);
       case FieldType.Whole _ -> out.name(name).number((Long) value);
       case FieldType.Decimal _ -> out.name(name).number((Double) value);
       case FieldType.Moment _ -> out.name(name).instant((Instant) value);

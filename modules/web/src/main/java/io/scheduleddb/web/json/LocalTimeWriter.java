@@ -23,7 +23,8 @@ public record LocalTimeWriter(ZoneId zone) {
           case Schedule.EveryPeriod every -> every.zone();
           case Schedule.Recurrence recurrence -> recurrence.zone();
           case Schedule.Once once -> "UTC";
-          case Schedule.Every _, Schedule.FixedDelay _ -> "UTC";
+          case Schedule.Every _, Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ ->
+              "UTC";
         };
     try {
       return new LocalTimeWriter(ZoneId.of(name));

@@ -79,6 +79,7 @@ class JobSchemaTest {
       case FieldType.Choice<?> choice ->
           "`" + OpenApiFields.words(choice).replace(", ", "`, `") + "`";
       case FieldType.Flag(String yes, String no) -> "`" + yes + "`, `" + no + "`";
+      case FieldType.Bool _ -> "boolean";
       case FieldType.Whole(long min, long max) -> "integer, " + min + " to " + max;
       case FieldType.Decimal(int min, int max) -> "number, " + min + " to " + max;
       case FieldType.Span(Duration min, Duration max) ->

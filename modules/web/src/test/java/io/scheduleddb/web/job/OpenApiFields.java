@@ -65,6 +65,7 @@ final class OpenApiFields {
       case FieldType.Names(int max) ->
           type("array", "maxItems", max + "", "items", "{type: string}");
       case FieldType.Choice<?> choice -> choice(words(choice));
+      case FieldType.Bool _ -> type("boolean");
       case FieldType.Flag(String yes, String no) -> {
         Map<String, String> members = choice(yes + ", " + no);
         members.put(ALSO, "{type: boolean}");
@@ -131,8 +132,7 @@ final class OpenApiFields {
       if (field == JobSchema.MAX_ATTEMPTS && group.isEmpty()) {
         append("retry", reference("RetryPolicy"), lines);
       }
-      // Responses show a job's delay as its timestamp.
-      if (field.group().equals(group) && field != JobSchema.DELAY) {
+      if (field.group().equals(group)) {
         Map<String, String> members = reply(field);
         if (!field.reply().isEmpty()) {
           members.put("description", described(field.reply()));
@@ -153,6 +153,7 @@ final class OpenApiFields {
 
   private static Map<String, String> reply(JobField<?> field) {
     return switch (field.type()) {
+      case FieldType.Bool _ -> type("boolean");
       case FieldType.Whole(_, long max) -> type("integer", "format", format(max));
       case FieldType.Decimal _ -> type("number", "format", "double");
       case FieldType.Span _, FieldType.Interval _ -> type("string", "example", "PT30S");

@@ -1,0 +1,88 @@
+package io.scheduleddb.scheduler.coordination;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.JsonSyntax;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.JobStore;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What an execution receives in addition to its job's spec.
+///
+/// @param payload the payload of its trigger, or null to use the job's
+/// @param after the JSON array that describes the predecessors that have ended, or null if the job
+///   has none
+public record ExecutionInputs(@Nullable String payload, @Nullable String after) {
+  public static final ExecutionInputs NONE = new ExecutionInputs(null, null);
+
+  /// The limit for the results in `after` together, in bytes.
+  private static final int MAX_RESULT_BYTES = 256 << 10;
+
+  /// An estimate of the size of one element of `after`.
+  private static final int BYTES_PER_PREDECESSOR = 1 << 10;
+
+  /// Reads the inputs of an execution.
+  ///
+  /// @param mayBeTriggered false if the execution is known to be scheduled, which saves a query
+  public static ExecutionInputs of(
+      JobStore.Reader reader, long job, JobSpec spec, Instant due, boolean mayBeTriggered) {
+    String payload = mayBeTriggered ? reader.dependencies().payload(job, due) : null;
+    if (!(spec.schedule() instanceof Schedule.After after)) {
+      return payload == null ? NONE : new ExecutionInputs(payload, null);
+    }
+    List<PredecessorResult> results =
+        reader.dependencies().results(job, after.recurring() ? due : DependentRun.ONCE);
+    return new ExecutionInputs(payload, json(after.predecessors(), results));
+  }
+
+  /// Estimates how many bytes the inputs add to a call, without reading the results.
+  public static int bytes(JobStore.Reader reader, Job job, SlotEntry entry) {
+    String payload =
+        mayBeTriggered(entry) ? reader.dependencies().payload(job.number(), entry.due()) : null;
+    int results = job.spec().schedule().predecessors().size() * BYTES_PER_PREDECESSOR;
+    return (payload == null ? 0 : payload.length()) + Math.min(results, MAX_RESULT_BYTES);
+  }
+
+  public static boolean mayBeTriggered(SlotEntry entry) {
+    return entry.cause().origin() != SlotEntry.Origin.SCHEDULED;
+  }
+
+  /// Returns the job's request with the payload of this execution.
+  public Target.Http applyTo(Target.Http target) {
+    return payload == null ? target : target.withJsonPayload(payload);
+  }
+
+  private static String json(List<String> names, List<PredecessorResult> results) {
+    Map<String, PredecessorResult> byName = new HashMap<>();
+    results.forEach(result -> byName.put(result.name(), result));
+    JsonBuffer out = new JsonBuffer().open('[');
+    int roomBytes = MAX_RESULT_BYTES;
+    for (String name : names) {
+      PredecessorResult predecessor = byName.get(name);
+      if (predecessor == null) {
+        continue;
+      }
+      out.open('{').name("job_id").text(name).name("outcome").text(predecessor.outcome().text());
+      String result = predecessor.result();
+      if (result != null && !result.isEmpty()) {
+        String value =
+            JsonSyntax.isValid(result) ? result.strip() : new JsonBuffer().text(result).toString();
+        roomBytes -= value.getBytes(StandardCharsets.UTF_8).length;
+        var _ =
+            roomBytes < 0 ? out.name("result_omitted").bool(true) : out.name("result").raw(value);
+      }
+      out.close('}');
+    }
+    return out.close(']').toString();
+  }
+}

@@ -1,0 +1,291 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.SlotEntry.Cause;
+import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.DependentRun.State;
+import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.schedule.AfterOutcome;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.policy.ReleaseRules;
+import io.scheduleddb.scheduler.policy.ReleaseRules.Decision;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Releases or skips the executions of one dependent job as its predecessors end.
+///
+/// The job has no slot entry while it waits. Once released, a one-time job is like any other whose
+/// timestamp has come, and a recurring job is like one that has advanced past its occurrence.
+final class DependentRunTransitions {
+  /// A value of [DependentRun#version] that makes the next signal count all predecessors.
+  private static final long UNCOUNTED = 0;
+
+  private static final String RESTORED =
+      "restored from a backup: the cluster before it may have delivered this";
+
+  private final ApplyContext context;
+  private final DependencyStore.Writer store;
+  private final Schedule.After after;
+  private final GraphNode node;
+  private Job job;
+
+  DependentRunTransitions(Job job, ApplyContext context) {
+    this.job = job;
+    this.context = context;
+    this.store = context.dependencies();
+    this.after = (Schedule.After) job.spec().schedule();
+    this.node = Objects.requireNonNull(store.node(job.number()));
+  }
+
+  /// Makes a one-time job wait for its predecessors, some of which may have ended already.
+  void begin() {
+    store.setMark(job.number(), DependencyStore.Mark.RESTORED, null);
+    store.put(counted(newRun(DependentRun.ONCE, job.number(), UNCOUNTED)));
+    resume();
+  }
+
+  /// Decides on a one-time job, unless it is paused or isn't waiting.
+  void resume() {
+    DependentRun run = store.run(job.number(), DependentRun.ONCE);
+    if (run != null && run.state() == State.WAITING) {
+      carryOut(ReleaseRules.decide(after, run.tally()), run, Origin.SCHEDULED, null);
+    }
+  }
+
+  /// Decides on a run in which no other predecessor will end.
+  void settle(DependentRun waiting) {
+    DependentRun run = counted(waiting);
+    carryOut(ReleaseRules.decideWithoutOthers(after, run.tally()), run, Origin.SCHEDULED, null);
+  }
+
+  /// Applies the outcome of the predecessor `name`.
+  void receive(String name, OutcomeSignal signal, OutcomeSignal.Ending ending) {
+    Instant due = signal.due();
+    PredecessorResult result = new PredecessorResult(name, ending.outcome(), ending.result());
+    DependentRun run = undecidedRun(signal, ending.origin());
+    if (run == null) {
+      keepForRedelivery(due, result);
+      return;
+    }
+    String reason =
+        new PredecessorResults(job, due, context).reason(name, signal.job(), ending.outcome());
+    if (ending.abandoned()) {
+      if (run.state() == State.WAITING) {
+        skip(run, reason, true);
+      }
+      return;
+    }
+    PredecessorResult before = store.result(job.number(), due, name);
+    Outcome was = before == null ? null : before.outcome();
+    store.put(job.number(), due, result);
+    run =
+        run.version() == node.version()
+            ? run.counted(run.version(), run.tally().with(was, ending.outcome()))
+            : counted(run);
+    Decision decision = ReleaseRules.decide(after, run.tally());
+    if (run.state() == State.SKIPPED) {
+      if (!reopens(decision, run.tally(), was, ending.outcome())) {
+        store.put(run);
+        return;
+      }
+      run = reopen(run, signal.graph());
+    }
+    carryOut(decision, run, ending.origin(), ending.outcome() == Outcome.COMPLETED ? null : reason);
+  }
+
+  /// Returns the run that a signal can still decide, or null if the job has run or is running.
+  private @Nullable DependentRun undecidedRun(OutcomeSignal signal, Origin origin) {
+    Instant due = signal.due();
+    DependentRun run = store.run(job.number(), due);
+    if (run != null) {
+      return switch (run.state()) {
+        case WAITING -> run;
+        case RELEASED -> null;
+        // A user may have redelivered the skipped execution.
+        case SKIPPED ->
+            outcome(Objects.requireNonNull(run.skippedAt())) == Outcome.SKIPPED ? run : null;
+      };
+    }
+    if (!after.recurring()
+        || outcome(due) != null
+        || context.entry(job, due) != null
+        || (origin.isRepair() && EarlyPurgeTransitions.mayHaveRun(job.id(), due, context))) {
+      return null;
+    }
+    // In a run that began before the job's last change, other predecessors may have ended unseen.
+    boolean isOld =
+        after.predecessors().size() > 1 && (origin.isRepair() || !due.isAfter(job.updatedAt()));
+    return newRun(due, signal.graph(), isOld ? UNCOUNTED : node.version());
+  }
+
+  /// Updates a result for a finished execution. The attempts of an open one all get the same.
+  private void keepForRedelivery(Instant due, PredecessorResult result) {
+    if (after.recurring() ? outcome(due) != null : context.entries(job).isEmpty()) {
+      store.put(job.number(), due, result);
+    }
+  }
+
+  /// Returns whether a skipped execution is decided again. If it stays skipped, that happens only
+  /// to name the predecessor that is now the cause.
+  private boolean reopens(
+      Decision decision, DependentRun.Tally tally, @Nullable Outcome was, Outcome now) {
+    boolean changed = was != null && was != now;
+    return switch (decision) {
+      case RUN -> true;
+      case WAIT -> changed;
+      case SKIP ->
+          changed
+              && after.outcome() == AfterOutcome.COMPLETED
+              && (now != Outcome.COMPLETED || tally.ended() - tally.completed() == 1);
+    };
+  }
+
+  private DependentRun reopen(DependentRun run, long graph) {
+    var _ =
+        context
+            .writer()
+            .redeliveries()
+            .reopen(job.number(), Objects.requireNonNull(run.skippedAt()));
+    if (!after.recurring() && job.status().isFinal()) {
+      update(job.moved(JobStatus.PENDING, null, context.now()).because(null));
+    }
+    return run.waiting(graph, node.depth());
+  }
+
+  /// @param obstacle the reason for a skip if the last signal gave one, or null
+  private void carryOut(
+      Decision decision, DependentRun run, Origin origin, @Nullable String obstacle) {
+    if (decision == Decision.WAIT || (!after.recurring() && job.status() == JobStatus.PAUSED)) {
+      store.put(run);
+    } else if (decision == Decision.RUN) {
+      release(run, origin);
+    } else if (after.outcome() == AfterOutcome.FAILED) {
+      List<String> names = after.predecessors();
+      skip(
+          run,
+          names.size() == 1
+              ? "predecessor \"" + names.getFirst() + "\" didn't fail"
+              : "no predecessor failed",
+          false);
+    } else {
+      skip(
+          run,
+          obstacle != null
+              ? obstacle
+              : new PredecessorResults(job, run.due(), context).whyNotCompleted(),
+          false);
+    }
+  }
+
+  private void release(DependentRun run, Origin signaled) {
+    Origin origin =
+        run.skippedAt() != null
+            ? Origin.REDELIVERED
+            : after.recurring() && signaled.isRepair() ? signaled : Origin.SCHEDULED;
+    if (origin.isRepair() && RedeliveryTransitions.isFull(job, context)) {
+      skip(run, "the job has too many open redeliveries and backfills", false);
+      return;
+    }
+    Instant start =
+        (run.due().isAfter(context.now()) ? run.due() : context.now()).plus(after.delay());
+    Instant due = execution(run, start);
+    boolean uncertain = !origin.isRepair() && mayHaveRunBeforeRestore(due);
+    if (after.recurring()) {
+      store.put(run.released());
+    } else {
+      store.remove(run);
+      Job released =
+          job.replaced(job.spec(), uncertain ? null : due, job.occurrences() + 1, context.now());
+      update(
+          uncertain
+              ? released.as(JobStatus.FAILED).because(RESTORED)
+              : released.as(JobStatus.PENDING));
+    }
+    boolean paused = job.status() == JobStatus.PAUSED;
+    Cause cause = origin.isRepair() ? new Cause(origin, null, 0, null) : Cause.SCHEDULE;
+    if (uncertain) {
+      context.occurrences().pass(job.number(), due, Outcome.UNKNOWN, RESTORED);
+    } else if (origin.isRepair() && (paused || after.delay().isZero())) {
+      context.occurrences().open(job, due, cause, OccurrenceState.Untimed.PARKED);
+      RedeliveryTransitions.fill(job, context);
+    } else if (paused) {
+      context.occurrences().pass(job.number(), due, Outcome.MISSED, Pause.REASON);
+    } else {
+      Instant planned = after.recurring() || origin.isRepair() ? start : due;
+      context.occurrences().open(job, due, cause, new Timed(job.spec().startOf(planned)));
+    }
+  }
+
+  private boolean mayHaveRunBeforeRestore(Instant due) {
+    Instant restored =
+        job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE
+            ? store.mark(job.number(), DependencyStore.Mark.RESTORED)
+            : null;
+    return restored != null && !(after.recurring() && due.isAfter(restored));
+  }
+
+  private void skip(DependentRun run, String reason, boolean abandoned) {
+    Instant due = execution(run, context.now());
+    store.put(run.skipped(due));
+    context.occurrences().pass(job.number(), due, Outcome.SKIPPED, reason);
+    if (!after.recurring()) {
+      if (!context.entries(job).isEmpty()) {
+        return; // The job ends with the execution of its earlier schedule.
+      }
+      update(job.moved(JobStatus.FAILED, null, context.now()).because(reason));
+    }
+    DependencyTransitions.raise(
+        job,
+        run.due(),
+        run,
+        new OutcomeSignal.Ending(Outcome.SKIPPED, null, Origin.SCHEDULED, abandoned),
+        context);
+  }
+
+  /// Returns the scheduled time of the run's execution, which for a one-time job is decided now.
+  private Instant execution(DependentRun run, Instant at) {
+    Instant earlier = after.recurring() ? run.due() : run.skippedAt();
+    boolean reusable =
+        earlier != null
+            && (after.recurring()
+                || earlier.equals(TriggerTransitions.free(job, earlier, context)));
+    return earlier != null && reusable ? earlier : TriggerTransitions.free(job, at, context);
+  }
+
+  private DependentRun newRun(Instant due, long graph, long version) {
+    return new DependentRun(
+        job.number(),
+        due,
+        State.WAITING,
+        graph,
+        node.depth(),
+        version,
+        null,
+        DependentRun.Tally.NONE);
+  }
+
+  private DependentRun counted(DependentRun run) {
+    return run.counted(node.version(), new PredecessorResults(job, run.due(), context).collect());
+  }
+
+  private @Nullable Outcome outcome(Instant due) {
+    return context.writer().outcome(job.number(), due);
+  }
+
+  private void update(Job changed) {
+    context.writer().update(job, changed);
+    job = changed;
+  }
+}

@@ -1,0 +1,137 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.DependencyCommand;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.policy.DependencyRules;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Maintains the edges of jobs that are created or replaced.
+final class GraphTransitions {
+  private static final String REPLACED = "the job was replaced";
+
+  private GraphTransitions() {}
+
+  /// Validates the predecessors of a job that `store` then creates or replaces, and links the job
+  /// to them.
+  ///
+  /// @param stored the job that is being replaced, or null
+  /// @param store gets the resolved spec, and whether the job's predecessors change
+  static Reply withLinks(
+      JobSpec spec,
+      @Nullable Job stored,
+      ApplyContext context,
+      BiFunction<JobSpec, Boolean, Reply> store) {
+    if (!(spec.schedule() instanceof Schedule.After)
+        && (stored == null || !context.dependencies().mayBeInUse())) {
+      return store.apply(spec, false);
+    }
+    if (stored != null && hasSameLinks(spec, stored, context)) {
+      return store.apply(
+          spec.schedule() instanceof Schedule.After ? spec.with(stored.spec().schedule()) : spec,
+          false);
+    }
+    DependencyRules.Links links;
+    try {
+      links = new DependencyRules(context.dependencies()).resolve(spec, stored);
+    } catch (ProblemException refusal) {
+      return new Reply.Refused(refusal.problem());
+    }
+    Reply reply = store.apply(links.spec(), spec.schedule() instanceof Schedule.After);
+    return reply instanceof Reply.Stored(Job job, boolean created)
+        ? new Reply.Stored(link(job, stored, links, context), created)
+        : reply;
+  }
+
+  /// Returns whether a replacement leaves the graph as it is. It doesn't if a predecessor was
+  /// deleted and another job now has its ID.
+  private static boolean hasSameLinks(JobSpec spec, Job stored, ApplyContext context) {
+    Schedule before = stored.spec().schedule();
+    if (!(spec.schedule() instanceof Schedule.After after)) {
+      return !(before instanceof Schedule.After)
+          && before.recurring() == spec.schedule().recurring();
+    }
+    Schedule requested = after.repeats() == null ? after.resolved(before.recurring()) : after;
+    return requested.equals(before)
+        && (before.recurring() || spec.policies().pauseAfterFailures() == 0)
+        && context.dependencies().predecessors(stored.number()).stream()
+            .allMatch(edge -> {
+              GraphNode node = context.dependencies().node(spec.id().sibling(edge.name()));
+              return node == null || node.job() == edge.predecessor();
+            });
+  }
+
+  /// Stores the edges of a job that has just been stored, and returns the job as it is afterward.
+  static Job link(
+      Job job, @Nullable Job before, DependencyRules.Links links, ApplyContext context) {
+    DependencyStore.Writer store = context.dependencies();
+    boolean recurring = job.spec().schedule().recurring();
+    Set<String> names = Set.copyOf(job.spec().schedule().predecessors());
+    if (before != null) {
+      List<Dependency> old = store.predecessors(job.number());
+      store.unlink(job.number());
+      old.stream().filter(edge -> names.contains(edge.name())).forEach(store::put);
+      endRuns(before, job, context);
+    }
+    links
+        .predecessors()
+        .forEach((name, node) ->
+            store.put(
+                new Dependency(
+                    job.number(), name, node.job(), recurring && node.status().isFinal())));
+    links
+        .moved()
+        .forEach(node -> store.place(node.job(), node.root(), node.depth(), node.version()));
+    if (before != null
+        ? before.spec().schedule() instanceof Schedule.After || !names.isEmpty()
+        : !names.isEmpty()) {
+      store.place(
+          job.number(),
+          Objects.requireNonNullElse(links.root(), job.number()),
+          links.depth(),
+          job.revision());
+    }
+    if (names.isEmpty() || recurring) {
+      return DependencyTransitions.refreshStatus(job, context);
+    }
+    new DependentRunTransitions(job, context).begin();
+    return Objects.requireNonNull(context.writer().job(job.number()));
+  }
+
+  /// Ends the open runs of a replaced job, except those that its new schedule continues.
+  private static void endRuns(Job before, Job job, ApplyContext context) {
+    boolean continues = job.spec().schedule() instanceof Schedule.After after && after.recurring();
+    for (DependentRun run : DependencyTransitions.openRuns(before, context)) {
+      boolean isOpen = context.entry(job, run.due()) != null;
+      if (run.due().equals(DependentRun.ONCE)) {
+        context.dependencies().remove(run);
+      } else if (!continues) {
+        context.dependencies().remove(run);
+        SignalTransitions.raise(run.graph(), run.due(), job.number(), null, context);
+        if (!isOpen) {
+          context.occurrences().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
+        }
+      } else if (run.state() == DependentRun.State.RELEASED && !isOpen) {
+        context.occurrences().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
+      }
+    }
+  }
+
+  /// Notes that the cluster of a backup may have released a job until now.
+  static Reply markRestored(DependencyCommand.MarkRestored command, ApplyContext context) {
+    context.dependencies().setMark(command.job(), DependencyStore.Mark.RESTORED, context.now());
+    return new Reply.Done();
+  }
+}

@@ -1,0 +1,100 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.policy.ReleaseRules;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Collects and describes what one dependent job knows about its predecessors in one run.
+///
+/// @param due as in [DependentRun]
+record PredecessorResults(Job job, Instant due, ApplyContext context) {
+  /// How many predecessors count as one step of [SignalTransitions].
+  private static final int PREDECESSORS_PER_STEP = 4;
+
+  /// Copies the outcomes that the predecessors have now, and counts them. This is for outcomes that
+  /// sent the job no signal, because they are older than the dependency.
+  DependentRun.Tally collect() {
+    DependencyStore.Writer store = context.dependencies();
+    DependentRun.Tally tally = DependentRun.Tally.NONE;
+    for (Dependency edge : edges()) {
+      PredecessorResult known = store.result(job.number(), due, edge.name());
+      PredecessorResult current = current(edge, known);
+      if (current != null && !current.equals(known)) {
+        store.put(job.number(), due, current);
+      } else if (current == null && known != null) {
+        store.removeResult(job.number(), due, edge.name());
+      }
+      tally = current == null ? tally : tally.with(null, current.outcome());
+    }
+    return tally;
+  }
+
+  private @Nullable PredecessorResult current(Dependency edge, @Nullable PredecessorResult known) {
+    GraphNode node = context.dependencies().node(edge.predecessor());
+    PredecessorResult cancelled = new PredecessorResult(edge.name(), Outcome.CANCELLED, null);
+    if (node == null) {
+      return known != null ? known : cancelled;
+    }
+    if (job.spec().schedule().recurring()) {
+      PredecessorResult recorded = recorded(edge, due);
+      boolean neverRuns =
+          node.status() == JobStatus.CANCELLED && context.writer().entry(node.job(), due) == null;
+      return recorded != null ? recorded : known == null && neverRuns ? cancelled : known;
+    }
+    if (!node.status().isFinal() || !context.writer().entries(node.job()).isEmpty()) {
+      return null;
+    }
+    Instant last = context.dependencies().lastEnded(node.job());
+    // Without a history, the status still tells how the job ended.
+    Outcome status = Objects.requireNonNullElse(node.status().outcome(), Outcome.CANCELLED);
+    return last != null ? recorded(edge, last) : new PredecessorResult(edge.name(), status, null);
+  }
+
+  private @Nullable PredecessorResult recorded(Dependency edge, Instant execution) {
+    Outcome outcome = context.writer().outcome(edge.predecessor(), execution);
+    return outcome == null
+        ? null
+        : new PredecessorResult(
+            edge.name(),
+            outcome,
+            context.dependencies().lastResponse(edge.predecessor(), execution));
+  }
+
+  /// Returns why the job is skipped, naming a predecessor that didn't complete.
+  String whyNotCompleted() {
+    Map<String, Outcome> outcomes = new HashMap<>();
+    context
+        .dependencies()
+        .results(job.number(), due)
+        .forEach(each -> outcomes.put(each.name(), each.outcome()));
+    Dependency edge =
+        edges().stream()
+            .filter(each -> outcomes.get(each.name()) != Outcome.COMPLETED)
+            .min(Comparator.comparing(each -> !outcomes.containsKey(each.name())))
+            .orElseThrow();
+    return reason(edge.name(), edge.predecessor(), outcomes.get(edge.name()));
+  }
+
+  String reason(String name, long predecessor, @Nullable Outcome outcome) {
+    return ReleaseRules.reason(name, outcome, context.dependencies().node(predecessor) == null);
+  }
+
+  private List<Dependency> edges() {
+    List<Dependency> edges = context.dependencies().predecessors(job.number());
+    context.events().steps -= edges.size() / PREDECESSORS_PER_STEP;
+    return edges;
+  }
+}

@@ -1,0 +1,142 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import java.time.Instant;
+import java.util.Deque;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Passes [OutcomeSignal]s to dependent jobs, a bounded number in each log entry.
+///
+/// A signal is stored in the transaction of its outcome, and its cursor advances in the
+/// transactions that release its dependents. So every dependent receives it exactly once, whichever
+/// node leads. A command passes on its own signals as far as the limit allows, and the leader sends
+/// [DependencyCommand.ReleaseDependents] for the rest.
+final class SignalTransitions {
+  /// The work that the commands of one log entry share. A step is about one dependent job.
+  static final int STEPS_PER_ENTRY = 128;
+
+  /// The work that any command may do, so that a simple chain never needs another command.
+  private static final int MIN_STEPS_PER_COMMAND = 4;
+
+  private SignalTransitions() {}
+
+  /// Stores a signal.
+  ///
+  /// @param ending null to make the dependents check only the job's status and the run's progress
+  static void raise(
+      long graph,
+      Instant due,
+      long job,
+      OutcomeSignal.@Nullable Ending ending,
+      ApplyContext context) {
+    OutcomeSignal signal =
+        new OutcomeSignal(graph, due, job, context.position().index(), 0, ending);
+    OutcomeSignal stored = ending == null ? context.dependencies().current(signal) : null;
+    if (stored == null || stored.ending() == null) {
+      context.dependencies().put(signal);
+      context.events().signals.add(signal);
+    }
+  }
+
+  /// Called before each command.
+  static void begin(ApplyContext context) {
+    context.events().steps = Math.max(context.events().steps, MIN_STEPS_PER_COMMAND);
+  }
+
+  /// Passes on the signals that the current command has raised.
+  static void passRaised(ApplyContext context) {
+    Deque<OutcomeSignal> raised = context.events().signals;
+    while (!raised.isEmpty() && context.events().steps > 0) {
+      OutcomeSignal signal = context.dependencies().current(raised.element());
+      if (signal == null || advance(signal, context)) {
+        raised.remove();
+      }
+    }
+    if (!raised.isEmpty()) {
+      raised.clear();
+      context.effects().add(new Inbox.Message.SignalsWait());
+    }
+  }
+
+  /// Passes on the oldest signals.
+  static Reply release(ApplyContext context) {
+    OutcomeSignal signal = context.dependencies().firstSignal();
+    while (signal != null && context.events().steps > 0) {
+      var _ = advance(signal, context);
+      signal = context.dependencies().firstSignal();
+    }
+    return new Reply.Done();
+  }
+
+  /// Passes a signal to further dependents, and returns whether it has reached all of them.
+  private static boolean advance(OutcomeSignal signal, ApplyContext context) {
+    DependencyStore.Writer store = context.dependencies();
+    GraphNode sender = store.node(signal.job());
+    long cursor = signal.cursor();
+    for (Dependency edge : store.dependents(signal.job(), cursor, context.events().steps + 1)) {
+      if (context.events().steps <= 0) {
+        store.put(signal.after(cursor));
+        return false;
+      }
+      context.events().steps--;
+      receive(edge, signal, sender == null || sender.status().isFinal(), context);
+      context.events().publish(context);
+      cursor = edge.job();
+    }
+    context.events().steps--;
+    store.remove(signal);
+    if (!signal.due().equals(DependentRun.ONCE)) {
+      settle(signal.graph(), signal.due(), context);
+    }
+    return true;
+  }
+
+  private static void receive(
+      Dependency edge, OutcomeSignal signal, boolean closed, ApplyContext context) {
+    Job job = job(edge.job(), context);
+    boolean recurring = job.spec().schedule().recurring();
+    // A finished job can have another type than its predecessor, which was replaced since.
+    boolean sameType = recurring != signal.due().equals(DependentRun.ONCE);
+    if (signal.ending() != null && sameType && job.status() != JobStatus.CANCELLED) {
+      new DependentRunTransitions(job, context).receive(edge.name(), signal, signal.ending());
+    }
+    if (recurring) {
+      if (closed != edge.closed()) {
+        context
+            .dependencies()
+            .put(new Dependency(edge.job(), edge.name(), edge.predecessor(), closed));
+      }
+      var _ = DependencyTransitions.refreshStatus(job, context);
+    }
+  }
+
+  /// Ensures that no job waits for a run in which nothing else can happen. That is the case if a
+  /// predecessor was deleted earlier, or if the run began with a trigger in another branch. The
+  /// least deep job can't be waiting for another waiting job, so it is decided with the outcomes
+  /// that exist. Its own outcome leads to the next check.
+  private static void settle(long graph, Instant due, ApplyContext context) {
+    DependencyStore.Writer store = context.dependencies();
+    DependentRun waiting = store.firstRun(graph, due, DependentRun.State.WAITING);
+    if (waiting != null
+        && !store.hasSignals(graph, due)
+        && store.firstRun(graph, due, DependentRun.State.RELEASED) == null) {
+      Job job = job(waiting.job(), context);
+      new DependentRunTransitions(job, context).settle(waiting);
+      var _ = DependencyTransitions.refreshStatus(job, context);
+      context.events().publish(context);
+    }
+  }
+
+  private static Job job(long number, ApplyContext context) {
+    return Objects.requireNonNull(context.writer().job(number));
+  }
+}

@@ -1,0 +1,124 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The inputs of executions: the results of predecessors, and under the empty name the payload of a
+/// trigger.
+public final class ExecutionInputTable {
+  /// [StoredSize#ofInput] in SQL.
+  static final String BYTES =
+      StoredSize.INPUT + " + octet_length(name) + coalesce(octet_length(content), 0)";
+
+  private static final String PAYLOAD = "";
+  private static final String SELECT =
+      CheckedTables.EXECUTION_INPUT.select() + "WHERE job = ? AND due = ? AND ";
+  private static final String ONE = SELECT + "name = ?";
+  private static final String RESULTS = SELECT + "name > '' ORDER BY name";
+  private static final String INSERT = "INSERT " + CheckedTables.EXECUTION_INPUT.into();
+  private static final String REMOVE =
+      "DELETE FROM execution_input WHERE job = ? AND due = ? AND name = ? RETURNING " + BYTES;
+
+  private static final String PURGE =
+      """
+      DELETE FROM execution_input WHERE job = ?1 AND (due, name) IN (
+        SELECT due, name FROM execution_input
+        WHERE job = ?1 AND due BETWEEN ?2 AND ?3 ORDER BY due, name LIMIT ?4)
+      RETURNING
+      """
+          + BYTES;
+  private static final String PURGE_RUNS =
+      """
+      DELETE FROM dependent_run WHERE job = ?1 AND due IN (
+        SELECT due FROM dependent_run WHERE job = ?1 AND due BETWEEN ?2 AND ?3 ORDER BY due LIMIT ?4)\
+      """;
+  private static final String ANY =
+      "SELECT EXISTS (SELECT 1 FROM execution_input) OR EXISTS (SELECT 1 FROM dependent_run)";
+
+  private final Session session;
+  private final UsageTable usage;
+
+  /// False only if there are neither inputs nor runs. Saves two statements per purged execution.
+  private boolean mayHaveRows;
+
+  public ExecutionInputTable(Session session, UsageTable usage) {
+    this.session = session;
+    this.usage = usage;
+    mayHaveRows = Boolean.TRUE.equals(session.sql(ANY).first(Row::flag));
+  }
+
+  public static List<PredecessorResult> results(Session session, long job, Instant due) {
+    return session.sql(RESULTS).number(job).instant(due).all(ExecutionInputTable::read);
+  }
+
+  public static @Nullable String payload(Session session, long job, Instant due) {
+    return session
+        .sql(ONE)
+        .number(job)
+        .instant(due)
+        .text(PAYLOAD)
+        .first(row -> row.verify(CheckedTables.EXECUTION_INPUT).skip(4).text());
+  }
+
+  public @Nullable PredecessorResult result(long job, Instant due, String name) {
+    return session.sql(ONE).number(job).instant(due).text(name).first(ExecutionInputTable::read);
+  }
+
+  public void put(long job, Instant due, PredecessorResult result) {
+    put(job, due, result.name(), result.outcome(), result.result());
+  }
+
+  public void putPayload(long job, Instant due, String payload) {
+    put(job, due, PAYLOAD, null, payload);
+  }
+
+  private void put(
+      long job, Instant due, String name, @Nullable Outcome outcome, @Nullable String content) {
+    remove(job, due, name);
+    mayHaveRows = true;
+    SqlStatement insert = session.sql(INSERT).number(job).instant(due).text(name);
+    (outcome == null ? insert.nothing() : insert.number(EnumCodes.OUTCOME.of(outcome)))
+        .text(content)
+        .checksum(CheckedTables.EXECUTION_INPUT)
+        .run();
+    usage.addHistory(job, 1, StoredSize.ofInput(name, content));
+  }
+
+  public void remove(long job, Instant due, String name) {
+    delete(job, session.sql(REMOVE).number(job).instant(due).text(name));
+  }
+
+  /// Notes that a run was stored, which [#purge] must remove.
+  public void runStored() {
+    mayHaveRows = true;
+  }
+
+  /// Deletes up to `limit` runs and inputs of the executions in a range of epoch milliseconds. Runs
+  /// go first, because they count inputs.
+  int purge(long job, long from, long to, int limit) {
+    if (!mayHaveRows) {
+      return 0;
+    }
+    int runs = session.sql(PURGE_RUNS).number(job).number(from).number(to).number(limit).run();
+    return runs
+        + delete(job, session.sql(PURGE).number(job).number(from).number(to).number(limit - runs));
+  }
+
+  private int delete(long job, SqlStatement statement) {
+    List<Long> sizes = statement.all(Row::number);
+    sizes.forEach(bytes -> usage.addHistory(job, -1, -bytes));
+    return sizes.size();
+  }
+
+  private static PredecessorResult read(Row row) {
+    String name = row.verify(CheckedTables.EXECUTION_INPUT).skip(2).text();
+    return new PredecessorResult(name, EnumCodes.OUTCOME.word(row.code()), row.textOrNull());
+  }
+}

@@ -1,0 +1,144 @@
+package io.scheduleddb.testkit.store;
+
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.DependencyStore;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The part of [Tables] that holds dependencies, with its read operations.
+final class DependencyTables implements DependencyStore.Reader {
+  private static final Comparator<Input> INPUT_ORDER =
+      Comparator.comparing(Input::execution).thenComparing(Input::name);
+  private static final Comparator<SignalKey> SIGNAL_ORDER =
+      Comparator.comparingLong(SignalKey::graph)
+          .thenComparing(SignalKey::due)
+          .thenComparingLong(SignalKey::job);
+
+  /// The edges to each job's predecessors, ordered by name.
+  final NavigableMap<Long, List<Dependency>> edges = new TreeMap<>();
+
+  final NavigableMap<Long, Position> positions = new TreeMap<>();
+  final NavigableMap<Long, Map<DependencyStore.Mark, Instant>> marks = new TreeMap<>();
+  final NavigableMap<Tables.Occurrence, DependentRun> runs = new TreeMap<>();
+  final NavigableMap<SignalKey, OutcomeSignal> signals = new TreeMap<>(SIGNAL_ORDER);
+  final NavigableMap<Input, Content> inputs = new TreeMap<>(INPUT_ORDER);
+
+  private final NavigableMap<Long, Job> jobs;
+  private final NavigableMap<String, Long> ids;
+
+  record Position(long root, int depth, long version) {}
+
+  record SignalKey(long graph, Instant due, long job) {
+    static SignalKey of(OutcomeSignal signal) {
+      return new SignalKey(signal.graph(), signal.due(), signal.job());
+    }
+  }
+
+  /// The key of an input. The payload of a trigger has an empty name.
+  record Input(Tables.Occurrence execution, String name) {
+    static Input of(long job, Instant due, String name) {
+      return new Input(new Tables.Occurrence(job, due), name);
+    }
+  }
+
+  record Content(@Nullable Outcome outcome, @Nullable String text) {
+    PredecessorResult named(String name) {
+      return new PredecessorResult(name, Objects.requireNonNull(outcome), text);
+    }
+  }
+
+  DependencyTables(NavigableMap<Long, Job> jobs, NavigableMap<String, Long> ids) {
+    this.jobs = jobs;
+    this.ids = ids;
+  }
+
+  /// Returns the inputs of a job's executions that are due from `from` to `to`, inclusive.
+  NavigableMap<Input, Content> inputs(long job, Instant from, Instant to) {
+    return inputs.subMap(Input.of(job, from, ""), true, Input.of(job, to, "\uffff"), true);
+  }
+
+  @Override
+  public @Nullable GraphNode node(JobId id) {
+    Long number = ids.get(id.value());
+    return number == null ? null : node(number);
+  }
+
+  @Override
+  public @Nullable GraphNode node(long number) {
+    Job job = jobs.get(number);
+    Position at = positions.getOrDefault(number, new Position(number, 0, 0));
+    return job == null
+        ? null
+        : new GraphNode(
+            number, job.spec().schedule().recurring(), job.status(), at.root, at.depth, at.version);
+  }
+
+  @Override
+  public List<Dependency> predecessors(long job) {
+    return edges.getOrDefault(job, List.of());
+  }
+
+  @Override
+  public List<Dependency> dependents(long predecessor, long after, int limit) {
+    return edges.tailMap(after, false).values().stream()
+        .flatMap(List::stream)
+        .filter(edge -> edge.predecessor() == predecessor)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public @Nullable DependentRun run(long job, Instant due) {
+    return runs.get(new Tables.Occurrence(job, due));
+  }
+
+  @Override
+  public List<DependentRun> openRuns(long job, int limit) {
+    return Tables.of(job, runs).values().stream()
+        .filter(run -> run.state() != DependentRun.State.SKIPPED)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public @Nullable DependentRun firstRun(long graph, Instant due, DependentRun.State state) {
+    return runs.values().stream()
+        .filter(run -> run.graph() == graph && run.due().equals(due) && run.state() == state)
+        .min(Comparator.comparingInt(DependentRun::depth))
+        .orElse(null);
+  }
+
+  @Override
+  public List<PredecessorResult> results(long job, Instant due) {
+    return inputs(job, due, due).entrySet().stream()
+        .filter(each -> !each.getKey().name.isEmpty())
+        .map(each -> each.getValue().named(each.getKey().name))
+        .toList();
+  }
+
+  @Override
+  public @Nullable String payload(long job, Instant due) {
+    Content content = inputs.get(Input.of(job, due, ""));
+    return content == null ? null : content.text;
+  }
+
+  @Override
+  public @Nullable OutcomeSignal firstSignal() {
+    return signals.values().stream()
+        .min(Comparator.comparingLong(OutcomeSignal::index))
+        .orElse(null);
+  }
+}
