@@ -110,6 +110,11 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("heartbeat_timeout", timeout.toString());
   }
 
+  /** Sets the outcomes of its predecessors with which a dependent job runs. */
+  public T afterOutcome(AfterOutcome outcome) {
+    return set("after_outcome", EnumNames.of(outcome));
+  }
+
   /** Sets the HTTP method of the calls. The default is {@code POST}. */
   public T webhookMethod(String method) {
     return set("webhook_method", method);

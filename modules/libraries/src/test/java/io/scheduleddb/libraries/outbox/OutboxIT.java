@@ -211,6 +211,18 @@ class OutboxIT {
   }
 
   @Test
+  void sendsADependentJobAfterItsPredecessorAndKeepsItsDelay() throws Exception {
+    String url = NODE.receiver().url("/call");
+    outbox.create(connection, job(Duration.ofHours(1)).id("a"));
+    outbox.create(connection, NewJob.after("a").id("b").webhookUrl(url));
+    outbox.create(connection, NewJob.after(Duration.ofHours(2), "b").id("c").webhookUrl(url));
+    commitAndFlush();
+    assertEquals(EMPTY, outbox.status());
+    assertEquals(List.of("a", "b"), NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
+    assertEquals(List.of("c"), NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
+  }
+
+  @Test
   void aRejectedOperationStaysUntilItIsRetriedOrDiscarded() throws Exception {
     NODE.client().jobs().create(job(Duration.ofDays(1)).id("taken"));
     outbox.create(connection, job(Duration.ofHours(1)).id("taken"));

@@ -1,5 +1,10 @@
 package io.scheduleddb.libraries.worker;
 
+import io.scheduleddb.client.Jobs;
+import io.scheduleddb.client.JobGraph;
+import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.AfterOutcome;
+import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -161,6 +166,39 @@ class JavaWorkerIT {
         assertThrows(IllegalArgumentException.class, () -> job.saveCheckpoint("x".repeat(4095))));
     NODE.client().jobs().create(job("large"));
     assertEquals(Optional.of(Outcome.COMPLETED), finished("large").outcome());
+  }
+
+  @Test
+  void aTriggeredJobPassesItsResultToItsDependents() {
+    Jobs jobs = NODE.client().jobs();
+    jobs.create(NewJob.manual().id("export").queue("q").handler("h"));
+    jobs.create(NewJob.after("export").id("import").queue("q").handler("h"));
+    jobs.create(NewJob.after("export").afterOutcome(AfterOutcome.FAILED).id("alert").queue("q").handler("h"));
+    start(job -> job.result(job.predecessors().isEmpty() ? List.of(job.payload()) : job.predecessors().getFirst().result()));
+
+    String run = jobs.triggerWith("export", 7).webhookId();
+    assertEquals(
+        Optional.of(Outcome.COMPLETED), NODE.client().executions().await("export", run, Duration.ofMinutes(1)).outcome());
+    NODE.advance(Duration.ofSeconds(1));
+    assertEquals(
+        Map.of("export", "completed", "import", "completed", "alert", "skipped"),
+        jobs.graph("import").steps().stream().collect(Collectors.toMap(JobGraph.Step::id, JobGraph.Step::state)));
+    assertEquals(
+        Optional.of("[7]"), jobs.executions("import").findFirst().orElseThrow().attempts().getFirst().responseExcerpt());
+    assertEquals(2, jobs.list(new JobFilter().after("export")).count());
+  }
+
+  @Test
+  void runsDebouncedAndFixedDelayJobs() {
+    List<String> runs = new CopyOnWriteArrayList<>();
+    start(job -> runs.add(job.jobId() + " " + Duration.between(START, job.scheduledAt())));
+    Jobs jobs = NODE.client().jobs();
+    jobs.create(NewJob.fixedDelay(Duration.ofMinutes(20)).id("poll").queue("q").handler("h"));
+    for (int i = 0; i < 3; i++) {
+      jobs.replace("digest", NewJob.debounced(Duration.ofMinutes(10), Duration.ofMinutes(25)).queue("q").handler("h"));
+      NODE.advance(Duration.ofMinutes(9));
+    }
+    assertEquals(List.of("poll PT0S", "poll PT20M", "digest PT25M"), runs);
   }
 
   @Test
