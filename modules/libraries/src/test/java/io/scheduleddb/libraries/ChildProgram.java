@@ -73,7 +73,7 @@ public final class ChildProgram implements AutoCloseable {
   }
 
   public void awaitOutput(String text) throws Exception {
-    Eventually.until(
+    PollingWait.until(
         "the program prints " + text,
         () -> {
           boolean wasAlive = process.isAlive();

@@ -15,7 +15,7 @@ import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.junit.ReceivedCall;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.libraries.ChildProgram;
-import io.scheduleddb.libraries.Eventually;
+import io.scheduleddb.libraries.PollingWait;
 import io.scheduleddb.libraries.TestDatabase;
 import io.scheduleddb.libraries.outbox.StallingApplication.Step;
 import io.scheduleddb.outbox.Outbox;
@@ -131,7 +131,7 @@ class OutboxIT {
       }
       // A job that was already sent runs, and its idempotency key expires, before it is sent again.
       NODE.advance(Duration.ofDays(3));
-      Eventually.until(
+      PollingWait.until(
           "the database releases the lock",
           () -> {
             survivor.flush();
@@ -201,7 +201,7 @@ class OutboxIT {
       }
       connection.commit();
     }
-    Eventually.until("the outbox is empty", () -> outbox.status().equals(EMPTY));
+    PollingWait.until("the outbox is empty", () -> outbox.status().equals(EMPTY));
     instances.forEach(Outbox::close);
     assertEquals(count, jobs().size());
     for (Job job : jobs()) {
@@ -218,8 +218,11 @@ class OutboxIT {
     outbox.create(connection, NewJob.after(Duration.ofHours(2), "b").id("c").webhookUrl(url));
     commitAndFlush();
     assertEquals(EMPTY, outbox.status());
-    assertEquals(List.of("a", "b"), NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
-    assertEquals(List.of("c"), NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
+    assertEquals(
+        List.of("a", "b"),
+        NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
+    assertEquals(
+        List.of("c"), NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
   }
 
   @Test

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
-import io.scheduleddb.libraries.Eventually;
+import io.scheduleddb.libraries.PollingWait;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class ScheduledMethodsIT extends ShopTestBase {
     assertEquals(
         List.of("shop.Orders.report", "sweep"),
         NODE.client().jobs().list(new JobFilter().queue("shop")).map(Job::id).sorted().toList());
-    Eventually.until("the application is healthy", () -> HealthProbe.of(context).startsWith("UP"));
+    PollingWait.until("the application is healthy", () -> HealthProbe.of(context).startsWith("UP"));
     assertTrue(HealthProbe.of(context).contains("jobsSynchronized=true"));
   }
 }

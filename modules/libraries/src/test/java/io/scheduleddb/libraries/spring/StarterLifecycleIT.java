@@ -10,7 +10,7 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.libraries.ChildProgram;
-import io.scheduleddb.libraries.Eventually;
+import io.scheduleddb.libraries.PollingWait;
 import io.scheduleddb.spring.JobDeclarations;
 import io.scheduleddb.spring.ScheduledDbAutoConfiguration;
 import io.scheduleddb.spring.ScheduledJob;
@@ -118,7 +118,7 @@ class StarterLifecycleIT {
   void neverOverwritesSomebodyElsesJob() throws Exception {
     Job other = NODE.client().jobs().create(NewJob.in(Duration.ofDays(1)).id("report"));
     ConfigurableApplicationContext context = start();
-    Eventually.until(
+    PollingWait.until(
         "health shows the conflict", () -> HealthProbe.of(context).contains("did not declare it"));
     assertEquals(other.revision(), report().revision());
   }
@@ -138,7 +138,7 @@ class StarterLifecycleIT {
     NODE.client().jobs().trigger("report");
     reports.started.await();
     Thread closing = Thread.ofPlatform().start(context::close);
-    Eventually.until("the context waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
+    PollingWait.until("the context waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
     reports.finish.countDown();
     closing.join();
     assertEquals(
@@ -167,7 +167,7 @@ class StarterLifecycleIT {
             "demo.Demo",
             "--scheduled-db.url=" + NODE.url())) {
       program.awaitOutput("Started Demo");
-      Eventually.until(
+      PollingWait.until(
           "the job exists", () -> NODE.client().jobs().find("demo.Demo.report").isPresent());
       NODE.advance(Duration.ofSeconds(5));
       program.awaitOutput("Sending the report");

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
-import io.scheduleddb.libraries.Eventually;
+import io.scheduleddb.libraries.PollingWait;
 import io.scheduleddb.libraries.spring.ShopApplication.Reminder;
 import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.spring.ScheduledDbJobs;
@@ -27,7 +27,7 @@ class TransactionalJobsIT extends ShopTestBase {
   @Autowired private Outbox outbox;
 
   private void awaitSent() throws Exception {
-    Eventually.until("the outbox is sent", () -> outbox.status().pending() == 0);
+    PollingWait.until("the outbox is sent", () -> outbox.status().pending() == 0);
   }
 
   private static String result(String id) {

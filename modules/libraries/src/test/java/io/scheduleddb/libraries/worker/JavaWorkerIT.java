@@ -1,17 +1,16 @@
 package io.scheduleddb.libraries.worker;
 
-import io.scheduleddb.client.Jobs;
-import io.scheduleddb.client.JobGraph;
-import io.scheduleddb.client.JobFilter;
-import io.scheduleddb.client.AfterOutcome;
-import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.AfterOutcome;
 import io.scheduleddb.client.Execution;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.JobGraph;
+import io.scheduleddb.client.Jobs;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.ScheduledDbClient;
@@ -20,7 +19,7 @@ import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.libraries.ChildProgram;
-import io.scheduleddb.libraries.Eventually;
+import io.scheduleddb.libraries.PollingWait;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +54,7 @@ class JavaWorkerIT {
   }
 
   private static Execution finished(String id) throws Exception {
-    Eventually.until(
+    PollingWait.until(
         id + " has finished",
         () -> NODE.client().jobs().executions(id).anyMatch(each -> each.outcome().isPresent()));
     return NODE.client().jobs().executions(id).findFirst().orElseThrow();
@@ -113,7 +113,7 @@ class JavaWorkerIT {
       new CountDownLatch(1).await();
     });
     NODE.client().jobs().create(job("long"));
-    Eventually.until(
+    PollingWait.until(
         "the progress is listed",
         () ->
             NODE.client()
@@ -173,32 +173,52 @@ class JavaWorkerIT {
     Jobs jobs = NODE.client().jobs();
     jobs.create(NewJob.manual().id("export").queue("q").handler("h"));
     jobs.create(NewJob.after("export").id("import").queue("q").handler("h"));
-    jobs.create(NewJob.after("export").afterOutcome(AfterOutcome.FAILED).id("alert").queue("q").handler("h"));
-    start(job -> job.result(job.predecessors().isEmpty() ? List.of(job.payload()) : job.predecessors().getFirst().result()));
+    jobs.create(
+        NewJob.after("export")
+            .afterOutcome(AfterOutcome.FAILED)
+            .id("alert")
+            .queue("q")
+            .handler("h"));
+    start(job ->
+        job.result(
+            job.predecessors().isEmpty()
+                ? List.of(job.payload())
+                : job.predecessors().getFirst().result()));
 
     String run = jobs.triggerWith("export", 7).webhookId();
     assertEquals(
-        Optional.of(Outcome.COMPLETED), NODE.client().executions().await("export", run, Duration.ofMinutes(1)).outcome());
+        Optional.of(Outcome.COMPLETED),
+        NODE.client().executions().await("export", run, Duration.ofMinutes(1)).outcome());
     NODE.advance(Duration.ofSeconds(1));
     assertEquals(
         Map.of("export", "completed", "import", "completed", "alert", "skipped"),
-        jobs.graph("import").steps().stream().collect(Collectors.toMap(JobGraph.Step::id, JobGraph.Step::state)));
+        jobs.graph("import").steps().stream()
+            .collect(Collectors.toMap(JobGraph.Step::id, JobGraph.Step::state)));
     assertEquals(
-        Optional.of("[7]"), jobs.executions("import").findFirst().orElseThrow().attempts().getFirst().responseExcerpt());
+        Optional.of("[7]"),
+        jobs.executions("import")
+            .findFirst()
+            .orElseThrow()
+            .attempts()
+            .getFirst()
+            .responseExcerpt());
     assertEquals(2, jobs.list(new JobFilter().after("export")).count());
   }
 
   @Test
   void runsDebouncedAndFixedDelayJobs() {
     List<String> runs = new CopyOnWriteArrayList<>();
-    start(job -> runs.add(job.jobId() + " " + Duration.between(START, job.scheduledAt())));
+    start(job ->
+        runs.add(job.jobId() + " " + Duration.between(START, job.scheduledAt()).toSeconds()));
     Jobs jobs = NODE.client().jobs();
     jobs.create(NewJob.fixedDelay(Duration.ofMinutes(20)).id("poll").queue("q").handler("h"));
     for (int i = 0; i < 3; i++) {
-      jobs.replace("digest", NewJob.debounced(Duration.ofMinutes(10), Duration.ofMinutes(25)).queue("q").handler("h"));
+      jobs.replace(
+          "digest",
+          NewJob.debounced(Duration.ofMinutes(10), Duration.ofMinutes(25)).queue("q").handler("h"));
       NODE.advance(Duration.ofMinutes(9));
     }
-    assertEquals(List.of("poll PT0S", "poll PT20M", "digest PT25M"), runs);
+    assertEquals(List.of("poll 0", "poll 1200", "digest 1500"), runs);
   }
 
   @Test
@@ -210,7 +230,7 @@ class JavaWorkerIT {
             text -> text.replace("http://localhost:8080", NODE.url()),
             ChildProgram.TEST_CLASS_PATH,
             "Greeter")) {
-      Eventually.until("the job exists", () -> NODE.client().jobs().find("greet").isPresent());
+      PollingWait.until("the job exists", () -> NODE.client().jobs().find("greet").isPresent());
       NODE.advance(Duration.ofSeconds(5));
       program.awaitOutput("Hello, Ada");
     }
