@@ -17,6 +17,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ProblemWriter;
 import io.scheduleddb.web.http.RequestHandler;
 import io.scheduleddb.web.http.UndecodedBodies;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Configures Helidon's server.
@@ -50,7 +51,12 @@ final class WebServerFactory {
         .contentEncoding(new UndecodedBodies())
         .maxPayloadSize(Math.max(handler.bodies().batch() + 8L * limits.bodyBytes(), MESSAGE_BYTES))
         .maxTcpConnections(limits.connections())
-        .connectionOptions(SocketOptions.builder().tcpNoDelay(true).build())
+        // Helidon's stream sockets have no write buffer, which saves 8 KB for every long poll. They
+        // aren't used for TLS, because closing an SSLSocket waits for a write that has stalled.
+        .useNio(options.tls() != null)
+        // StallWatch limits reads instead. A long poll's connection is silent for a long time.
+        .connectionOptions(
+            SocketOptions.builder().tcpNoDelay(true).readTimeout(Duration.ZERO).build())
         .idleConnectionTimeout(limits.idleTimeout())
         .idleConnectionPeriod(limits.idleTimeout().dividedBy(4))
         .shutdownGracePeriod(limits.stopTimeout())
