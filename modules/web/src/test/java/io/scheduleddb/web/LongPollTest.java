@@ -135,4 +135,18 @@ final class LongPollTest {
     assertEquals(EMPTY, body(socket));
     assertEquals(503, server.post(POLL, BODY).statusCode());
   }
+
+  @Test
+  void slowReportsWithoutAKeyUseUpNeitherTheNodeNorATeamsShare() throws Exception {
+    server.scheduler.services().namespaces().put(new NamespaceName("team"), Quota.NONE);
+    for (int i = 0; i < 2; i++) {
+      Socket socket = Wire.connect(server.rest.port());
+      sockets.add(socket);
+      String head = request("/namespaces/team/leases/batch", "{}").replace("{}", "");
+      Wire.send(socket, head.replace("Host: h", "Host: h\r\nExpect: 100-continue"));
+      assertTrue(Wire.head(socket).startsWith("HTTP/1.1 100"));
+    }
+    assertEquals(503, server.post("/leases/forged/heartbeat", "{}").statusCode());
+    assertEquals(200, server.get("/namespaces/team/jobs").statusCode());
+  }
 }

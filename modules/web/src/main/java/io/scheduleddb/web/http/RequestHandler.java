@@ -151,7 +151,9 @@ public record RequestHandler(
       String subject = subject(match);
       AccessRights rights =
           control.admit(request, action, subject, endpoint.permission(), match.namespace());
-      String tenant = rights.tenant(match.namespace());
+      boolean isOpenToAll =
+          endpoint.permission() == Permission.NONE && endpoint.access() == Endpoint.Access.CLIENT;
+      String tenant = isOpenToAll ? RequestSlots.WITHOUT_KEY : rights.tenant(match.namespace());
       part.chargeTo(tenant);
       sending.chargeTo(tenant);
       if (endpoint.access() == Endpoint.Access.CLIENT) {

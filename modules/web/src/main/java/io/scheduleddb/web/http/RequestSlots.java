@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// request keeps its connection's buffers and its stack. Each tenant gets only a share of either
 /// limit.
 public final class RequestSlots {
+  /// The tenant of all requests to routes that need no API key, whichever namespace their path
+  /// names. Anyone can send them, so they must use neither the whole node nor a team's share.
+  static final String WITHOUT_KEY = "routes that need no API key";
+
   /// The heap that a long poll takes, in KiB, as a class histogram shows it.
   private static final int POLL_KIB = 36;
 
@@ -53,8 +57,11 @@ public final class RequestSlots {
     void acquire(@Nullable String tenant, int permits) {
       if (tenant != null && !tenants.tryAcquire(tenant, permits, Duration.ZERO)) {
         throw unavailable(
-            "too many %s for this namespace are in flight; the limit is %d"
-                .formatted(name, tenants.share() / cost));
+            "too many %s for %s are in flight; the limit is %d"
+                .formatted(
+                    name,
+                    tenant.equals(WITHOUT_KEY) ? tenant : "this namespace",
+                    tenants.share() / cost));
       }
       if (!all.tryAcquire(permits)) {
         releaseShare(tenant, permits);
