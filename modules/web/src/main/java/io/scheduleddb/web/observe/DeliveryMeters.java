@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.telemetry.Telemetry;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -26,7 +27,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Counter leasesCompleted;
   private final Counter leasesFailed;
   private final Counter leasesExpired;
-  private final Map<ErrorType, Counter> failed;
+  private final Map<ErrorType, Counter> failed = new EnumMap<>(ErrorType.class);
   private final Map<Outcome, Counter> outcomes;
   private final Timer lateness;
   private final Timer calls;
@@ -38,9 +39,12 @@ final class DeliveryMeters implements Telemetry.Deliveries {
 
   DeliveryMeters(MeterFactory meterFactory) {
     delivered = meterFactory.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
-    failed =
-        meterFactory.counters(
-            ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
+    for (ErrorType error : ErrorType.values()) {
+      if (!error.isOfLease()) {
+        failed.put(
+            error, meterFactory.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", error.text()));
+      }
+    }
     leasesCompleted = meterFactory.counter(LEASES, LEASES_HELP, "result", "completed");
     leasesFailed = meterFactory.counter(LEASES, LEASES_HELP, "result", "failed");
     leasesExpired = meterFactory.counter(LEASES, LEASES_HELP, "result", "expired");
