@@ -18,6 +18,7 @@ CREATE TABLE lease (
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX lease_by_expiry ON lease (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_queue ON lease (queue, request_id) WHERE expires_at IS NOT NULL;
+CREATE INDEX lease_of_worker ON lease (job) WHERE expires_at IS NOT NULL AND of_worker;
 
 -- The key that authenticates lease tokens. Empty until the first token is needed.
 CREATE TABLE lease_key (

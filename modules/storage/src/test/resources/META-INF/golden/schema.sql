@@ -343,6 +343,7 @@ CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10;
 CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until IS NOT NULL;
 CREATE INDEX lease_by_expiry ON lease (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_queue ON lease (queue, request_id) WHERE expires_at IS NOT NULL;
+CREATE INDEX lease_of_worker ON lease (job) WHERE expires_at IS NOT NULL AND of_worker;
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;

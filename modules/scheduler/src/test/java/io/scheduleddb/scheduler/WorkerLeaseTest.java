@@ -256,4 +256,23 @@ class WorkerLeaseTest {
         new QueueLeases(3, List.of(new WorkerStatus("w1", List.of("run"), 3, in(1))), null),
         service.leasesOf("work"));
   }
+
+  @Test
+  void aRequestIdGivesNoLeaseToAWorkerWithOtherHandlers() {
+    workers.enqueue("a");
+    assertEquals(1, workers.poll(new LeaseRequest("work", List.of("run"), null, 1, "1")).size());
+    assertEquals(List.of(), workers.poll(new LeaseRequest("work", List.of("other"), null, 1, "1")));
+  }
+
+  @Test
+  void theTokenOfAFinishedExecutionCannotWriteToTheLog() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    workers.report(lease, COMPLETE);
+    long index = simulation.store().applied().index();
+    for (LeaseReport.Action action : List.of(HEARTBEAT, COMPLETE, FAIL, RELEASE)) {
+      workers.report(lease, action);
+    }
+    assertEquals(index, simulation.store().applied().index());
+  }
 }

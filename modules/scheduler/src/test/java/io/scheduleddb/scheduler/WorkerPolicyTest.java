@@ -329,6 +329,7 @@ class WorkerPolicyTest {
     assertEquals(
         new ReportResult.Extended(in(71), StopReason.CANCELLED), workers.report(lease, HEARTBEAT));
     assertEquals(applied(Outcome.CANCELLED), workers.report(lease, RELEASE));
+    assertEquals("enough", simulation.ledger("r").getFirst().reason());
     workers.advance(10);
     assertEquals(in(20), workers.take().due());
   }

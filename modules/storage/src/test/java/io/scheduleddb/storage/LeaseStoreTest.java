@@ -93,4 +93,18 @@ class LeaseStoreTest extends StoreContract {
     assertEquals(List.of(tickets.get(3), tickets.get(1)), leases.ticketDeadlines(9));
     assertEquals(5, store.reader().queues().load("mail").waiting());
   }
+
+  @Test
+  void onlyTheFirstReadyQueuesOfANamespaceAreRead() {
+    write(writer -> {
+      for (int i = 1; i <= 50; i++) {
+        writer.queues().put(ready(i, "team/q" + i, "a", 0));
+      }
+      writer.queues().put(ready(51, "team0", "a", 0));
+      assertEquals(
+          LeaseStore.Writer.MAX_READY_QUEUES,
+          writer.leases().readyQueues(new NamespaceName("team")).size());
+      assertEquals(List.of("team0"), writer.leases().readyQueues(NamespaceName.DEFAULT));
+    });
+  }
 }

@@ -289,4 +289,17 @@ final class LeaseEndpointsTest {
     poll.join();
     admin.expect(200, "POST", POLL, NOW, "'attempt':1");
   }
+
+  @Test
+  void aCancelledExecutionKeepsTheReasonUntilItsHolderStops() {
+    create("a", "");
+    String poll = admin.expect(200, "POST", POLL, NOW).body();
+    String token = poll.replaceFirst("(?s).*\"token\":\"([^\"]+).*", "$1");
+    String path =
+        "/jobs/a/executions/" + poll.replaceFirst("(?s).*\"scheduled_at\":\"([^\"]+).*", "$1");
+    admin.expect(202, "POST", path + "/cancel", "{'reason':'wrong file'}");
+    assertHas("'stop':'cancelled'", report(200, token, "heartbeat", ""));
+    assertHas("'outcome':'cancelled'", report(200, token, "fail", ""));
+    assertHas("'reason':'wrong file'", get(path));
+  }
 }

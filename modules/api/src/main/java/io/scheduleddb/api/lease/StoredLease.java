@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param job the job's number; together with `due`, it identifies the occurrence
 /// @param fence the log index at which a worker got the lease, or the fence of a callback's call
+/// @param cancelReason the user's reason for cancelling the occurrence, or null
 
 public record StoredLease(
     long job,
@@ -19,7 +20,21 @@ public record StoredLease(
     Holder holder,
     Timing timing,
     Progress progress,
-    Phase phase) {
+    Phase phase,
+    @Nullable String cancelReason) {
+
+  /// Creates a lease without a reason for a cancellation.
+  public StoredLease(
+      long job,
+      Instant due,
+      int attempt,
+      long fence,
+      Holder holder,
+      Timing timing,
+      Progress progress,
+      Phase phase) {
+    this(job, due, attempt, fence, holder, timing, progress, phase, null);
+  }
 
   /// Whether the lease is open, and otherwise how it ended. A completion ends the occurrence.
   public enum Phase {
@@ -132,11 +147,17 @@ public record StoredLease(
   }
 
   public StoredLease with(Timing timing, Progress progress) {
-    return new StoredLease(job, due, attempt, fence, holder, timing, progress, phase);
+    return new StoredLease(job, due, attempt, fence, holder, timing, progress, phase, cancelReason);
   }
 
   public StoredLease in(Phase phase) {
-    return new StoredLease(job, due, attempt, fence, holder, timing, progress, phase);
+    return new StoredLease(job, due, attempt, fence, holder, timing, progress, phase, cancelReason);
+  }
+
+  /// Returns a copy whose holder is asked to stop because of a cancel.
+  public StoredLease cancelling(@Nullable String reason) {
+    return new StoredLease(
+        job, due, attempt, fence, holder, timing, progress, Phase.CANCELLING, reason);
   }
 
   /// Returns a copy with `checkpoint`, unless that is null.

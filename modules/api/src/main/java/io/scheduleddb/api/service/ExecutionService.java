@@ -48,7 +48,10 @@ public interface ExecutionService {
   /// Cancels an open execution. If its call is in flight, the call is aborted and the execution
   /// ends soon after this method returns. It stays open if the attempt had just failed or the
   /// leader changes, so the caller must check and repeat the request.
-  void cancel(JobId id, Instant due, @Nullable String reason, Precondition expected);
+  ///
+  /// @return whether the execution has a lease whose holder is now asked to stop. It has a lease
+  ///   but no such request if the 202 response of its call has overtaken the abort
+  boolean cancel(JobId id, Instant due, @Nullable String reason, Precondition expected);
 
   /// Returns the calls and outcomes of a namespace, or of all namespaces if it is null, for the
   /// latest `periods` periods.

@@ -48,7 +48,11 @@ public interface LeaseStore {
     /// Removes the lease of an occurrence, if it has one.
     void remove(long job, Instant due);
 
-    /// Returns the queues of a namespace that have occurrences waiting for a worker, by name.
+    /// The most queues that [#readyQueues] returns. It runs while the log is applied, and a
+    /// namespace can have a queue for every job.
+    int MAX_READY_QUEUES = 32;
+
+    /// Returns the first queues of a namespace that have occurrences waiting for a worker, by name.
     List<String> readyQueues(NamespaceName namespace);
 
     /// Stores the state of a namespace's rate limit (see [LeaseLimits.Pace]); 0 removes it.

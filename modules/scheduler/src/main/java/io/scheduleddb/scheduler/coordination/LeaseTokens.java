@@ -90,9 +90,14 @@ public final class LeaseTokens {
     return PREFIX + BASE64.encodeToString(token.put(mac.doFinal(), 0, MAC_BYTES).array());
   }
 
+  /// Returns whether `token` has the length and prefix of a token.
+  public static boolean isWellFormed(String token) {
+    return token.length() == LENGTH && token.startsWith(PREFIX);
+  }
+
   /// Returns the lease that a token identifies, or null if the token is malformed or forged.
   public @Nullable LeaseId verify(String token) {
-    if (token.length() != LENGTH || !hasKey()) {
+    if (!isWellFormed(token) || !hasKey()) {
       return null;
     }
     ByteBuffer bytes;

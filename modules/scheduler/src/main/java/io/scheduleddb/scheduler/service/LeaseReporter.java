@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,11 @@ record LeaseReporter(
 
   List<ReportResult> report(List<LeaseReport> reports) {
     // The verdict on a failure is computed from this node's store, which must have the lease.
-    if (!tokens.hasKey()
-        || reports.stream().anyMatch(report -> report.action() instanceof LeaseReport.Fail)) {
+    boolean catchesUp =
+        tokens.hasKey()
+            ? reports.stream().anyMatch(this::isValidFailure)
+            : reports.stream().anyMatch(report -> LeaseTokens.isWellFormed(report.token()));
+    if (catchesUp) {
       commandClient.catchUp(Consistency.LINEARIZABLE);
     }
     List<ReportResult> results = new ArrayList<>(reports.size());
@@ -44,6 +48,10 @@ record LeaseReporter(
           submit(reports.subList(from, Math.min(reports.size(), from + MAX_PER_COMMAND))));
     }
     return results;
+  }
+
+  private boolean isValidFailure(LeaseReport report) {
+    return report.action() instanceof LeaseReport.Fail && tokens.verify(report.token()) != null;
   }
 
   private List<ReportResult> submit(List<LeaseReport> reports) {
@@ -65,9 +73,9 @@ record LeaseReporter(
       }
     }
     List<ReportResult> applied =
-        valid.isEmpty()
-            ? List.of()
-            : commandClient.submit(new LeaseCommand.ReportLeases(valid)).results();
+        isWorthLogging(valid)
+            ? commandClient.submit(new LeaseCommand.ReportLeases(valid)).results()
+            : Collections.nCopies(valid.size(), new ReportResult.Ended(null));
     for (int i = 0, next = 0; i < results.length; i++) {
       if (results[i] == null) {
         ReportResult result = applied.get(next);
@@ -76,6 +84,20 @@ record LeaseReporter(
       }
     }
     return List.of(results);
+  }
+
+  /// Returns whether any report concerns an open occurrence. A token stays authentic forever and
+  /// needs no API key, so one that has leaked must not be able to fill the log.
+  private boolean isWorthLogging(List<LeaseCommand.Report> reports) {
+    if (reports.isEmpty() || concernOpenOccurrence(reports)) {
+      return !reports.isEmpty();
+    }
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    return concernOpenOccurrence(reports);
+  }
+
+  private boolean concernOpenOccurrence(List<LeaseCommand.Report> reports) {
+    return reports.stream().anyMatch(report -> entry(report.lease()) != null);
   }
 
   /// Adds the verdict to a failure, and brings the report into the form that the log stores.

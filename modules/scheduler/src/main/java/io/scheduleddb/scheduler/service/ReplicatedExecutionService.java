@@ -12,6 +12,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -99,11 +100,14 @@ public record ReplicatedExecutionService(
   }
 
   @Override
-  public void cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
+  public boolean cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
     String why = reason == null ? "cancelled on request" : reason;
     var _ =
         commandClient.submit(
             id, expected, new ManualRunCommand.CancelOccurrence(id, due, why, List.of()));
+    Job job = reader().job(id);
+    StoredLease lease = job == null ? null : reader().leases().lease(job.number(), due);
+    return lease != null && lease.phase() == StoredLease.Phase.CANCELLING;
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -29,7 +28,7 @@ final class CancellationTransitions {
           : refused(Problem.Kind.CONFLICT, cancel, "has already finished as " + outcome.text());
     }
     if (entry.state() == LEASED) {
-      LeaseTransitions.stop(entry, Phase.CANCELLING, context);
+      LeaseTransitions.cancel(entry, cancel.reason(), context);
       return new Reply.Done();
     }
     if (cancel.inFlight().contains(entry.due())) {

@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -149,7 +148,7 @@ final class JobTransitions {
       boolean isInFlight = inFlight.contains(entry.due()) && !waits && !isReady(job, entry);
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
-        LeaseTransitions.stop(entry, Phase.CANCELLING, context);
+        LeaseTransitions.cancel(entry, reason, context);
         context.changed(entry);
       } else {
         context.occurrences().drop(entry, Outcome.CANCELLED, reason);

@@ -96,7 +96,7 @@ final class LeaseReportTransitions {
     if (lease.phase().stop() != null) {
       context.occurrences().remove(entry);
       OccurrenceTransitions.end(
-          job, entry, Outcome.CANCELLED, LeaseTransitions.stopReason(lease, job), context);
+          job, entry, Outcome.CANCELLED, LeaseTransitions.stopReason(lease), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
     Instant since = lease.timing().leasedAt().minus(lease.timing().waited());

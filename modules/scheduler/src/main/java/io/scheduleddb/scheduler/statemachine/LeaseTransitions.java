@@ -53,9 +53,10 @@ final class LeaseTransitions {
     StoredLease.Progress progress =
         new StoredLease.Progress(
             null, null, previous == null ? null : previous.progress().checkpoint());
-    Phase phase = job.status() == JobStatus.CANCELLED ? Phase.CANCELLING : Phase.OPEN;
-    return new StoredLease(
-        entry.job(), entry.due(), entry.attempt(), fence, holder, timing, progress, phase);
+    StoredLease lease =
+        new StoredLease(
+            entry.job(), entry.due(), entry.attempt(), fence, holder, timing, progress, Phase.OPEN);
+    return job.status() == JobStatus.CANCELLED ? lease.cancelling(job.reason()) : lease;
   }
 
   /// Stores the lease of an occurrence that has just become `LEASED`.
@@ -133,7 +134,8 @@ final class LeaseTransitions {
                   holder,
                   lease.timing(),
                   lease.progress(),
-                  lease.phase()));
+                  lease.phase(),
+                  lease.cancelReason()));
     } else {
       end(lease, Phase.FAILED, call, record.verdict(), record.pauseJob(), context);
     }
@@ -146,14 +148,27 @@ final class LeaseTransitions {
     return lease != null && lease.phase().isOpen() && lease.id().equals(id) ? lease : null;
   }
 
-  /// Asks the holder of an entry's lease to stop, if it has one. The occurrence stays open until
-  /// the holder reports or the lease expires.
-  static void stop(SlotEntry entry, Phase phase, ApplyContext context) {
-    StoredLease lease =
-        entry.state() == LEASED ? context.writer().leases().lease(entry.job(), entry.due()) : null;
-    if (lease != null && lease.phase() != phase && lease.phase() != Phase.CANCELLING) {
-      context.writer().leases().put(lease.in(phase));
+  /// Asks the holder of an entry's lease, if it has one, to stop because of a cancel. The
+  /// occurrence stays open until the holder reports or the lease expires.
+  static void cancel(SlotEntry entry, @Nullable String reason, ApplyContext context) {
+    StoredLease lease = leaseOf(entry, context);
+    if (lease != null && lease.phase() != Phase.CANCELLING) {
+      context.writer().leases().put(lease.cancelling(reason));
     }
+  }
+
+  /// Like [#cancel], because a later occurrence replaces the entry's.
+  static void replace(SlotEntry entry, ApplyContext context) {
+    StoredLease lease = leaseOf(entry, context);
+    if (lease != null && lease.phase() == Phase.OPEN) {
+      context.writer().leases().put(lease.in(Phase.REPLACING));
+    }
+  }
+
+  private static @Nullable StoredLease leaseOf(SlotEntry entry, ApplyContext context) {
+    return entry.state() == LEASED
+        ? context.writer().leases().lease(entry.job(), entry.due())
+        : null;
   }
 
   static Reply extend(LeaseCommand.ExtendLease extend, ApplyContext context) {
@@ -220,8 +235,7 @@ final class LeaseTransitions {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     boolean stopped = lease.phase().stop() != null && attempt.result().errorType() != null;
-    Verdict effective =
-        stopped ? new Verdict.Final(Outcome.CANCELLED, stopReason(lease, job)) : verdict;
+    Verdict effective = stopped ? new Verdict.Final(Outcome.CANCELLED, stopReason(lease)) : verdict;
     if (effective instanceof Verdict.Retry) {
       context.writer().leases().put(lease.in(phase));
     }
@@ -242,10 +256,9 @@ final class LeaseTransitions {
     }
   }
 
-  static @Nullable String stopReason(StoredLease lease, Job job) {
-    if (lease.phase() == Phase.REPLACING) {
-      return "replaced by a later occurrence";
-    }
-    return job.status() == JobStatus.CANCELLED ? job.reason() : null;
+  static @Nullable String stopReason(StoredLease lease) {
+    return lease.phase() == Phase.REPLACING
+        ? "replaced by a later occurrence"
+        : lease.cancelReason();
   }
 }

@@ -9,7 +9,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
@@ -73,7 +72,7 @@ final class OverlapTransitions {
       // would leave the job without a next occurrence.
       boolean newest = open.due().equals(job.nextDue());
       if (open.state() == LEASED) {
-        LeaseTransitions.stop(open, Phase.REPLACING, context);
+        LeaseTransitions.replace(open, context);
       } else if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
         QueueTicketTransitions.inherit(open, entry, context);

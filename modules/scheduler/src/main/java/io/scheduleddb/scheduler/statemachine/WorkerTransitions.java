@@ -38,12 +38,14 @@ public final class WorkerTransitions {
 
   private WorkerTransitions() {}
 
-  /// Returns the open leases that an earlier request with the same ID has taken.
+  /// Returns the open leases that an earlier request with the same ID has taken. Two workers may
+  /// choose the same ID, and neither must get a job for a handler that it lacks.
   public static List<StoredLease> repeated(LeaseRequest request, LeaseStore.View leases) {
     return request.requestId() == null
         ? List.of()
         : leases.requested(request.queue(), request.requestId()).stream()
             .filter(lease -> Objects.equals(lease.holder().worker(), request.worker()))
+            .filter(lease -> request.handlers().contains(lease.holder().handler()))
             .toList();
   }
 
@@ -178,7 +180,8 @@ public final class WorkerTransitions {
 
   /// Called after each log entry. Wakes the pollers of the queues in which it may have made a lease
   /// possible. If only a rate limit or a hold is in the way, the leader sends `Proceed` when that
-  /// ends, which brings the queue here again on every node.
+  /// ends, which brings the queue here again on every node. A namespace's quota is announced to a
+  /// bounded number of queues; the pollers of the others find their work when they check again.
   static void announce(Set<String> offered, ApplyContext context) {
     LeaseStore.Writer leases = context.writer().leases();
     Set<String> queues = new TreeSet<>(offered);

@@ -32,6 +32,7 @@ final class LeaseCodec {
     out.message(4, lease.holder(), LeaseCodec::writeHolder);
     out.message(5, lease.timing(), LeaseCodec::writeTiming);
     out.message(6, lease.progress(), LeaseCodec::writeProgress);
+    out.maybeText(7, lease.cancelReason());
     return out.toBytes();
   }
 
@@ -45,7 +46,8 @@ final class LeaseCodec {
         in.message(4, holder -> readHolder(holder.fields())),
         in.message(5, timing -> readTiming(timing.fields())),
         in.message(6, progress -> readProgress(progress.fields())),
-        in.constant(3, PHASE));
+        in.constant(3, PHASE),
+        in.maybeText(7));
   }
 
   private static void writeHolder(ProtoWriter out, StoredLease.Holder holder) {

@@ -49,8 +49,8 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
 
   private static final String COUNT_OF_WORKERS =
       """
-      SELECT count(*) FROM (SELECT 1 FROM lease
-        WHERE job BETWEEN ? AND ? AND +expires_at IS NOT NULL AND of_worker LIMIT ?)\
+      SELECT count(*) FROM (SELECT 1 FROM lease INDEXED BY lease_of_worker
+        WHERE job BETWEEN ? AND ? AND expires_at IS NOT NULL AND of_worker LIMIT ?)\
       """;
 
   private static final String KEY = CheckedTables.LEASE_KEY.select();
@@ -181,7 +181,7 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
 
   @Override
   public List<String> readyQueues(NamespaceName namespace) {
-    return tickets.in(Stage.READY, namespace);
+    return tickets.in(Stage.READY, namespace, MAX_READY_QUEUES);
   }
 
   @Override

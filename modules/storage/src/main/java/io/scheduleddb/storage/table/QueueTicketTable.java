@@ -174,15 +174,23 @@ public final class QueueTicketTable {
     return found;
   }
 
-  /// Returns the queues of a namespace that have a ticket at this stage.
-  List<String> in(Stage stage, NamespaceName namespace) {
+  /// Returns the first `limit` queues of a namespace that have a ticket at this stage.
+  List<String> in(Stage stage, NamespaceName namespace, int limit) {
     List<String> found = new ArrayList<>();
     String name = queueAfter(namespace.isDefault() ? "" : namespace.value() + "/", stage);
-    while (name != null && (namespace.isDefault() || NamespaceName.of(name).equals(namespace))) {
-      if (NamespaceName.of(name).equals(namespace)) {
+    while (name != null && found.size() < limit) {
+      NamespaceName owner = NamespaceName.of(name);
+      if (owner.equals(namespace)) {
         found.add(name);
+        name = queueAfter(name, stage);
+      } else {
+        // The names of the default namespace have no prefix, so they lie between those of the
+        // others.
+        name =
+            namespace.isDefault()
+                ? queueAfter(owner.value() + "/" + Character.MAX_VALUE, stage)
+                : null;
       }
-      name = queueAfter(name, stage);
     }
     return found;
   }

@@ -129,6 +129,7 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
         .filter(name -> NamespaceName.of(name).equals(namespace))
         .distinct()
         .sorted()
+        .limit(MAX_READY_QUEUES)
         .toList();
   }
 

@@ -62,8 +62,8 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   }
 
   @Override
-  public void cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
-    all.cancel(id, due, reason, jobs.require(id, expected));
+  public boolean cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
+    return all.cancel(id, due, reason, jobs.require(id, expected));
   }
 
   @Override

@@ -59,15 +59,15 @@ public final class ExecutionEndpoints {
   public static ApiResponse cancel(ApiRequest exchange) {
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     Instant due = scheduledTime(exchange);
+    ExecutionService executions = exchange.parts().services().executions();
     for (int tries = 0; tries < MAX_CANCEL_TRIES; tries++) {
-      exchange
-          .parts()
-          .services()
-          .executions()
-          .cancel(exchange.id(), due, reason, Precondition.none());
+      boolean stopsLease = executions.cancel(exchange.id(), due, reason, Precondition.none());
       Snapshot current = awaitOutcome(exchange, Duration.ZERO);
       if (current.open() != null
           && current.open().entry().state() == OccurrenceState.Untimed.LEASED) {
+        if (!stopsLease) {
+          continue; // The lease began after the cancel had been applied.
+        }
         // The holder of a lease learns of the cancellation only with its next heartbeat.
         return ApiResponse.json(Status.ACCEPTED_202, cancelled(exchange, current).close('}'));
       }
