@@ -1,10 +1,12 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -138,5 +140,19 @@ class DebounceTest {
 
   private String refusal() {
     return assertThrows(ProblemException.class, () -> replace(job)).problem().detail();
+  }
+
+  @Test
+  void aRequestDoesNotJoinAnExecutionThatWasReleasedWithACheckpoint() {
+    job.set(JobSchema.WEBHOOK_URL, null).set(JobSchema.QUEUE, "work").set(JobSchema.HANDLER, "run");
+    LeaseFixture workers = new LeaseFixture(simulation);
+    requestAt(1);
+    advanceTo(7);
+    workers.report(workers.take(), new LeaseReport.Release(Duration.ZERO, "5"));
+    requestAt(8);
+    advanceTo(20);
+    workers.report(workers.take(), LeaseFixture.COMPLETE);
+    workers.advance(1);
+    assertNull(workers.take().checkpoint());
   }
 }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.Instant;
@@ -45,6 +46,11 @@ final class DebounceTransitions {
   private static boolean isPending(
       Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
     if (job.status().isFinal() || !due.equals(job.nextDue())) {
+      return false;
+    }
+    // A worker that released the occurrence with a checkpoint has done part of its work.
+    StoredLease released = context.writer().leases().lease(job.number(), due);
+    if (released != null && released.progress().checkpoint() != null) {
       return false;
     }
     SlotEntry entry = context.entry(job, due);
