@@ -26,7 +26,7 @@ public final class RequestSlots {
   static final String WITHOUT_KEY = "routes that need no API key";
 
   /// The heap that a long poll takes, in KiB, as a class histogram shows it.
-  private static final int POLL_KIB = 36;
+  private static final int POLL_KIB = 28;
 
   private static final int TLS_POLL_KIB = 112;
 
