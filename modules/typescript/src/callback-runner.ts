@@ -3,7 +3,7 @@ import { ScheduledDbError } from './errors.js';
 import { errorListener, type HandlerOptions } from './handler-options.js';
 import { decode } from './json.js';
 import type { LeaseReporter } from './lease-reporter.js';
-import type { Handler, Predecessor } from './leased-job.js';
+import type { Handler } from './leased-job.js';
 import { inRange } from './request.js';
 import { MAX_TIMEOUT_MS } from './transport.js';
 import type { WebhookCall } from './webhook-call.js';
@@ -66,7 +66,7 @@ function factsOf(call: WebhookCall): JobFacts {
     fence: Number(call.header('scheduled-fence')),
     data: envelope ? envelope.data : rawPayload(call),
     checkpoint: envelope?.checkpoint ?? (header ? decode(Buffer.from(header, 'base64').toString()) : undefined),
-    after: (envelope as { after?: Predecessor[] } | undefined)?.after ?? [],
+    after: envelope?.after ?? [],
     traceparent: call.header('traceparent'),
   };
 }

@@ -22,7 +22,6 @@ export {
   JobFailure,
   JobStoppedError,
   type LeasedJob,
-  type Predecessor,
 } from './leased-job.js';
 export type { Leases } from './leases.js';
 export type { NamedResources, Queues } from './named-resources.js';

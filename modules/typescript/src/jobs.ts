@@ -122,6 +122,11 @@ export class Jobs extends Resource {
     return this.transport.send('GET', path`/jobs/${id}/explain`, { ...options, query });
   }
 
+  /** Returns the jobs that are connected to this one by `after`, with their states in one run. */
+  async graph(id: string, query?: Api.GetJobGraphQuery, options?: RequestOptions): Promise<Api.JobGraph> {
+    return this.transport.send('GET', path`/jobs/${id}/graph`, { ...options, query });
+  }
+
   /** Lists the job's history, newest first. */
   executions(id: string, query?: Api.ListExecutionsQuery, options?: RequestOptions): Listing<Api.Execution> {
     return this.paged(path`/jobs/${id}/executions`, 'executions', query, options);

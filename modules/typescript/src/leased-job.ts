@@ -1,15 +1,5 @@
 import { ScheduledDbError } from './errors.js';
-import type { Outcome } from './schemas.js';
-
-/** A job that the running job depends on. */
-export interface Predecessor {
-  job_id: string;
-  outcome?: Outcome;
-  /** Its result or response body. */
-  result?: unknown;
-  /** Whether the result was left out, because all results together were too large. */
-  result_omitted?: boolean;
-}
+import type { Predecessor } from './schemas.js';
 
 /** One attempt of a job, as its handler sees it. The types of the payload and the checkpoint are not checked. */
 export interface LeasedJob<Data = unknown, Checkpoint = unknown> {

@@ -22,6 +22,8 @@ export interface Envelope {
   data: unknown;
   /** With `completion: callback`, the last checkpoint of an earlier attempt */
   checkpoint?: unknown;
+  /** For a job with `after`, the predecessors that had ended when it was released */
+  after?: Predecessor[];
 }
 
 /** The body of a notification in the format `cloudevents`. A `digest` or `test` has no fields about a job */
@@ -121,7 +123,10 @@ export interface JobRequest {
    * responses return this value as `start_date`
    */
   timestamp?: string | Date;
-  /** How long after its creation a one-time job is due. At most 10 years */
+  /**
+   * How long after its creation a one-time job is due. With `after`, how long the job waits once its predecessors have
+   * ended. At most 10 years
+   */
   delay?: string;
   /**
    * Limits how long repeated requests with `delay` can postpone a job: it is due at most this long after the first of
@@ -155,6 +160,22 @@ export interface JobRequest {
    */
   rrule?: string;
   /**
+   * The IDs of the jobs that this job depends on, instead of a schedule. They must be in the same namespace, and exist
+   * already or be in the same atomic batch. After one-time jobs, the job runs once; after recurring jobs, it runs once
+   * for each of their scheduled times
+   */
+  after?: string[];
+  /**
+   * When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one has failed. `any`: all
+   * have ended. Otherwise the execution is `skipped`. Default: `completed`
+   */
+  after_outcome?: 'completed' | 'failed' | 'any';
+  /**
+   * If `true`, the job has no schedule and runs only when it is triggered, any number of times. Its `type` is
+   * `recurring`
+   */
+  manual?: boolean;
+  /**
    * The first scheduled time of an `interval`, or the start of an `rrule` (in whole seconds). Defaults to `start_date`,
    * or to the creation time if that is not set
    */
@@ -186,7 +207,7 @@ export interface JobRequest {
   exclude?: Exclusions;
   /**
    * Which overdue executions are delivered after an outage: all, only the newest, or none. The default is `fire_last`
-   * for a recurring job and `fire_all` for a one-time job
+   * for a recurring job, and `fire_all` for a one-time job and with `after`
    */
   misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
   /** Misfires older than this are recorded as `missed`, regardless of `misfire_policy`. Range: 10 s to 10 years */
@@ -299,6 +320,8 @@ export interface Job {
   /** `one_time` or `recurring` */
   type: 'one_time' | 'recurring' | (string & {});
   timestamp?: string;
+  /** Present only with `after`. Otherwise, it is shown as `timestamp` */
+  delay?: string;
   max_delay?: string;
   cron_expression?: string;
   cron_dialect?: string;
@@ -306,6 +329,9 @@ export interface Job {
   fixed_delay?: string;
   /** The rule in canonical form */
   rrule?: string;
+  after?: string[];
+  after_outcome?: string;
+  manual?: boolean;
   anchor?: string;
   time_zone?: string;
   /** In lists, present only if it was set explicitly */
@@ -392,9 +418,9 @@ export interface Problem {
    * `/problems/method-not-allowed`, `/problems/conflict`, `/problems/precondition-failed`, `/problems/too-large`,
    * `/problems/unsupported-media-type`, `/problems/key-reused`, `/problems/limited`, `/problems/internal`,
    * `/problems/unavailable`, `/problems/not-upgraded`, `/problems/capacity`, `/problems/lease-not-found`,
-   * `/problems/lease-ended`
+   * `/problems/lease-ended`, `/problems/dependency-cycle`
    */
-  type: '/problems/invalid-request' | '/problems/unauthorized' | '/problems/forbidden' | '/problems/not-found' | '/problems/method-not-allowed' | '/problems/conflict' | '/problems/precondition-failed' | '/problems/too-large' | '/problems/unsupported-media-type' | '/problems/key-reused' | '/problems/limited' | '/problems/internal' | '/problems/unavailable' | '/problems/not-upgraded' | '/problems/capacity' | '/problems/lease-not-found' | '/problems/lease-ended' | (string & {});
+  type: '/problems/invalid-request' | '/problems/unauthorized' | '/problems/forbidden' | '/problems/not-found' | '/problems/method-not-allowed' | '/problems/conflict' | '/problems/precondition-failed' | '/problems/too-large' | '/problems/unsupported-media-type' | '/problems/key-reused' | '/problems/limited' | '/problems/internal' | '/problems/unavailable' | '/problems/not-upgraded' | '/problems/capacity' | '/problems/lease-not-found' | '/problems/lease-ended' | '/problems/dependency-cycle' | (string & {});
   title: string;
   status: number;
   detail: string;
@@ -483,6 +509,8 @@ export interface ResumeRequest {
 }
 
 export interface TriggerRequest {
+  /** Replaces the job's payload for this execution, including its retries and redeliveries */
+  payload?: unknown;
   /** Overrides the job's policy for this execution */
   overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
   /** Stored with the execution */
@@ -739,6 +767,15 @@ export interface ExecutionDetails {
   request?: AttemptRequest;
 }
 
+export interface JobGraph {
+  /** The run. Omitted for one-time jobs, and for a manual job that hasn't run */
+  scheduled_at?: string;
+  /** Each job after its predecessors */
+  jobs: GraphJob[];
+  /** Whether the graph has more jobs than are listed */
+  truncated: boolean;
+}
+
 export interface LeasePage {
   leases: Lease[];
   next_cursor?: string;
@@ -750,6 +787,18 @@ export type Status = 'pending' | 'in_progress' | 'completed' | 'failed' | 'cance
 export type ExecutionStatus = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | 'running' | 'retrying' | 'waiting' | 'open' | 'all';
 
 export type JobId = string;
+
+/** How a predecessor of a dependent job ended */
+export interface Predecessor {
+  job_id: string;
+  outcome: Outcome;
+  /**
+   * The stored response body or result of its last attempt: a JSON value if it is valid JSON, and otherwise a string
+   */
+  result?: unknown;
+  /** Present instead of `result` once the results exceed 256 KiB in total */
+  result_omitted?: boolean;
+}
 
 /** `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown` */
 export type Outcome = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | (string & {});
@@ -776,7 +825,7 @@ export interface GrantedLease {
   heartbeat_timeout?: string;
   work_timeout: string;
   /** The outcomes and results of the predecessors of a dependent job, as in `Envelope` */
-  after?: unknown[];
+  after?: Predecessor[];
   /** The W3C trace context of the attempt, if it is traced */
   traceparent?: string;
 }
@@ -950,9 +999,9 @@ export interface ExplanationReason {
    * `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
    * `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
    * `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
-   * `lease`
+   * `lease`, `dependency`
    */
-  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | 'worker' | 'lease' | (string & {});
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
   text: string;
   /** The values in `text` in machine-readable form: strings, numbers and times */
   parameters: Record<string, unknown>;
@@ -1087,6 +1136,25 @@ export interface AttemptRequest {
   may_differ?: boolean;
 }
 
+export interface GraphJob {
+  id: string;
+  name?: string;
+  /** Its predecessors, including those that were deleted or aren't listed */
+  after?: string[];
+  /** `completed`, `failed` or `any` */
+  after_outcome?: 'completed' | 'failed' | 'any' | (string & {});
+  /**
+   * `idle` if the job has no execution in the run. Otherwise `waiting`, `scheduled`, `running`, `retrying`, or the
+   * outcome: `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown`
+   */
+  state: 'idle' | 'waiting' | 'scheduled' | 'running' | 'retrying' | 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | (string & {});
+  /** The scheduled time of its execution */
+  scheduled_at?: string;
+  /** The predecessors that haven't ended */
+  waiting_for?: string[];
+  reason?: string;
+}
+
 export interface Lease {
   job_id: string;
   /** Omitted in the default namespace */
@@ -1132,6 +1200,8 @@ export interface ListJobsQuery {
   last_outcome?: string[];
   /** Filter by whether an execution of the job has a failed attempt and will be retried */
   retrying?: boolean;
+  /** Only the jobs that depend directly on the job with this ID */
+  after?: string;
   /**
    * `created`: oldest first. `-created`: newest first. `next_due`: earliest first, omitting jobs that have no next
    * scheduled time. With `next_due`, a page can be short or empty and still have a `next_cursor`
@@ -1154,6 +1224,7 @@ export interface ChangeJobsQuery {
   q?: string;
   last_outcome?: string[];
   retrying?: boolean;
+  after?: string;
   /** The `next_cursor` of the previous page */
   cursor?: string;
   /** The maximum number of jobs to change */
@@ -1205,4 +1276,9 @@ export interface ListLeasesQuery {
   /** Only executions of the job with this ID */
   job?: JobId;
   limit?: number;
+}
+
+export interface GetJobGraphQuery {
+  /** The run of a recurring graph. The default is the newest run that has begun */
+  scheduled_at?: string | Date;
 }

@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Attempt } from './attempt.js';
 import { errorListener, type HandlerOptions } from './handler-options.js';
 import type { LeaseReporter } from './lease-reporter.js';
-import type { Handler, LeasedJob, Predecessor } from './leased-job.js';
+import type { Handler, LeasedJob } from './leased-job.js';
 import { inRange, path } from './request.js';
 import type * as Api from './schemas.js';
 import { MAX_TIMEOUT_MS, pause, type Transport } from './transport.js';
@@ -146,7 +146,7 @@ export class Worker {
       fence: lease.fence,
       data: lease.data,
       checkpoint: lease.checkpoint ?? undefined,
-      after: (lease.after ?? []) as Predecessor[],
+      after: lease.after ?? [],
       traceparent: lease.traceparent,
     };
     const attempt = new Attempt(lease.token, facts, {

@@ -53,6 +53,7 @@ describe('ScheduledDb', () => {
     assert.deepEqual(await db.leases.list().toArray(), []);
     assert.equal((await db.jobs.backfill('a', { from: new Date('2029-12-31T23:00:00Z'), to: START })).taken, 1);
     assert.equal((await db.jobs.explain('a', { at: START })).job_id, 'a');
+    assert.equal((await db.jobs.graph('a')).jobs.length, 1);
     assert.equal((await db.jobs.createMany([LATER, { delay: 'soon' }])).refused, 1);
     assert.equal((await db.jobs.bulk({ action: 'pause' }, { type: 'one_time' })).done, 1);
     assert.equal((await db.jobs.list({ status: ['paused'] }).toArray()).length, 1);

@@ -99,6 +99,7 @@ describe('webhooks', () => {
     await client.request('POST', '/namespaces/team/jobs', {
       body: { ...job, interval: '1h', pause_after_failures: 1 },
     });
+    await client.jobs.create({ webhook_url: hook.url, after: ['a'], after_outcome: 'any', retry: job.retry });
     await client.jobs.createMany(Array(25).fill({ ...job, delay: '1s' }));
     await client.request('POST', '/notifications/test', { body: { job: 'a' } });
     await node().advance('90m');

@@ -49,6 +49,15 @@ describe('workers and callbacks', () => {
     );
   });
 
+  it('a dependent job gets the result of its predecessor', async () => {
+    await node().work('q', { run: ({ data, after }) => data ?? after[0]?.result });
+    await create('export', { delay: undefined, manual: true });
+    await create('report', { delay: undefined, after: ['export'] });
+    await node().client.jobs.trigger('export', { payload: { rows: 7 } });
+    await node().advance('1s');
+    assert.equal((await finished('report')).attempts[0]?.response_excerpt, '{"rows":7}');
+  });
+
   it('many jobs each run once, within the concurrency limit and with shared reports', async (t) => {
     const { url, exchanges } = await proxy(t, node().url);
     await node().client.jobs.createMany(Array(200).fill({ delay: '0s', queue: 'q', handler: 'run' }));

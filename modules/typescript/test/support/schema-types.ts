@@ -6,7 +6,7 @@ export const SDK_OPERATIONS = `
   createJob createJobs listJobs changeJobs getJob replaceJob patchJob deleteJob cancelJob pauseJob resumeJob triggerJob
   retryJob backfillJob listNext explainJob listExecutions listAllExecutions redeliverExecution listSigningKeys
   listQueues getQueue putQueue deleteQueue pauseQueue resumeQueue listCalendars getCalendar putCalendar deleteCalendar
-  listSecrets getSecret putSecret deleteSecret getExecution cancelExecution listLeases`
+  listSecrets getSecret putSecret deleteSecret getExecution cancelExecution getJobGraph listLeases`
   .trim()
   .split(/\s+/);
 
@@ -18,6 +18,7 @@ const QUERIES = [
   'listExecutions',
   'listAllExecutions',
   'listLeases',
+  'getJobGraph',
 ];
 const OTHER_SCHEMAS = [
   'Preview',

@@ -120,6 +120,6 @@ final class CommandReports {
   }
 
   private static String jsonString(String text) {
-    return JsonDocuments.compact(JsonDocuments.JSON.createValue(text));
+    return JsonDocuments.JSON.createValue(text).toString();
   }
 }

@@ -43,6 +43,8 @@ public final class WorkCommand {
   }
 
   private static int run(Invocation invocation) {
+    // The Java client logs connection failures. By default, each would take two lines.
+    System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format", "%5$s%6$s%n");
     Terminal terminal = invocation.terminal();
     String queue = invocation.required("--queue");
     String config = invocation.required("--config");
