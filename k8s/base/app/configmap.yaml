@@ -1,5 +1,5 @@
-# Settings shared by all nodes; `scheduled-db --help` lists the available ones. Pods read them at startup, so run
-# `kubectl rollout restart` on the StatefulSet after a change.
+# Settings shared by all nodes; `scheduled-db --help` lists the available ones. The rendered name ends in a hash of
+# the content, so a change restarts the pods.
 apiVersion: v1
 kind: ConfigMap
 metadata:

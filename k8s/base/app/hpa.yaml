@@ -17,7 +17,8 @@ spec:
         name: cpu
         target:
           type: Utilization
-          averageUtilization: 70
+          # 70% of the CPU limit, which is five times the request. A node exceeds its request under light load.
+          averageUtilization: 350
   # Scale by one node at a time: a new node has to catch up, and a departing node must first leave the cluster.
   behavior:
     scaleUp:

@@ -21,6 +21,9 @@ patches:
                 env:
                   - name: ADMIN_KEY_FILE
                     value: /etc/scheduled-db/keys/admin.key
+                  # For the client commands in the pod.
+                  - name: SCHEDULED_DB_KEY_FILE
+                    value: /etc/scheduled-db/keys/admin.key
                 volumeMounts:
                   - name: admin-key
                     mountPath: /etc/scheduled-db/keys

@@ -13,6 +13,9 @@ patches:
         name: any
       spec:
         template:
+          metadata:
+            annotations:
+              prometheus.io/scheme: https
           spec:
             containers:
               - name: scheduled-db
@@ -37,3 +40,53 @@ patches:
               - name: certificates
                 secret:
                   secretName: scheduled-db-certificates
+  # Configures the client commands in the pod. A JSON patch puts the URL after the variable that it refers to.
+  - target:
+      kind: StatefulSet
+      labelSelector: app=scheduled-db
+    patch: |-
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: {name: SCHEDULED_DB_URL, value: "https://$(RAFT_ADVERTISE_HOST):8080"}
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: {name: SCHEDULED_DB_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
+  # Tells ingress controllers and service meshes that the API port serves HTTPS.
+  - target:
+      kind: Service
+      labelSelector: app=scheduled-db
+    patch: |-
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: any
+      spec:
+        ports:
+          - {port: 8080, appProtocol: https}
+  - target:
+      kind: Ingress
+      labelSelector: app=scheduled-db
+    patch: |-
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: any
+        annotations:
+          nginx.ingress.kubernetes.io/backend-protocol: HTTPS
+  - target:
+      kind: Deployment
+      labelSelector: app=prometheus
+    patch: |-
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: any
+      spec:
+        template:
+          spec:
+            volumes:
+              - name: node-ca
+                configMap: null
+                secret:
+                  secretName: scheduled-db-certificates
+                  items: [{key: ca.crt, path: ca.crt}]

@@ -4,6 +4,9 @@ metadata:
   name: scheduled-db-netpol
   labels:
     app: scheduled-db
+    app.kubernetes.io/name: scheduled-db
+    app.kubernetes.io/component: server
+    app.kubernetes.io/part-of: scheduled-db
 spec:
   podSelector:
     matchLabels:

@@ -5,6 +5,9 @@ metadata:
   name: scheduled-db
   labels:
     app: scheduled-db
+    app.kubernetes.io/name: scheduled-db
+    app.kubernetes.io/component: server
+    app.kubernetes.io/part-of: scheduled-db
   annotations:
     # A batch can be 32 times as large as other requests (MAX_REQUEST_BODY_SIZE); the ingress-nginx default is 1 MB.
     nginx.ingress.kubernetes.io/proxy-body-size: 32m

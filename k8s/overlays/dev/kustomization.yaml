@@ -11,12 +11,23 @@ labels:
   - pairs:
       environment: dev
     includeSelectors: true
+  - pairs:
+      app.kubernetes.io/instance: dev
+    fields:
+      - {group: apps, path: spec/template/metadata/labels, create: true}
 replicas:
   - name: scheduled-db
     count: 1
 images:
   - name: scheduled-db
     newTag: dev-latest
+# Limits Prometheus to the nodes of this environment.
+replacements:
+  - source: {kind: StatefulSet, fieldPath: metadata.labels.environment}
+    targets:
+      - select: {kind: ConfigMap, name: prometheus-config}
+        fieldPaths: ["data.[prometheus.yml]"]
+        options: {delimiter: '"', index: 1}
 patches:
   - patch: |-
       apiVersion: v1
@@ -26,6 +37,8 @@ patches:
       data:
         BOOTSTRAP_EXPECT: "1"
         LOG_LEVEL: debug
+        # The memory limit has no room for the node and several commands from `kubectl exec`.
+        SERIAL_COMMANDS: "true"
   - patch: |-
       apiVersion: apps/v1
       kind: StatefulSet
@@ -49,3 +62,5 @@ patches:
       metadata:
         name: scheduled-db-hpa
       $patch: delete
+# Keep this list at the end of the file, so that appended lines extend it.
+components:

@@ -11,12 +11,23 @@ labels:
   - pairs:
       environment: production
     includeSelectors: true
+  - pairs:
+      app.kubernetes.io/instance: prod
+    fields:
+      - {group: apps, path: spec/template/metadata/labels, create: true}
 replicas:
   - name: scheduled-db
     count: 3
 images:
   - name: scheduled-db
     newTag: v1.0.0
+# Limits Prometheus to the nodes of this environment.
+replacements:
+  - source: {kind: StatefulSet, fieldPath: metadata.labels.environment}
+    targets:
+      - select: {kind: ConfigMap, name: prometheus-config}
+        fieldPaths: ["data.[prometheus.yml]"]
+        options: {delimiter: '"', index: 1}
 patches:
   - patch: |-
       apiVersion: v1
@@ -57,5 +68,6 @@ patches:
       spec:
         minReplicas: 3
         maxReplicas: 7
+# Keep this list at the end of the file, so that appended lines extend it.
 components:
   - ../../components/tracing

@@ -11,12 +11,23 @@ labels:
   - pairs:
       environment: staging
     includeSelectors: true
+  - pairs:
+      app.kubernetes.io/instance: staging
+    fields:
+      - {group: apps, path: spec/template/metadata/labels, create: true}
 replicas:
   - name: scheduled-db
     count: 2
 images:
   - name: scheduled-db
     newTag: staging-latest
+# Limits Prometheus to the nodes of this environment.
+replacements:
+  - source: {kind: StatefulSet, fieldPath: metadata.labels.environment}
+    targets:
+      - select: {kind: ConfigMap, name: prometheus-config}
+        fieldPaths: ["data.[prometheus.yml]"]
+        options: {delimiter: '"', index: 1}
 patches:
   - patch: |-
       apiVersion: v1
@@ -51,5 +62,6 @@ patches:
       spec:
         minReplicas: 2
         maxReplicas: 4
+# Keep this list at the end of the file, so that appended lines extend it.
 components:
   - ../../components/tracing

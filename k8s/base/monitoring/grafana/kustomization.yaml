@@ -7,6 +7,11 @@ resources:
 labels:
   - pairs:
       app: grafana
+  - pairs:
+      app.kubernetes.io/name: grafana
+      app.kubernetes.io/component: monitoring
+      app.kubernetes.io/part-of: scheduled-db
+    includeTemplates: true
 
 configurations:
   - name-references.yaml

@@ -7,6 +7,11 @@ resources:
 labels:
   - pairs:
       app: otel-collector
+  - pairs:
+      app.kubernetes.io/name: otel-collector
+      app.kubernetes.io/component: monitoring
+      app.kubernetes.io/part-of: scheduled-db
+    includeTemplates: true
 
 configMapGenerator:
   - name: otel-collector-config

@@ -7,6 +7,11 @@ resources:
 labels:
   - pairs:
       app: prometheus
+  - pairs:
+      app.kubernetes.io/name: prometheus
+      app.kubernetes.io/component: monitoring
+      app.kubernetes.io/part-of: scheduled-db
+    includeTemplates: true
 
 # Generated names end in a content hash, so changing the rules rolls out a new pod that loads them.
 configMapGenerator:

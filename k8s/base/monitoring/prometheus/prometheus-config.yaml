@@ -37,7 +37,26 @@ scrape_configs:
         selectors:
           - role: pod
             label: app=scheduled-db
+    tls_config:
+      ca_file: node-ca/ca.crt
     relabel_configs:
+      # Each overlay puts the name of its environment between the first two double quotes of this file.
+      - source_labels: [__meta_kubernetes_pod_label_environment]
+        regex: ".*"
+        action: keep
+      # A node with a certificate is scraped over HTTPS, at the DNS name that the certificate is valid for.
+      - source_labels: [__meta_kubernetes_pod_annotation_prometheus_io_scheme]
+        regex: (https)
+        target_label: __scheme__
+      - source_labels:
+          - __scheme__
+          - __meta_kubernetes_pod_name
+          - __meta_kubernetes_pod_controller_name
+          - __meta_kubernetes_namespace
+          - __meta_kubernetes_pod_container_port_number
+        regex: https;(.+);(.+);(.+);(.+)
+        replacement: $1.$2.$3.svc:$4
+        target_label: __address__
       - source_labels: [__meta_kubernetes_pod_container_port_name]
         regex: http
         action: keep

@@ -121,6 +121,8 @@ spec:
               subPath: prometheus.yml
             - name: rules
               mountPath: /etc/prometheus/rules
+            - name: node-ca
+              mountPath: /etc/prometheus/node-ca
             - name: data
               mountPath: /prometheus
       volumes:
@@ -130,6 +132,10 @@ spec:
         - name: rules
           configMap:
             name: prometheus-rules
+        # Prometheus requires the CA file even if no node uses TLS. components/certificates supplies the nodes' CA.
+        - name: node-ca
+          configMap:
+            name: kube-root-ca.crt
         - name: data
           persistentVolumeClaim:
             claimName: prometheus

@@ -9,3 +9,6 @@ resources:
 labels:
   - pairs:
       app: scheduled-db
+      app.kubernetes.io/name: scheduled-db
+      app.kubernetes.io/component: monitoring
+      app.kubernetes.io/part-of: scheduled-db

@@ -22,16 +22,18 @@ class ManualLinksIT {
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.list(TOP.resolve("docs"));
+        Stream<Path> kubernetes = Files.list(TOP.resolve("k8s"));
         Stream<Path> examples = Files.walk(TOP.resolve("examples"), 2)) {
       Stream<Path> pages =
-          Stream.concat(docs, examples).filter(each -> each.toString().endsWith(".md"));
+          Stream.of(docs, kubernetes, examples)
+              .flatMap(files -> files)
+              .filter(each -> each.toString().endsWith(".md"));
       return Stream.concat(
               Stream.of(
                       "README.md",
                       "CONTRIBUTING.md",
                       "SECURITY.md",
                       "CHANGELOG.md",
-                      "k8s/README.md",
                       "modules/README.md")
                   .map(TOP::resolve),
               pages)

@@ -58,7 +58,7 @@ class OverlaysTest {
     assertEquals(least, hpa.number("spec.minReplicas"));
     assertEquals(most, hpa.number("spec.maxReplicas"));
     assertEquals(List.of("cpu"), hpa.texts("spec.metrics.*.resource.name"));
-    assertEquals(70, hpa.number("spec.metrics.*.resource.target.averageUtilization"));
+    assertTargetsSeventyPercentOfTheCpuLimit(Renderings.of(overlay), hpa);
     for (String direction : List.of("scaleUp", "scaleDown")) {
       assertEquals(List.of("1"), hpa.texts("spec.behavior." + direction + ".policies.*.value"));
     }
@@ -74,12 +74,16 @@ class OverlaysTest {
     assertEquals(
         List.of("scheduled_db_delivery_delay_seconds", "scheduled_db_delivery_backlog"),
         hpa.texts("spec.metrics.*.object.metric.name"));
+    assertTargetsSeventyPercentOfTheCpuLimit(rendering, hpa);
+    assertEquals(3600, hpa.number("spec.behavior.scaleDown.stabilizationWindowSeconds"));
+  }
+
+  private static void assertTargetsSeventyPercentOfTheCpuLimit(Rendering rendering, Manifest hpa) {
     Manifest container = rendering.database().containers().getFirst();
     int request = millis(container.text("resources.requests.cpu"));
     int limit = millis(container.text("resources.limits.cpu"));
     int percent = hpa.number("spec.metrics.*.resource.target.averageUtilization");
     assertEquals(70 * limit, percent * request);
-    assertEquals(3600, hpa.number("spec.behavior.scaleDown.stabilizationWindowSeconds"));
   }
 
   private static int millis(String cpu) {
@@ -105,7 +109,7 @@ class OverlaysTest {
 
   @Test
   void theConfigMapHasItsSpecifiedValues() {
-    Map<String, String> settings = base().get("ConfigMap", "scheduled-db-config").map("data");
+    Map<String, String> settings = base().settings().map("data");
     Map.of(
             "DISCOVERY_STRATEGY", "kubernetes",
             "RAFT_PORT", "7000",

@@ -3,13 +3,14 @@ package io.scheduleddb.manifests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The testable parts of `k8s/README.md`.
+/// The testable parts of the Kubernetes manual: `k8s/README.md` and the pages beside it.
 record Readme(String text) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)(?: (\\w+))?\\n(.*?)^```$");
 
@@ -25,8 +26,12 @@ record Readme(String text) {
   }
 
   static Readme read() {
-    try {
-      return new Readme(Files.readString(Kustomize.K8S.resolve("README.md")));
+    try (Stream<Path> files = Files.list(Kustomize.K8S)) {
+      StringBuilder text = new StringBuilder();
+      for (Path page : files.filter(each -> each.toString().endsWith(".md")).sorted().toList()) {
+        text.append(Files.readString(page));
+      }
+      return new Readme(text.toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -41,10 +46,10 @@ record Readme(String text) {
     return blocks().stream().filter(each -> where.equals(each.where()));
   }
 
-  /// Returns the cells of all table rows that start with a word in backticks.
+  /// Returns the cells of all table rows that start with a variable in backticks.
   List<List<String>> rows() {
     return text.lines()
-        .filter(line -> line.startsWith("| `"))
+        .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
         .map(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).toList())
         .toList();
   }

@@ -6,15 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks the statements of `k8s/README.md` against the manifests.
+/// Checks the statements of the Kubernetes manual against the manifests.
 class ReadmeTest {
   private static final Readme README = Readme.read();
-  private static final Pattern TREE = Pattern.compile("^([│ ]*)[├└]── ([\\w.-]+/?)(?:\\s+# .*)?$");
   private static final Pattern KUSTOMIZATION = Pattern.compile("-k (k8s[\\w/]*)");
   private static final Pattern OURS =
       Pattern.compile("(?:(\\w+)[/ ])?((?:data-)?(?:dev|staging|prod)-[\\w-]*[a-z0-9])");
@@ -146,52 +142,42 @@ class ReadmeTest {
     assertEquals(new TreeSet<>(References.BY_HAND), made);
   }
 
-  /// The directory tree in the README matches the files.
+  @ParameterizedTest
+  @ValueSource(strings = {"overlays", "components"})
+  void theTablesListEveryDirectory(String parent) throws IOException {
+    Set<String> listed = new TreeSet<>();
+    Pattern.compile("(?m)^\\| `" + parent + "/([\\w-]+)` \\|")
+        .matcher(README.text())
+        .results()
+        .forEach(each -> listed.add(each.group(1)));
+    try (Stream<Path> folders = Files.list(Kustomize.K8S.resolve(parent))) {
+      assertEquals(
+          new TreeSet<>(folders.map(each -> each.getFileName().toString()).toList()), listed);
+    }
+  }
+
+  /// Kustomize accepts a repeated key, and silently ignores all but its last value.
   @Test
-  void theDirectoryTreeMatchesTheFiles() throws IOException {
-    Set<String> shown = new TreeSet<>();
-    Deque<String> path = new ArrayDeque<>();
-    String tree =
-        README.blocks().stream()
-            .map(each -> each.text())
-            .filter(each -> each.startsWith("k8s/\n"))
-            .findFirst()
-            .orElseThrow();
-    for (String line : tree.lines().toList()) {
-      Matcher entry = TREE.matcher(line);
-      if (entry.matches()) {
-        while (path.size() > entry.group(1).length() / 4) {
-          path.removeLast();
-        }
-        path.addLast(entry.group(2));
-        shown.add(String.join("", path));
-      }
+  void noSnippetReplacesAListOfTheOverlayThatItIsPastedInto() {
+    Pattern key = Pattern.compile("(?m)^(components|patches|resources|labels|images):");
+    for (Readme.Block each : README.blocks()) {
+      boolean wholeFile = each.text().contains("kind: Kustomization\n");
+      assertTrue(wholeFile || !key.matcher(each.text()).find(), each.toString());
     }
-    List<String> missing = new ArrayList<>();
-    for (String each : shown) {
-      if (!Files.exists(Kustomize.K8S.resolve(each))) {
-        missing.add(each);
-      }
-    }
-    assertEquals(List.of(), missing);
-    try (Stream<Path> files = Files.walk(Kustomize.K8S)) {
-      List<String> undocumented =
-          files
-              .filter(Files::isDirectory)
-              .filter(each -> Files.exists(each.resolve("kustomization.yaml")))
-              .map(each -> Kustomize.K8S.relativize(each) + "/")
-              .filter(each -> !each.equals("/") && !shown.contains(each))
-              .toList();
-      assertEquals(List.of(), undocumented);
-    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dev", "staging", "production", "hardened", "minimal"})
+  void eachOverlayEndsWithItsComponents(String overlay) throws IOException {
+    String text =
+        Files.readString(Kustomize.K8S.resolve("overlays/" + overlay + "/kustomization.yaml"));
+    assertTrue(text.matches("(?s).*\ncomponents:\n(  - \\S+\n)*"), text);
   }
 
   @Test
   void theSettingsAreThoseOfTheConfigMap() {
     Map<String, String> settings =
-        Kustomize.render(Kustomize.K8S.resolve("base/app"))
-            .get("ConfigMap", "scheduled-db-config")
-            .map("data");
+        Kustomize.render(Kustomize.K8S.resolve("base/app")).settings().map("data");
     List<List<String>> rows = README.rows();
     assertEquals(settings.keySet(), new TreeSet<>(rows.stream().map(List::getFirst).toList()));
     rows.forEach(row -> assertEquals(settings.get(row.getFirst()), row.get(1), row.toString()));

@@ -12,9 +12,13 @@ import java.util.stream.Stream;
 
 /// Finds dangling references in a rendering.
 final class References {
-  /// The Secrets that users create, as README.md describes.
+  /// The Secrets that users create, as the manual describes.
   static final Set<String> BY_HAND =
-      Set.of("scheduled-db-secrets", "scheduled-db-tls", "grafana-admin");
+      Set.of(
+          "scheduled-db-secrets", "scheduled-db-tls", "scheduled-db-certificates", "grafana-admin");
+
+  /// The ConfigMap that Kubernetes creates in every namespace.
+  private static final String CLUSTER_CA = "kube-root-ca.crt";
 
   private static final Pattern VARIABLE = Pattern.compile("\\$\\(([^)]+)\\)");
 
@@ -49,7 +53,8 @@ final class References {
   }
 
   private void requireOne(String kind, Manifest from, String path) {
-    from.texts(path)
+    from.texts(path).stream()
+        .filter(name -> !(kind.equals("ConfigMap") && name.equals(CLUSTER_CA)))
         .forEach(name -> require(rendering.maybe(kind, name).isPresent(), from, kind + " " + name));
   }
 

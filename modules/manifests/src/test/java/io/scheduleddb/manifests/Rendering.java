@@ -37,6 +37,11 @@ record Rendering(List<Manifest> manifests) {
         .orElseThrow(() -> new AssertionError("no " + kind + " " + name + " in " + manifests));
   }
 
+  /// Returns the ConfigMap with the nodes' settings, whose name can end in a hash.
+  Manifest settings() {
+    return get("ConfigMap", database().pod().text("containers.*.envFrom.*.configMapRef.name"));
+  }
+
   /// Returns the Deployments and StatefulSets.
   List<WorkloadManifest> workloads() {
     return Stream.of("Deployment", "StatefulSet")

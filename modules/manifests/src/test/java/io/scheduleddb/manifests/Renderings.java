@@ -26,7 +26,8 @@ final class Renderings {
   static Stream<String> all() {
     return Stream.concat(
         OVERLAYS.stream().flatMap(each -> Stream.of(each, with(each, ALL))),
-        Stream.of(with("production", SAFE), with("dev", List.of("maintenance"))));
+        Stream.of(
+            with("production", SAFE), with("dev", List.of("maintenance")), "hardened", "minimal"));
   }
 
   private static String with(String overlay, List<String> components) {

@@ -24,8 +24,9 @@ class SettingsIT {
       Path.of(System.getProperty(ServerProcess.IMAGE)).resolve("bin/scheduled-db").toAbsolutePath()
           + "";
 
-  /// Only used in other variables.
-  private static final Set<String> HELPERS = Set.of("POD_NAME", "POD_NAMESPACE", "OTLP_COLLECTOR");
+  /// Only used in other variables, or by the launcher.
+  private static final Set<String> HELPERS =
+      Set.of("POD_NAME", "POD_NAMESPACE", "OTLP_COLLECTOR", "SERIAL_COMMANDS");
 
   private static final Set<String> KNOWN = known();
 
@@ -66,7 +67,7 @@ class SettingsIT {
   }
 
   private String complaint(Map<String, String> environment) {
-    environment.put("DATA_DIR", folder.resolve("data").toString());
+    environment.put("DATA_DIR", folder.toString());
     String output =
         assertThrows(
                 IllegalStateException.class,

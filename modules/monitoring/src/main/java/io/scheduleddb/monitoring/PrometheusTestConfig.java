@@ -84,6 +84,8 @@ public record PrometheusTestConfig(
     if (job.remove("kubernetes_sd_configs") == null) {
       throw new IllegalArgumentException("no discovery by Kubernetes: " + job);
     }
+    // The CA file is mounted only in the pod, and the test's targets don't use TLS.
+    job.remove("tls_config");
     job.put("static_configs", pods.stream().map(Pod::target).toList());
   }
 

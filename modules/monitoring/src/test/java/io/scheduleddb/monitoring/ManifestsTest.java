@@ -43,7 +43,10 @@ class ManifestsTest {
       for (Map<String, Object> volume : YamlTree.maps(Overlay.pod(deployment), "volumes")) {
         Map<String, Object> config = YamlTree.map(volume, "configMap");
         Map<String, Object> claim = YamlTree.map(volume, "persistentVolumeClaim");
-        assertTrue(config.isEmpty() || plain.has("ConfigMap", YamlTree.text(config, "name")));
+        // Kubernetes creates this ConfigMap in every namespace.
+        boolean builtIn = "kube-root-ca.crt".equals(config.get("name"));
+        assertTrue(
+            config.isEmpty() || builtIn || plain.has("ConfigMap", YamlTree.text(config, "name")));
         assertTrue(
             claim.isEmpty()
                 || plain.has("PersistentVolumeClaim", YamlTree.text(claim, "claimName")));

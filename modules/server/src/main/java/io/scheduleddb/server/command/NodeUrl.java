@@ -2,9 +2,11 @@ package io.scheduleddb.server.command;
 
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
+import io.scheduleddb.server.config.TlsSettings;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Determines the URL of the node that a command contacts.
@@ -32,7 +34,22 @@ public final class NodeUrl {
   /// Returns the URL in `words`, or otherwise the URL of the node that `configuration` describes.
   public static URI of(CommandArguments words, Configuration configuration) {
     String given = words.has(SERVER) ? words.option(SERVER) : words.option(URL);
-    return of(given, configuration.http(), configuration.tls() != null);
+    return of(given, ownAddress(configuration), configuration.tls() != null);
+  }
+
+  /// Returns the node's HTTP address. If the node's certificate isn't valid for it, as is usual on
+  /// Kubernetes, returns a name of this node that the certificate is valid for.
+  private static Configuration.Address ownAddress(Configuration configuration) {
+    Configuration.Address http = configuration.http();
+    TlsSettings tls = configuration.tls();
+    if (tls == null) {
+      return http;
+    }
+    return Stream.of(local(http.host()), configuration.advertisedHost(), "localhost")
+        .filter(tls.node()::isValidFor)
+        .findFirst()
+        .map(host -> new Configuration.Address(host, http.port()))
+        .orElse(http);
   }
 
   /// @param given the URL from the operator, or null for the local node with these settings

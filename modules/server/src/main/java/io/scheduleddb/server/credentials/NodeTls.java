@@ -162,6 +162,11 @@ public final class NodeTls {
     return knownNodes;
   }
 
+  /// Returns whether this node's certificate is valid for `host`.
+  public boolean isValidFor(String host) {
+    return CertificateProfile.of(pair.get().chain().getFirst()).covers(host);
+  }
+
   /// Returns the certificate that expires first in the chain that this node presents.
   public X509Certificate firstToExpire() {
     return pair.get().chain().stream().min(BY_EXPIRY).orElseThrow();

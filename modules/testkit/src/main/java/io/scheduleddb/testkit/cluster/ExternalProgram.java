@@ -21,6 +21,7 @@ public enum ExternalProgram {
   CURL,
   DPKG_DEB,
   GO,
+  HELM,
   IP,
   KUBECTL,
   MAKE,

@@ -1,0 +1,11 @@
+# Leaves the number of replicas to the HorizontalPodAutoscaler, so that a sync never reverts it. Use it in an overlay on
+# top of staging or production. In an existing installation, run `scripts/deploy release-replicas` first: otherwise
+# Kubernetes resets the removed field to one replica, and the other nodes leave the cluster and empty their volumes.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+  - target:
+      kind: StatefulSet
+      labelSelector: app=scheduled-db
+    patch: |-
+      - {op: remove, path: /spec/replicas}

@@ -1,0 +1,26 @@
+# The paths that the Ingress exposes, as in components/tls. Cluster administration, backups, probes and metrics stay
+# internal.
+/jobs: Prefix
+/job-schema: Exact
+/executions: Prefix
+/notifications/test: Exact
+/queues: Prefix
+/leases: Prefix
+/namespaces: Prefix
+/keys: Prefix
+/secrets: Prefix
+/audit: Prefix
+/signing-keys: Prefix
+/.well-known/openid-configuration: Exact
+/calendars: Prefix
+/slots: Prefix
+/simulate: Prefix
+/timeline: Prefix
+/activity: Prefix
+/session: Prefix
+/openapi.yaml: Exact
+/: Exact
+/ui: Prefix
+/health: Exact
+/deliveries: Exact
+/debug/cluster: Exact

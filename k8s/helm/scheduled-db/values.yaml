@@ -1,0 +1,61 @@
+# The defaults match the production overlay without its monitoring stack.
+image:
+  repository: scheduled-db
+  # Defaults to v<appVersion>.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# The value of the label `environment`, which is part of every selector. Defaults to the release name.
+environment: ""
+
+# The number of nodes. With autoscaling, it is the minimum.
+replicas: 3
+
+autoscaling:
+  # Can't be changed after the installation. To fix the size of the cluster, set maxReplicas to replicas.
+  enabled: true
+  maxReplicas: 7
+  # In percent of the CPU request. 350 is 70% of the default limit.
+  cpuUtilization: 350
+
+resources:
+  requests: {cpu: 200m, memory: 256Mi}
+  limits: {cpu: 1000m, memory: 1Gi}
+
+# Can't be changed after the installation.
+storage:
+  size: 1Gi
+  # Defaults to the cluster's default StorageClass.
+  className: ""
+
+# Settings of the server; `scheduled-db --help` lists them. A change restarts the pods.
+settings:
+  SLOT_GAP: 10s
+  SHUTDOWN_TIMEOUT: 20s
+  LOG_LEVEL: warn
+  LOG_FORMAT: json
+
+# Further environment variables, such as those from a Secret, in the syntax of a container's `env`.
+env: []
+
+# The name of a Secret with CLUSTER_TOKEN, and with ADMIN_KEY if apiKeys is true.
+secretName: ""
+apiKeys: false
+
+# The name of a Secret with tls.crt, tls.key and ca.crt. Enables TLS for clients and between nodes.
+certificatesSecretName: ""
+
+networkPolicy: false
+
+ingress:
+  # Setting a host name enables the Ingress.
+  host: ""
+  secretName: scheduled-db-tls
+  className: ""
+  annotations: {}
+
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""

@@ -1,0 +1,30 @@
+# Production with API keys, node TLS, the network policy and the Ingress. It needs the Secrets that
+# "The hardened overlay" in ../../security.md lists.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - ../production
+# The components add resources, which need the namespace, labels and prefix that production's resources already have.
+namespace: default
+labels:
+  - pairs:
+      environment: production
+    includeSelectors: true
+  - pairs:
+      app.kubernetes.io/instance: prod
+transformers:
+  - |-
+    apiVersion: builtin
+    kind: PrefixTransformer
+    metadata:
+      name: added-resources
+    prefix: prod-
+    fieldSpecs:
+      - {kind: Ingress, path: metadata/name}
+      - {kind: NetworkPolicy, path: metadata/name}
+# Keep this list at the end of the file, so that appended lines extend it.
+components:
+  - ../../components/api-keys
+  - ../../components/network-policy
+  - ../../components/tls
+  - ../../components/certificates

@@ -1,0 +1,139 @@
+package io.scheduleddb.manifests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The Helm chart renders the same objects as the overlays.
+class HelmChartTest {
+  private static final String HARDENED =
+      "apiKeys=true,secretName=scheduled-db-secrets,networkPolicy=true,"
+          + "certificatesSecretName=scheduled-db-certificates,ingress.host=";
+
+  /// The labels and annotations that only Helm needs.
+  private static final Set<String> HELM_ONLY =
+      Set.of(
+          "app.kubernetes.io/managed-by", "scheduled-db/autoscaled", "scheduled-db/settings-hash");
+
+  /// The lists whose order has no effect. `References` checks the order of variables.
+  private static final Set<String> UNORDERED =
+      Set.of("env", "volumes", "volumeMounts", "paths", "ports");
+
+  @BeforeEach
+  void requireHelm() {
+    String missing = ExternalProgram.missing(ExternalProgram.HELM);
+    Assumptions.assumeTrue(missing == null, missing);
+  }
+
+  @Test
+  void theDefaultsMatchTheMinimalOverlay() {
+    assertEquivalent(Renderings.of("minimal+gitops"), chart("environment=production"));
+  }
+
+  @Test
+  void theSecurityOptionsMatchTheHardenedOverlay() {
+    Rendering overlay = Renderings.of("hardened+no-monitoring+gitops");
+    String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");
+    assertEquivalent(overlay, chart("environment=production," + HARDENED + host));
+  }
+
+  @Test
+  void aChangedSettingRestartsThePods() {
+    Rendering changed = chart("settings.MAX_JOBS=1000000,autoscaling.enabled=false");
+    assertEquals("1000000", changed.settings().text("data.MAX_JOBS"));
+    assertEquals(3, changed.database().manifest().number("spec.replicas"));
+    assertEquals(List.of(), References.broken(changed));
+    String annotations = "spec.template.metadata.annotations";
+    Map<String, String> before = chart("replicas=3").database().manifest().map(annotations);
+    assertTrue(!before.equals(changed.database().manifest().map(annotations)), before::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "apiKeys=true, secretName must name a Secret",
+    "replica=3, replica",
+    "settings.HTTP_PORT=80, settings.HTTP_PORT",
+    "autoscaling.maxReplicas=2, must not exceed autoscaling.maxReplicas",
+  })
+  void invalidValuesAreRejected(String values, String expected) {
+    String message = assertThrows(IllegalStateException.class, () -> chart(values)).getMessage();
+    assertTrue(message.substring(message.indexOf(" ended with ")).contains(expected), message);
+  }
+
+  private static Rendering chart(String values) {
+    return Rendering.of(
+        Shell.run(
+            Kustomize.K8S,
+            "helm",
+            "template",
+            "prod",
+            "helm/scheduled-db",
+            "--namespace",
+            "default",
+            "--set",
+            values));
+  }
+
+  private static void assertEquivalent(Rendering overlay, Rendering chart) {
+    chart.manifests().forEach(each -> assertEquals(List.of(), StrictModels.problems(each)));
+    assertEquals(References.broken(overlay), References.broken(chart));
+    Map<String, JsonElement> expected = normalized(overlay);
+    Map<String, JsonElement> actual = normalized(chart);
+    assertEquals(expected.keySet(), actual.keySet());
+    expected.forEach((name, object) -> assertEquals(object, actual.get(name), name));
+  }
+
+  /// Returns the objects by kind and name, without the hashes in the names of ConfigMaps.
+  private static Map<String, JsonElement> normalized(Rendering rendering) {
+    Map<String, JsonElement> objects = new TreeMap<>();
+    for (Manifest each : rendering.manifests()) {
+      String text = each.json().toString();
+      for (Manifest map : rendering.all("ConfigMap").toList()) {
+        text = text.replace(map.name(), map.name().replaceAll("-[a-z0-9]{10}$", ""));
+      }
+      JsonObject object = JsonParser.parseString(text).getAsJsonObject();
+      normalize(object);
+      objects.put(new Manifest(object).toString(), object);
+    }
+    return objects;
+  }
+
+  private static void normalize(JsonElement element) {
+    if (element instanceof JsonArray array) {
+      array.forEach(HelmChartTest::normalize);
+    } else if (element instanceof JsonObject object) {
+      object.keySet().removeAll(HELM_ONLY);
+      for (String key : new ArrayList<>(object.keySet())) {
+        JsonElement value = object.get(key);
+        normalize(value);
+        if (key.equals("annotations") && value.getAsJsonObject().isEmpty()) {
+          object.remove(key);
+        } else if (UNORDERED.contains(key)) {
+          value.getAsJsonArray().asList().sort(Comparator.comparing(HelmChartTest::sortKey));
+        }
+      }
+    }
+  }
+
+  private static String sortKey(JsonElement element) {
+    Manifest item = new Manifest(element.getAsJsonObject());
+    return item.maybe("name").or(() -> item.maybe("path")).orElseGet(() -> item.text("port"));
+  }
+}
