@@ -239,6 +239,16 @@ class WorkerLeaseTest {
   }
 
   @Test
+  void aSuspensionThatEndsJustBeforeTheDeadlineExtendsTheLease() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.poll(1).getFirst();
+    workers.advance(1);
+    simulation.sleep(Duration.ofSeconds(58));
+    workers.advance(55);
+    assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
+  }
+
+  @Test
   void leasesAreListedInPagesWithTheirHolders() {
     workers.enqueue("a", "b", "c");
     workers.report(workers.poll(3).getLast(), new LeaseReport.Heartbeat(0.0, "starting", null));

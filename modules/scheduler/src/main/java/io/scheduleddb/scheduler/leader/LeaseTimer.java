@@ -42,6 +42,12 @@ public final class LeaseTimer implements LeaderTask {
   /// A step that is this late shows that the process or its machine was suspended.
   private static final Duration STALL = Duration.ofSeconds(3);
 
+  /// The timer notices an outage only in a step, so it takes steps on the way to a deadline: each
+  /// after this fraction of the remaining time, but no sooner than [#MIN_WATCH_INTERVAL].
+  private static final int WATCH_DIVISOR = 32;
+
+  private static final Duration MIN_WATCH_INTERVAL = Duration.ofSeconds(1);
+
   private final JobStore.Reader reader;
   private final CommandSender commandSender;
   private final DeliveryFence fence;
@@ -50,7 +56,9 @@ public final class LeaseTimer implements LeaderTask {
   private long term;
   private Instant availableSince = Instant.MIN;
   private Instant next = Instant.MIN;
-  private Instant lastStep = Instant.MIN;
+
+  /// When the timer asked for its next step; null if it had no deadline.
+  private @Nullable Instant expectedStep;
 
   private record Overdue(LeaseId lease, Instant expiresAt) {
     Overdue(StoredLease lease) {
@@ -69,8 +77,8 @@ public final class LeaseTimer implements LeaderTask {
   public void lead(Inbox.Message.Leading epoch, Instant now) {
     sent.clear();
     term = epoch.term();
-    availableSince = now;
-    lastStep = now;
+    // The timer doesn't run during the takeover, so it must assume that there was an outage.
+    expectedStep = Instant.MIN;
     next = now;
   }
 
@@ -83,17 +91,23 @@ public final class LeaseTimer implements LeaderTask {
 
   @Override
   public @Nullable Instant step(Instant now) {
-    Instant expected = next.isAfter(lastStep) ? next : lastStep;
-    if (!next.equals(Instant.MAX) && (!fence.isOpen(term) || now.isAfter(expected.plus(STALL)))) {
+    boolean stalled = expectedStep != null && now.isAfter(expectedStep.plus(STALL));
+    if (stalled || (!next.equals(Instant.MAX) && !fence.isOpen(term))) {
       availableSince = now;
     }
-    lastStep = now;
     if (!now.isBefore(next)) {
       Instant leases = expireLeases(now);
       Instant waiting = expireWaiting(now);
       next = leases.isBefore(waiting) ? leases : waiting;
     }
-    return next.equals(Instant.MAX) ? null : next;
+    expectedStep = next.equals(Instant.MAX) ? null : nextStep(now);
+    return expectedStep;
+  }
+
+  private Instant nextStep(Instant now) {
+    long share = Duration.between(now, next).toMillis() / WATCH_DIVISOR;
+    Instant watch = now.plusMillis(Math.max(MIN_WATCH_INTERVAL.toMillis(), share));
+    return watch.isBefore(next) ? watch : next;
   }
 
   @Override
