@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Nodes that share one log and run on one thread, with a clock that the test advances. The seed
@@ -114,7 +115,8 @@ public final class SimulatedCluster implements AutoCloseable {
     return log;
   }
 
-  boolean hasMajority(SimulatedNode node) {
+  /// Returns whether a node can reach a majority.
+  public boolean hasMajority(SimulatedNode node) {
     // This runs in every step of a leader, so it uses a loop, which is faster than a stream.
     int reachable = 0;
     for (SimulatedNode each : nodes) {
@@ -216,9 +218,14 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Advances the time, running all work that becomes due.
   public void advance(Duration span) {
+    advanceUntil(() -> false, span);
+  }
+
+  /// Like [#advance], but stops as soon as `done` holds.
+  void advanceUntil(BooleanSupplier done, Duration span) {
     Instant end = now().plus(span);
     settle();
-    while (now().isBefore(end)) {
+    while (now().isBefore(end) && !done.getAsBoolean()) {
       Instant next = earlier(end, events.next());
       next = log.nextCommit().isBefore(next) && mayCommit() ? log.nextCommit() : next;
       for (SimulatedNode node : nodes) {

@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.Reply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class SimulatedLog implements Replicator {
   private final BooleanSupplier confirmed;
   private BooleanSupplier diskPressure = () -> false;
   private boolean asking;
+  private @Nullable Consumer<CompletableFuture<Reply>> waiter;
   private @Nullable CompletableFuture<Reply> sent;
 
   /// Determines whether a node can serve a read.
@@ -75,10 +77,36 @@ public final class SimulatedLog implements Replicator {
     }
   }
 
+  /// Runs a request to its end. `wait` must run the simulation until a reply has arrived or timed
+  /// out.
+  <T> T await(Supplier<T> request, Consumer<CompletableFuture<Reply>> wait) {
+    waiter = wait;
+    try {
+      return request.get();
+    } finally {
+      waiter = null;
+    }
+  }
+
+  private CompletableFuture<Reply> awaited(
+      CompletableFuture<Reply> reply, Consumer<CompletableFuture<Reply>> wait) {
+    // The commands that the node submits in the meantime aren't part of the request.
+    waiter = null;
+    wait.accept(reply);
+    waiter = wait;
+    return reply.isDone()
+        ? reply
+        : CompletableFuture.failedFuture(
+            new ProblemException(Problem.Kind.UNAVAILABLE, "the request timed out"));
+  }
+
   @Override
   public CompletableFuture<Reply> submit(Command command) {
     WholeMillisCheck.check(command);
     CompletableFuture<Reply> reply = log.apply(command);
+    if (waiter != null) {
+      return awaited(reply, waiter);
+    }
     if (!asking) {
       return reply;
     }

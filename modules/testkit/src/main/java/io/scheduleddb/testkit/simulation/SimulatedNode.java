@@ -15,11 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// One node of a [SimulatedCluster]: the real scheduler with its own store and a skewed clock. Its
 /// [SimulatedReplica] handles replication. A crash loses pending commands and the scheduler's
 /// memory. A power cut can also lose the transactions since the last checkpoint.
 public final class SimulatedNode implements AutoCloseable {
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+
   private final SimulatedCipher cipher = new SimulatedCipher();
   private final SimulatedCluster cluster;
   private final SchedulerFactory.Limits limits;
@@ -233,6 +236,28 @@ public final class SimulatedNode implements AutoCloseable {
   /// Runs a user's request on this node, which must be up.
   public SimulatedLog.Asked ask(Function<Services, Object> request) {
     return log.ask(() -> request.apply(scheduler.services()));
+  }
+
+  /// Runs a request to its end, and returns its response, or null if it gets none or is refused.
+  /// The simulation continues while the request waits for the log, so call this only from a
+  /// scheduled action. A request that begins in the meantime returns first.
+  public <T> @Nullable T await(Function<Services, T> request) {
+    if (!up || isFrozen()) {
+      return null;
+    }
+    int asked = process;
+    try {
+      return log.await(
+          () -> request.apply(scheduler.services()),
+          reply -> {
+            cluster.advanceUntil(reply::isDone, REQUEST_TIMEOUT);
+            if (!up || process != asked) {
+              throw new ProblemException(Problem.Kind.UNAVAILABLE, "the node has crashed");
+            }
+          });
+    } catch (ProblemException _) {
+      return null;
+    }
   }
 
   /// Runs due work and returns whether there was any.

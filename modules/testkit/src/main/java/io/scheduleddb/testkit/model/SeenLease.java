@@ -1,0 +1,78 @@
+package io.scheduleddb.testkit.model;
+
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseRequest;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// What the log's commands and replies say about one lease. All times are those of log entries.
+public final class SeenLease {
+  /// Whether the lease is open, and otherwise what ended it.
+  public enum State {
+    OPEN,
+    COMPLETED,
+    FAILED,
+    RELEASED,
+    EXPIRED,
+    /// The response to a callback's call ended it, or its job was deleted.
+    DROPPED
+  }
+
+  /// Identifies an execution.
+  public record ExecutionKey(long job, Instant due) {
+    public static ExecutionKey of(LeaseId id) {
+      return new ExecutionKey(id.job(), id.due());
+    }
+  }
+
+  public final LeaseId id;
+  public final JobSpec spec;
+  public final LeaseTerms terms;
+  public final Instant startedAt;
+
+  /// The poll that took the lease; null for a callback.
+  public final @Nullable LeaseRequest request;
+
+  public State state = State.OPEN;
+  public Instant lastSignOfLife;
+
+  /// The checkpoint that the holder saved last, or else the one that it received.
+  public @Nullable String checkpoint;
+
+  /// The earliest time of the execution's next lease.
+  public Instant notAgainBefore = Instant.MIN;
+
+  public boolean cancelled;
+
+  public SeenLease(
+      LeaseId id, JobSpec spec, LeaseTerms terms, @Nullable LeaseRequest request, Instant now) {
+    this.id = id;
+    this.spec = spec;
+    this.terms = terms;
+    this.request = request;
+    this.startedAt = now;
+    this.lastSignOfLife = now;
+  }
+
+  public boolean isOpen() {
+    return state == State.OPEN;
+  }
+
+  /// Returns when the lease expires if the cluster stays available.
+  public Instant deadline() {
+    Instant end = startedAt.plus(terms.workTimeout());
+    Duration silence = terms.heartbeatTimeout();
+    return silence == null || lastSignOfLife.plus(silence).isAfter(end)
+        ? end
+        : lastSignOfLife.plus(silence);
+  }
+
+  @Override
+  public String toString() {
+    return "%s %s %s, started %s, alive %s, %s"
+        .formatted(spec.id(), id, state, startedAt, lastSignOfLife, terms);
+  }
+}

@@ -1,0 +1,185 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.LeaseModel;
+import io.scheduleddb.testkit.model.Outages;
+import io.scheduleddb.testkit.model.SeenLease;
+import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
+import io.scheduleddb.testkit.model.SeenLease.State;
+import io.scheduleddb.testkit.simulation.ReferenceReplica;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Follows the committed log, maintains a [LeaseModel] and passes the events to the checkers.
+public final class LeaseRecorder {
+  private final LeaseModel model = new LeaseModel();
+  private final SimulatedCluster cluster;
+  private final SimulationTrace trace;
+  private final ReferenceReplica replica;
+  private final List<LeasePromise> promises;
+
+  /// Creates a recorder.
+  ///
+  /// @param calm whether the history has no faults, which allows stricter checks
+  public LeaseRecorder(SimulatedCluster cluster, SimulationTrace trace, boolean calm) {
+    this.cluster = cluster;
+    this.trace = trace;
+    replica = new ReferenceReplica(cluster);
+    promises =
+        List.of(
+            new OneLeaseAtATime(model),
+            new RepeatsChangeNothing(model),
+            new LeasesSurvive(model, new Outages(cluster), calm),
+            new LeasesFollowPolicies(model),
+            new LeaseLimitsHold(model, calm),
+            new LeasesGoInOrder(model),
+            new EveryLeaseEnds(model));
+  }
+
+  /// Checks the entries that were committed since the last call, and returns the updated model.
+  public LeaseModel catchUp() {
+    replica.catchUp(this::applied);
+    return model;
+  }
+
+  /// Returns the store with everything that was committed.
+  public JobStore.Reader store() {
+    catchUp();
+    return replica.reader();
+  }
+
+  /// Records a call whose receiver responds after `takes`.
+  public void called(Courier.Delivery call, Duration takes) {
+    Job job = store().job(call.job());
+    trace.note(cluster.now(), "call", call.job(), call.due(), call.attempt(), call.fence(), takes);
+    if (job != null) {
+      ExecutionKey key = new ExecutionKey(job.number(), call.due());
+      promises.forEach(promise -> promise.called(key, call, cluster.now(), takes));
+    }
+  }
+
+  /// Runs the final checks.
+  public void finish() {
+    promises.forEach(promise -> promise.finished(store()));
+  }
+
+  private void applied(LogEntry entry, List<Reply> replies) {
+    model.now = entry.time();
+    for (int i = 0; i < replies.size(); i++) {
+      Command command = entry.commands().get(i).unwrapped();
+      Reply reply = replies.get(i);
+      trace.note(entry.time(), "log", entry.position(), command, "->", reply);
+      if (!(reply instanceof Reply.Refused || reply instanceof Reply.Stale)) {
+        applied(command, reply, entry.position().index());
+      }
+    }
+    promises.forEach(promise -> promise.afterEntry(entry, replies, replica.reader()));
+  }
+
+  private void applied(Command command, Reply reply, long index) {
+    switch (command) {
+      case LeaseCommand.TakeLeases take -> taken(take.request(), (Reply.LeasesTaken) reply, index);
+      case LeaseCommand.ReportLeases(var reports) -> {
+        for (int i = 0; i < reports.size(); i++) {
+          reported(reports.get(i), ((Reply.LeasesReported) reply).results().get(i));
+        }
+      }
+      case LeaseCommand.ExpireLease expire -> {
+        SeenLease lease = Objects.requireNonNull(model.find(expire.lease()), "an unknown lease");
+        promises.forEach(promise -> promise.expired(lease));
+        lease.state = State.EXPIRED;
+        lease.notAgainBefore = expire.verdict() instanceof Verdict.Retry(var at) ? at : Instant.MIN;
+      }
+      case OccurrenceCommand.RecordAttempt(var entry, var call, var verdict, _) -> {
+        LeaseId id = new LeaseId(entry.job(), entry.due(), call.number(), 0);
+        SeenLease early = model.find(id);
+        if (early == null && verdict instanceof Verdict.Leased(var terms)) {
+          begin(id, terms, null);
+        } else if (early != null && !(verdict instanceof Verdict.Leased)) {
+          early.state = State.DROPPED;
+        }
+      }
+      default -> model.change(command, reply);
+    }
+  }
+
+  private void taken(LeaseRequest request, Reply.LeasesTaken reply, long index) {
+    List<StoredLease> leases = reply.leases().stream().map(Reply.LeasesTaken.Taken::lease).toList();
+    promises.forEach(promise -> promise.polled(request, leases, index));
+    for (StoredLease lease : leases) {
+      if (model.find(lease.id()) == null) {
+        begin(lease.id(), termsOf(lease.job()), request);
+      }
+    }
+  }
+
+  private LeaseTerms termsOf(long job) {
+    LeaseTerms fallback = new LeaseTerms(LeaseTerms.DEFAULT_WORK_TIMEOUT, null);
+    return Objects.requireNonNullElse(model.job(job).spec().target().lease(), fallback);
+  }
+
+  private void begin(LeaseId id, LeaseTerms terms, @Nullable LeaseRequest request) {
+    SeenLease previous = model.latest.get(ExecutionKey.of(id));
+    SeenLease lease = new SeenLease(id, model.job(id.job()).spec(), terms, request, model.now);
+    lease.checkpoint = previous == null ? null : previous.checkpoint;
+    promises.forEach(promise -> promise.leased(lease, previous));
+    model.latest.put(ExecutionKey.of(id), lease);
+  }
+
+  private void reported(LeaseCommand.Report report, ReportResult result) {
+    LeaseId id = report.lease();
+    boolean counts =
+        result instanceof ReportResult.Extended || result instanceof ReportResult.Accepted;
+    if (counts && !id.isOfWorker() && model.find(id) == null) {
+      // The report has overtaken the record of its call, or completes a call that was given up.
+      begin(id, termsOf(id.job()), null);
+    }
+    promises.forEach(promise -> promise.reported(report, result));
+    SeenLease lease = model.find(id);
+    if (counts && lease != null) {
+      update(lease, report.action(), result);
+    }
+  }
+
+  private void update(SeenLease lease, LeaseReport.Action action, ReportResult result) {
+    String checkpoint = null;
+    switch (action) {
+      case LeaseReport.Heartbeat heartbeat -> {
+        lease.lastSignOfLife = model.now;
+        checkpoint = heartbeat.checkpoint();
+      }
+      case LeaseReport.Complete _ -> lease.state = State.COMPLETED;
+      case LeaseReport.Fail fail -> {
+        Instant next = ((ReportResult.Accepted) result).nextAttemptAt();
+        lease.state = State.FAILED;
+        lease.notAgainBefore = next == null ? Instant.MIN : next;
+        checkpoint = fail.checkpoint();
+      }
+      case LeaseReport.Release release -> {
+        lease.state = State.RELEASED;
+        lease.notAgainBefore = model.now.plus(release.delay());
+        checkpoint = release.checkpoint();
+      }
+    }
+    lease.checkpoint = checkpoint == null ? lease.checkpoint : checkpoint;
+  }
+}
