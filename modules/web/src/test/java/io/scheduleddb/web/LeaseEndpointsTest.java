@@ -302,4 +302,19 @@ final class LeaseEndpointsTest {
     assertHas("'outcome':'cancelled'", report(200, token, "fail", ""));
     assertHas("'reason':'wrong file'", get(path));
   }
+
+  @Test
+  void thePayloadsOfTriggersCountTowardTheSizeOfAResponse() {
+    for (int i = 0; i < 6; i++) {
+      admin.expect(201, "PUT", "/jobs/m" + i, "{'manual':true,'queue':'q','handler':'h'}");
+      admin.expect(
+          202, "POST", "/jobs/m" + i + "/trigger", "{'payload':'" + "x".repeat(200_000) + "'}");
+    }
+    server.scheduler.advance(Duration.ofSeconds(1));
+    String poll = "{'handlers':['h'],'wait':'0s','max':100}";
+    for (int leases : new int[] {5, 1}) {
+      String body = admin.expect(200, "POST", POLL, poll).body();
+      assertEquals(leases, body.split("\"token\"", -1).length - 1);
+    }
+  }
 }

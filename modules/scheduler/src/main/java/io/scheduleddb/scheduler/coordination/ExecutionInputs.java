@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -45,10 +46,9 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
     return new ExecutionInputs(payload, json(after.predecessors(), results));
   }
 
-  /// Estimates how many bytes the inputs add to a call, without reading the results.
-  public static int bytes(JobStore.Reader reader, Job job, SlotEntry entry) {
-    String payload =
-        mayBeTriggered(entry) ? reader.dependencies().payload(job.number(), entry.due()) : null;
+  /// Estimates how many bytes the inputs add to a call or lease, without reading the results.
+  public static int bytes(DependencyStore.Reader dependencies, Job job, SlotEntry entry) {
+    String payload = mayBeTriggered(entry) ? dependencies.payload(job.number(), entry.due()) : null;
     int results = job.spec().schedule().predecessors().size() * BYTES_PER_PREDECESSOR;
     return (payload == null ? 0 : payload.length()) + Math.min(results, MAX_RESULT_BYTES);
   }

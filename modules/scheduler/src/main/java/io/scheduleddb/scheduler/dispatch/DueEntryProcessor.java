@@ -215,7 +215,8 @@ public final class DueEntryProcessor implements LeaderTask {
             entry,
             job,
             HostLimiter.host(job.spec().target()),
-            DueQueue.bytes(job) + ExecutionInputs.bytes(context.reader(), job, entry),
+            DueQueue.bytes(job)
+                + ExecutionInputs.bytes(context.reader().dependencies(), job, entry),
             token,
             tokens.recorded(token, grant),
             epoch,

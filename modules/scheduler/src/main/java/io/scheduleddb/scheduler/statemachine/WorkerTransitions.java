@@ -16,6 +16,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Duration;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// A worker's occurrence is queued like any other, but is never admitted: its ticket stays `READY`
 /// until a worker asks. The limits of the queue and its namespace apply at that moment.
 public final class WorkerTransitions {
-  /// One response holds payloads and checkpoints of at most this many characters, or a single
-  /// lease.
+  /// One response holds payloads, results and checkpoints of at most this many characters, or a
+  /// single lease.
   private static final int MAX_RESPONSE_CHARACTERS = 1 << 20;
 
   private WorkerTransitions() {}
@@ -68,13 +69,19 @@ public final class WorkerTransitions {
             ? List.<QueueTicket>of()
             : leases.ready(request.queue(), request.handlers(), allowed)) {
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
-      if (characters > 0 && characters + job.spec().length() > MAX_RESPONSE_CHARACTERS) {
+      SlotEntry entry = context.entry(job, ticket.due());
+      // Missing an earlier occurrence of this batch may have ended or moved this one.
+      if (entry == null || entry.state() != QUEUED) {
+        continue;
+      }
+      int size =
+          job.spec().length() + ExecutionInputs.bytes(context.writer().dependencies(), job, entry);
+      if (characters > 0 && characters + size > MAX_RESPONSE_CHARACTERS) {
         break;
       }
-      StoredLease lease = lease(job, ticket, command, context);
+      StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
-        characters +=
-            job.spec().length() + Objects.toString(lease.progress().checkpoint(), "").length();
+        characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
         taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null));
       }
     }
@@ -85,12 +92,12 @@ public final class WorkerTransitions {
 
   /// Leases an occurrence. Returns null if it can no longer be leased.
   private static @Nullable StoredLease lease(
-      Job job, QueueTicket ticket, LeaseCommand.TakeLeases command, ApplyContext context) {
-    SlotEntry entry = context.entry(job, ticket.due());
-    // Missing an earlier occurrence of this batch may have ended or moved this one.
-    if (entry == null
-        || entry.state() != QUEUED
-        || !(job.spec().target() instanceof Target.Worker target)
+      Job job,
+      SlotEntry entry,
+      QueueTicket ticket,
+      LeaseCommand.TakeLeases command,
+      ApplyContext context) {
+    if (!(job.spec().target() instanceof Target.Worker target)
         || QueuePromoter.missIfTooOld(job, entry, ticket, context)) {
       return null;
     }
