@@ -31,9 +31,9 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /// An acknowledged entry is on this node only if the node was part of the majority that committed
 /// the entry, so choose the survivor with the most recent log ([Found]). The whole log is kept,
 /// including entries that the old cluster never committed, so unacknowledged commands may take
-/// effect. The term and vote are kept. The new cluster has a new ID, so the remaining nodes of the
-/// old cluster can neither outvote it nor join it. Those nodes must be wiped before they can
-/// rejoin.
+/// effect. The term advances by [LogPosition#RECOVERY_TERM_GAP]. The new cluster has a new ID, so
+/// the remaining nodes of the old cluster can neither outvote it nor join it. Those nodes must be
+/// wiped before they can rejoin.
 ///
 /// ## Crash safety
 ///
@@ -115,6 +115,8 @@ public final class QuorumLossRecovery {
       if (Files.exists(old.root())) {
         requireStopped();
         copy(old.current(), draft.resolve("current"));
+        SingleVoterConfiguration.writeTerm(
+            draft.resolve("current"), lastTerm(found) + LogPosition.RECOVERY_TERM_GAP);
         writeConfiguration(self, found.last().index() + 1);
         Files.createDirectories(abandonedDirectory);
         Path abandoned = abandonedDirectory.resolve(old.cluster().toString());
@@ -128,6 +130,11 @@ public final class QuorumLossRecovery {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot recover the log", e);
     }
+  }
+
+  /// Returns the highest term that this node has seen in the old cluster.
+  private long lastTerm(Found found) throws IOException {
+    return Math.max(found.last().term(), SingleVoterConfiguration.readTerm(old.current()));
   }
 
   /// Throws if the node is running, by checking the lock file that Ratis holds.

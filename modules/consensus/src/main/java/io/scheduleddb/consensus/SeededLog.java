@@ -8,7 +8,6 @@ import io.scheduleddb.consensus.logfile.InstallMark;
 import io.scheduleddb.consensus.logfile.SingleVoterConfiguration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -33,10 +32,7 @@ public final class SeededLog {
       new InstallMark(raftDirectory).write(position);
       Path conf = new GroupDirectory(raftDirectory, cluster).configurationFile();
       SingleVoterConfiguration.write(conf, self, position.index() + 1);
-      Path metadata = current.resolve("raft-meta");
-      Files.writeString(
-          metadata, "term=" + position.term() + "\nvotedFor=\n", StandardCharsets.US_ASCII);
-      SingleVoterConfiguration.sync(metadata);
+      SingleVoterConfiguration.writeTerm(current, position.term());
       DirectorySync.sync(current);
       DirectorySync.sync(current.resolve(".."));
       DirectorySync.sync(raftDirectory);

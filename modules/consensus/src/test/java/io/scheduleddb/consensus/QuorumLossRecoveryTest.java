@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Files;
@@ -50,6 +51,8 @@ class QuorumLossRecoveryTest {
       assertEquals(1, survivor.node().view().members().size());
       company.write(30, 40);
       company.awaitWritten("n2~a", 40);
+      long skipped = survivor.machine.applied().term() - found.last().term();
+      assertTrue(skipped > LogPosition.RECOVERY_TERM_GAP, skipped + " terms");
       assertFalse(company.seat("n1~a").leads());
 
       company.seat("n3~b").start(false, false);

@@ -1,17 +1,21 @@
 package io.scheduleddb.consensus.logfile;
 
 import io.scheduleddb.api.log.Peer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
 
 /// Writes the configuration of a single-node cluster in Ratis' storage format.
 public final class SingleVoterConfiguration {
+  private static final String METADATA = "raft-meta";
+
   private SingleVoterConfiguration() {}
 
   /// Writes and syncs `file`, making `self` the only voter as of `index`, which directly follows
@@ -29,6 +33,23 @@ public final class SingleVoterConfiguration {
             .build();
     Files.write(file, alone.toByteArray());
     sync(file);
+  }
+
+  /// Writes and syncs the node's current term, without a vote, in the log directory `current`.
+  public static void writeTerm(Path current, long term) throws IOException {
+    Path file = current.resolve(METADATA);
+    Files.writeString(file, "term=" + term + "\nvotedFor=\n");
+    sync(file);
+  }
+
+  /// Returns the term that is stored in the log directory `current`, or 0 if there is none.
+  public static long readTerm(Path current) throws IOException {
+    Path file = current.resolve(METADATA);
+    Properties metadata = new Properties();
+    if (Files.exists(file)) {
+      metadata.load(new ByteArrayInputStream(Files.readAllBytes(file)));
+    }
+    return Long.parseLong(metadata.getProperty("term", "0"));
   }
 
   public static void sync(Path file) throws IOException {

@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
@@ -60,16 +61,15 @@ final class GrantTransitions {
   }
 
   /// Returns the time after which a missing claim proves that an attempt wasn't sent. That isn't
-  /// true for the uncertain entries of a holder that claimed nothing. Nor is it true if the new
-  /// members include no majority of the earlier ones: the cluster may then have been recovered from
-  /// a node that lacked the last claims.
+  /// true for the uncertain entries of a holder that claimed nothing. Nor is it true if the cluster
+  /// has been recovered since the earlier grant, because the surviving node may have lacked the last
+  /// claims.
   private static Instant claimsAfter(
       @Nullable Grant earlier, SlotCommand.GrantSlot command, @Nullable Instant uncertainUntil) {
-    if (earlier != null && earlier.claimsAfter() != null) {
-      long kept = earlier.owners().stream().filter(command.owners()::contains).count();
-      if (earlier.owners().size() <= 1 || 2 * kept > earlier.owners().size()) {
-        return earlier.claimsAfter();
-      }
+    if (earlier != null
+        && earlier.claimsAfter() != null
+        && command.epoch() - earlier.epoch() < LogPosition.RECOVERY_TERM_GAP) {
+      return earlier.claimsAfter();
     }
     return uncertainUntil == null ? Instant.EPOCH : uncertainUntil;
   }
