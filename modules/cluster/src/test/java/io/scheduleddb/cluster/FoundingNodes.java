@@ -72,7 +72,8 @@ public final class FoundingNodes {
         leader,
         members,
         NOW,
-        LogFormat.NEWEST);
+        LogFormat.NEWEST,
+        Set.of());
   }
 
   public static PeerObservation.Response respond(String id, MembershipState state) {

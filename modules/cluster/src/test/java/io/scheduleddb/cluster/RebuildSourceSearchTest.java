@@ -100,7 +100,8 @@ class RebuildSourceSearchTest {
             leader,
             Set.of(member),
             Instant.EPOCH,
-            LogFormat.NEWEST));
+            LogFormat.NEWEST,
+            Set.of()));
   }
 
   private static Peer peer(String node) {

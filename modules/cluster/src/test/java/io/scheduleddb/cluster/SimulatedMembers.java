@@ -86,7 +86,8 @@ public final class SimulatedMembers {
     List<Member> all =
         out ? remembered.getOrDefault(id, List.of()) : own == null ? List.of() : seen();
     String leads = out || own == null ? null : leader;
-    return new ClusterView(Peer.nodeOf(id), id, role, leads, 1, 0, 0, all, null, null);
+    return new ClusterView(
+        Peer.nodeOf(id), id, role, leads, 1, 0, 0, all, null, null, leads != null);
   }
 
   /// Returns one node's access to the cluster.

@@ -354,7 +354,8 @@ public final class Commands {
         random.nextBoolean(),
         maybe(this::text),
         maybe(this::text),
-        notices());
+        notices(),
+        null);
   }
 
   private JobNotices notices() {
@@ -417,7 +418,8 @@ public final class Commands {
         maybe(() -> any(Policies.Overlap.values())),
         maybe(this::text),
         maybe(this::key),
-        list(this::time, 5));
+        list(this::time, 5),
+        null);
   }
 
   private Attempt attempt() {

@@ -114,7 +114,8 @@ public final class DirectLink implements PeerLink {
         null,
         Set.of(),
         Instant.EPOCH,
-        old.contains(address) ? LogFormat.FIRST : LogFormat.NEWEST);
+        old.contains(address) ? LogFormat.FIRST : LogFormat.NEWEST,
+        Set.of());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
@@ -122,7 +123,8 @@ class LogFormatTest {
               own.metadata(),
               own.jitter(),
               own.exclude(),
-              own.placement());
+              own.placement(),
+              JobNotices.NONE);
       assertEquals(
           18, LogFormat.of(new JobCommand.CreateJob(spec, Instant.EPOCH, null, null)), sample);
     }

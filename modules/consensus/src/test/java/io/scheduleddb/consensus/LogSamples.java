@@ -146,7 +146,8 @@ public final class LogSamples {
         new JobMetadata("Invoices of Malmö", null, spec.labels()),
         spec.jitter(),
         spec.exclude(),
-        spec.placement());
+        spec.placement(),
+        JobNotices.NONE);
   }
 
   public static SortedMap<String, Command> all() {
@@ -203,7 +204,8 @@ public final class LogSamples {
                 Policies.Misfire.FIRE_ALL,
                 Policies.Overlap.SKIP,
                 Policies.Guarantee.AT_LEAST_ONCE,
-                Duration.ofHours(6))));
+                Duration.ofHours(6),
+                0)));
     all.put("create-job-every", create(new Schedule.Every(Duration.ofSeconds(90), TIME)));
     all.put(
         "create-job-period",
@@ -280,7 +282,9 @@ public final class LogSamples {
     KeySecret before = new KeySecret("01", "decade", TIME.plusSeconds(60));
     KeyBinding binding =
         new KeyBinding(
-            new TreeSet<>(List.of("mail", "sms")), new TreeMap<>(Map.of("team", "billing")));
+            new TreeSet<>(List.of("mail", "sms")),
+            new TreeMap<>(Map.of("team", "billing")),
+            new TreeSet<>());
     ApiKey full =
         new ApiKey(
             "3fKx9QpZab12",
@@ -400,7 +404,8 @@ public final class LogSamples {
             new JobMetadata(null, null, spec.labels()),
             null,
             new JobExclusions(List.of("holidays", "strikes"), full),
-            QueuePlacement.NONE);
+            QueuePlacement.NONE,
+            JobNotices.NONE);
     Command create = new JobCommand.CreateJob(excluding, TIME, null, null);
     all.put("reckoned", Envelope.calendarChecked(4_711, create));
   }
@@ -439,11 +444,11 @@ public final class LogSamples {
     all.put(
         "put-queue-signed",
         new QueueCommand.PutQueue(
-            new Queue("mail", null, 0, 1, false, null, "billing", JobNotices.NONE), false));
+            new Queue("mail", null, 0, 1, false, null, "billing", JobNotices.NONE, null), false));
     all.put(
         "put-queue-telling",
         new QueueCommand.PutQueue(
-            new Queue("mail", null, 0, 1, false, null, null, notices), false));
+            new Queue("mail", null, 0, 1, false, null, null, notices, null), false));
     all.put(
         "put-queue-oauth",
         new QueueCommand.PutQueue(
@@ -464,7 +469,8 @@ public final class LogSamples {
         "send-notices",
         new NoticeCommand.SendNotices(
             new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
-            List.of(create(new Schedule.Once(TIME)))));
+            List.of(create(new Schedule.Once(TIME))),
+            false));
     all.put(
         "send-notices-overflow",
         new NoticeCommand.SendNotices(
@@ -526,10 +532,10 @@ public final class LogSamples {
     all.put(
         "trigger-job",
         new ManualRunCommand.TriggerJob(
-            ID, TIME, Policies.Overlap.ALLOW, "rerun", key, List.of(TIME)));
+            ID, TIME, Policies.Overlap.ALLOW, "rerun", key, List.of(TIME), null));
     all.put(
         "trigger-job-least",
-        new ManualRunCommand.TriggerJob(ID, TIME, null, null, null, List.of()));
+        new ManualRunCommand.TriggerJob(ID, TIME, null, null, null, List.of(), null));
     all.put(
         "redeliver-occurrence", new ManualRunCommand.RedeliverOccurrence(ID, TIME, "mended", key));
     all.put(
@@ -678,7 +684,8 @@ public final class LogSamples {
         new JobMetadata(null, null, full.labels()),
         Duration.ofMinutes(10),
         JobExclusions.NOTHING,
-        QueuePlacement.NONE);
+        QueuePlacement.NONE,
+        JobNotices.NONE);
   }
 
   private static JobSpec uncalled() {
@@ -719,7 +726,8 @@ public final class LogSamples {
         new JobMetadata(null, null, spread.labels()),
         null,
         JobExclusions.NOTHING,
-        new QueuePlacement("mail", 9, "customer 7"));
+        new QueuePlacement("mail", 9, "customer 7"),
+        JobNotices.NONE);
   }
 
   private static JobSpec full() {

@@ -180,7 +180,8 @@ class RatisReplicatorLimitsTest {
                 good.limits(),
                 good.timing(),
                 good.pace(),
-                good.clock()));
+                good.clock(),
+                null));
   }
 
   private RatisReplicator startLeading(ConsensusOptions.Limits limits, CountingStateMachine machine)

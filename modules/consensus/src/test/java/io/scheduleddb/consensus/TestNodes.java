@@ -57,7 +57,8 @@ public final class TestNodes {
         limits,
         ConsensusOptions.Timing.DEFAULT,
         ConsensusOptions.Pace.DEFAULT,
-        new ClusterClock(InstantSource.system(), System::nanoTime));
+        new ClusterClock(InstantSource.system(), System::nanoTime),
+        null);
   }
 
   static ConsensusOptions withClock(ConsensusOptions options, ClusterClock clock) {
@@ -72,7 +73,8 @@ public final class TestNodes {
         options.limits(),
         options.timing(),
         options.pace(),
-        clock);
+        clock,
+        null);
   }
 
   public static RatisReplicator start(Path directory, StateMachine stateMachine) {

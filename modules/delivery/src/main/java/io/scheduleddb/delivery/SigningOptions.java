@@ -14,10 +14,5 @@ import org.jspecify.annotations.Nullable;
 public record SigningOptions(
     @Nullable String issuer, Supplier<List<SigningKey>> keys, TokenAudiences audiences) {
   /// The options of a cluster without keys.
-  public static final SigningOptions NONE = new SigningOptions(null, List::of);
-
-  /// Creates options in which no audience is reserved.
-  public SigningOptions(@Nullable String issuer, Supplier<List<SigningKey>> keys) {
-    this(issuer, keys, TokenAudiences.NONE);
-  }
+  public static final SigningOptions NONE = new SigningOptions(null, List::of, TokenAudiences.NONE);
 }

@@ -95,7 +95,7 @@ class SignedRequestTest {
         List.of(pairs).stream()
             .map(pair -> new SigningKey("k1", algorithm, pair.getPrivate()))
             .toList();
-    return new SigningOptions(ISSUER, () -> keys);
+    return new SigningOptions(ISSUER, () -> keys, TokenAudiences.NONE);
   }
 
   private static KeyPair pair(String algorithm) throws Exception {

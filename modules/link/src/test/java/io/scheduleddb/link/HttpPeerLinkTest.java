@@ -110,7 +110,8 @@ final class HttpPeerLinkTest {
               "n1:8080",
               Set.of("n1", "n2~1f2e3d4c"),
               Instant.parse("2026-01-02T03:04:05.006Z"),
-              2),
+              2,
+              Set.of()),
           link.self(server.address()));
       String head = server.heads.getFirst();
       assertTrue(head.startsWith("GET /cluster/self HTTP/1.1\n"), head);

@@ -103,16 +103,6 @@ public final class Scheduler {
   private final SchedulerStateMachine stateMachine;
   private UnaryOperator<LeaseService> leaseDecorator = UnaryOperator.identity();
 
-  /// Creates a scheduler that doesn't support simulations.
-  public Scheduler(
-      SchedulerOptions options,
-      JobStore store,
-      Telemetry.Deliveries telemetry,
-      InstantSource clock,
-      RandomGenerator random) {
-    this(options, store, telemetry, clock, random, null);
-  }
-
   /// Creates a scheduler.
   ///
   /// @param temporaryStores provides the stores for simulations; null disables them

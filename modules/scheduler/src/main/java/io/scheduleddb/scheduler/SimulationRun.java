@@ -99,7 +99,7 @@ final class SimulationRun {
   }
 
   private Scheduler node() {
-    return new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random);
+    return new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random, null);
   }
 
   private Scheduler.Running connected(Scheduler created) {
@@ -267,7 +267,8 @@ final class SimulationRun {
     }
     for (SlotEntry entry : store.reader().entries(job)) {
       if (entry.due().isBefore(now) && known.add(entry.due())) {
-        all.add(new Execution(entry.due(), null, null, null, List.of()));
+        all.add(
+            new Execution(entry.due(), null, null, null, List.of(), SlotEntry.Origin.SCHEDULED));
       }
     }
     return all.stream()

@@ -108,7 +108,17 @@ final class SingleNodeLog implements Replicator {
         new ClusterView.Member(
             self.id(), self.raftAddress(), self.httpAddress(), leads, index, Duration.ZERO);
     return new ClusterView(
-        self.node(), self.id(), leads, self.id(), term, index, index, List.of(member), null, null);
+        self.node(),
+        self.id(),
+        leads,
+        self.id(),
+        term,
+        index,
+        index,
+        List.of(member),
+        null,
+        null,
+        true);
   }
 
   /// Refuses all pending and future commands.

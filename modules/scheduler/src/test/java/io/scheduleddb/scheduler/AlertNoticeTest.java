@@ -174,7 +174,7 @@ class AlertNoticeTest {
     JobNotices ofQueue = new JobNotices(pagerDuty("queue"), null);
     simulation.apply(
         new QueueCommand.PutQueue(
-            new Queue("team/q", null, 0, 1, false, null, null, ofQueue), false));
+            new Queue("team/q", null, 0, 1, false, null, null, ofQueue, null), false));
     create(everyMinute("a"));
     create(everyMinute("team/b"));
     create(everyMinute("team/c").with(JobSchema.QUEUE, "team/q"));

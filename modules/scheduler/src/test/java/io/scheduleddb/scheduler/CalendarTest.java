@@ -12,6 +12,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -300,7 +301,8 @@ class CalendarTest {
         new JobMetadata(null, null, spec.labels()),
         null,
         spec.exclude(),
-        QueuePlacement.NONE);
+        QueuePlacement.NONE,
+        JobNotices.NONE);
   }
 
   @Test

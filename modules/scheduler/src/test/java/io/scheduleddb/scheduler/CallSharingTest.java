@@ -130,7 +130,8 @@ class CallSharingTest {
     SimulatedNode helper = called();
     for (int i = 0; i < 2; i++) {
       apply(
-          new ManualRunCommand.TriggerJob(id, cluster.now(), Overlap.QUEUE, null, null, List.of()));
+          new ManualRunCommand.TriggerJob(
+              id, cluster.now(), Overlap.QUEUE, null, null, List.of(), null));
     }
     helper.crash();
     cluster.advance(Duration.ofSeconds(60));

@@ -25,7 +25,8 @@ class ClaimTrustTest {
   private static final Instant DUE = Simulation.START.plusSeconds(1);
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
-  private final SchedulerOptions options = Simulation.options("n1", new Simulation.Limits(Duration.ofSeconds(10), 1, 1));
+  private final SchedulerOptions options =
+      Simulation.options("n1", new Simulation.Limits(Duration.ofSeconds(10), 1, 1));
   private final MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
   private final long slot = options.slots().of(DUE);
   private long index;

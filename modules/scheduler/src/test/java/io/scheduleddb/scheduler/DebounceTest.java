@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -56,7 +57,8 @@ class DebounceTest {
   }
 
   private void replace(JobValues values) {
-    simulation.ask(jobs -> jobs.replace(new JobDraft(values), Precondition.none()));
+    simulation.ask(jobs ->
+        jobs.replace(new JobDraft(values, null, null, NamespaceName.DEFAULT), Precondition.none()));
   }
 
   private void advanceTo(int second) {

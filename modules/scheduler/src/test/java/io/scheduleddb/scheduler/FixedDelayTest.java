@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -47,7 +48,8 @@ class FixedDelayTest {
   }
 
   private void put() {
-    simulation.ask(jobs -> jobs.replace(new JobDraft(job), Precondition.none()));
+    simulation.ask(jobs ->
+        jobs.replace(new JobDraft(job, null, null, NamespaceName.DEFAULT), Precondition.none()));
   }
 
   private List<Long> callsUntil(int second) {

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
@@ -66,7 +68,8 @@ class JitterTest {
             new JobMetadata(null, null, spec.labels()),
             JITTER,
             JobExclusions.NOTHING,
-            QueuePlacement.NONE),
+            QueuePlacement.NONE,
+            JobNotices.NONE),
         create.firstDue(),
         null,
         null);
@@ -173,7 +176,10 @@ class JitterTest {
             .set(JobSchema.ID, "a")
             .set(JobSchema.CRON_EXPRESSION, "* * * * *")
             .set(JobSchema.JITTER, jitter)
-            .set(JobSchema.WEBHOOK_URL, "http://receiver.test/"));
+            .set(JobSchema.WEBHOOK_URL, "http://receiver.test/"),
+        null,
+        null,
+        NamespaceName.DEFAULT);
   }
 
   @Test

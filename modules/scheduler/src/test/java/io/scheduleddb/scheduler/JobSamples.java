@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -92,7 +94,8 @@ final class JobSamples {
             spec.metadata(),
             spec.jitter(),
             spec.exclude(),
-            placement);
+            placement,
+            JobNotices.NONE);
     return new JobCommand.CreateJob(inLine, create.firstDue(), null, null);
   }
 
@@ -112,7 +115,8 @@ final class JobSamples {
             spec.metadata(),
             spec.jitter(),
             spec.exclude(),
-            spec.placement());
+            spec.placement(),
+            JobNotices.NONE);
     return new JobCommand.CreateJob(uncalled, create.firstDue(), null, null);
   }
 
@@ -154,7 +158,7 @@ final class JobSamples {
     job.set(JobSchema.PRIORITY, (long) placement.priority());
     job.set(JobSchema.CONCURRENCY_KEY, placement.key());
     job.set(JobSchema.WEBHOOK_URL, "http://receiver.test/new");
-    return new JobDraft(job);
+    return new JobDraft(job, null, null, NamespaceName.DEFAULT);
   }
 
   /// Returns the schedule fields with exclusions added.

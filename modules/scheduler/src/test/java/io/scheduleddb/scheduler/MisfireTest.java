@@ -42,7 +42,7 @@ class MisfireTest {
   }
 
   private static Policies policies(Misfire misfire, @Nullable Duration maxAge) {
-    return new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, maxAge);
+    return new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, maxAge, 0);
   }
 
   private void outage(Duration length) {

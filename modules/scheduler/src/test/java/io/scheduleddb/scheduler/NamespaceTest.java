@@ -91,7 +91,8 @@ class NamespaceTest {
 
   private List<String> jobs(NamespaceName namespace) {
     JobFilter filter =
-        new JobFilter(Set.of(), null, Map.of(), Set.of(), null, Set.of(), false, namespace);
+        new JobFilter(
+            Set.of(), null, Map.of(), Set.of(), null, Set.of(), false, namespace, null, null);
     return simulation.store().reader().jobs(filter, 0, 9).stream()
         .map(job -> job.id().name())
         .toList();

@@ -154,7 +154,7 @@ class NoticeTest {
     failWhile(_ -> true);
     JobNotices ofQueue = new JobNotices(new NoticeRule(ALARMS, 2), null);
     simulation.askServices(services ->
-        services.queues().put(new Queue("q", null, 0, 1, false, null, null, ofQueue), null));
+        services.queues().put(new Queue("q", null, 0, 1, false, null, null, ofQueue, null), null));
     simulation.apply(
         new NoticeCommand.SetDefaultNotices(new JobNotices(new NoticeRule(DONE), null)));
     create(JobSamples.draft("alone", in(5)).with(JobSchema.MAX_ATTEMPTS, 1L));

@@ -38,7 +38,8 @@ class OldEntriesTest {
                 store,
                 Telemetry.Deliveries.NONE,
                 () -> in(11),
-                new Random(1))
+                new Random(1),
+                null)
             .stateMachine();
     List<LogEntry> entries = new ArrayList<>();
     for (Command command : commands) {

@@ -9,6 +9,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -207,7 +208,8 @@ class PauseTest {
   void theMaxAgeDoesNotApplyToAPausesBacklogEvenInAQueue() {
     simulation.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
     Policies policies =
-        new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(20));
+        new Policies(
+            Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(20), 0);
     Schedule.Once once = new Schedule.Once(in(10));
     JobCommand.CreateJob create = JobSamples.create("r", once, in(10), policies, Bounds.NONE);
     simulation.apply(JobSamples.in(new QueuePlacement("mail", 5, null), create));
@@ -247,7 +249,8 @@ class PauseTest {
             new JobMetadata(null, null, spec.labels()),
             Duration.ofMinutes(5),
             JobExclusions.NOTHING,
-            QueuePlacement.NONE);
+            QueuePlacement.NONE,
+            JobNotices.NONE);
     simulation.apply(new JobCommand.CreateJob(spread, in(600), null, null));
     advance(600);
     pause(null, null);

@@ -286,7 +286,7 @@ class QueueTest {
   void aQueuedOccurrenceIsNotMissedUntilItIsTooOld() {
     pause(true);
     Policies policies =
-        new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10));
+        new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10), 0);
     simulation.apply(
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofMinutes(5), in(0), policies, Bounds.NONE)));
@@ -320,7 +320,8 @@ class QueueTest {
   private void missInLine(String id, int from) {
     pause(true);
     Policies policies =
-        new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(30));
+        new Policies(
+            Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(30), 0);
     Bounds once = new Bounds(null, null, 1);
     simulation.apply(
         JobSamples.in(
@@ -405,7 +406,7 @@ class QueueTest {
   void aTooOldOccurrenceIsNotCountedWhenTheNextIsQueued() {
     Policies policies =
         new Policies(
-            Misfire.FIRE_ALL, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12));
+            Misfire.FIRE_ALL, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12), 0);
     simulation.apply(
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, Bounds.NONE)));
@@ -430,14 +431,16 @@ class QueueTest {
     set(concurrency(1));
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(25));
     Policies policies =
-        new Policies(Misfire.SKIP, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12));
+        new Policies(
+            Misfire.SKIP, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12), 0);
     Bounds twice = new Bounds(null, null, 2);
     JobId id = new JobId("r");
     simulation.apply(
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, twice)));
     advanceTo(21);
-    simulation.apply(new ManualRunCommand.TriggerJob(id, in(21), null, null, null, List.of()));
+    simulation.apply(
+        new ManualRunCommand.TriggerJob(id, in(21), null, null, null, List.of(), null));
     advanceTo(34);
     // The pause is logged right after the first call ends, when the second occurrence is too old.
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
@@ -465,7 +468,8 @@ class QueueTest {
     simulation.apply(new PauseCommand.PauseJob(id, null, List.of()));
     pause(true);
     advanceTo(11);
-    simulation.apply(new ManualRunCommand.TriggerJob(id, in(11), null, null, null, List.of()));
+    simulation.apply(
+        new ManualRunCommand.TriggerJob(id, in(11), null, null, null, List.of(), null));
     advanceTo(12);
     simulation.apply(new PauseCommand.EndPause(id, null, Misfire.FIRE_ALL, null));
     advanceTo(13);
@@ -486,7 +490,7 @@ class QueueTest {
     advanceTo(9);
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
     simulation.post(
-        new ManualRunCommand.TriggerJob(new JobId("r"), in(9), null, null, null, List.of()));
+        new ManualRunCommand.TriggerJob(new JobId("r"), in(9), null, null, null, List.of(), null));
     simulation.settle();
     simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(15);

@@ -138,7 +138,7 @@ class RescheduleTest {
   @Test
   void doesNotMoveOntoAnotherOccurrence() {
     simulation.apply(
-        new ManualRunCommand.TriggerJob(new JobId("r"), in(5), null, null, null, List.of()));
+        new ManualRunCommand.TriggerJob(new JobId("r"), in(5), null, null, null, List.of(), null));
     assertStale(in(10), in(5));
     simulation.advance(Duration.ofSeconds(12));
     assertEquals(List.of(in(5), in(10)), simulation.arrivals("r"));

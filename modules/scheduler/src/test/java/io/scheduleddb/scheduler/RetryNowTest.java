@@ -120,7 +120,7 @@ class RetryNowTest {
   private List<String> listed(boolean retrying, boolean newestFirst) {
     JobFilter filter =
         new JobFilter(
-            Set.of(), null, Map.of(), Set.of(), null, Set.of(), newestFirst, null, retrying);
+            Set.of(), null, Map.of(), Set.of(), null, Set.of(), newestFirst, null, retrying, null);
     return simulation.store().reader().jobs(filter, 0, 10).stream()
         .map(job -> job.id().value())
         .toList();

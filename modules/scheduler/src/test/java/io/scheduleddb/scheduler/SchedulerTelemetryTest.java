@@ -52,7 +52,8 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
             },
             Telemetry.Store.NONE);
     scheduler =
-        new Scheduler(Simulation.options("node-1", LIMITS), store, this, () -> now, new Random(1));
+        new Scheduler(
+            Simulation.options("node-1", LIMITS), store, this, () -> now, new Random(1), null);
     SimulatedLog log =
         new SimulatedLog(_ -> new CompletableFuture<>(), _ -> store.applied().index(), () -> true);
     scheduling =
@@ -117,14 +118,14 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
         JobSamples.once("b", now.plusSeconds(2)),
         JobSamples.once("c", now.plusSeconds(11)),
         JobSamples.once("d", now.plusSeconds(31)));
-    assertEquals(new Backlog(2, 1, 0), scheduling.backlog());
+    assertEquals(new Backlog(2, 1, 0, 0), scheduling.backlog());
     now = now.plusMillis(999);
     apply(JobSamples.once("e", now.plusSeconds(1)));
-    assertEquals(new Backlog(2, 1, 0), scheduling.backlog(), "counted a moment ago");
+    assertEquals(new Backlog(2, 1, 0, 0), scheduling.backlog(), "counted a moment ago");
     now = now.plusMillis(1);
-    assertEquals(new Backlog(3, 1, 0), scheduling.backlog());
+    assertEquals(new Backlog(3, 1, 0, 0), scheduling.backlog());
     now = now.plusSeconds(20);
-    assertEquals(new Backlog(0, 1, 4), scheduling.backlog());
+    assertEquals(new Backlog(0, 1, 4, 0), scheduling.backlog());
   }
 
   @Test

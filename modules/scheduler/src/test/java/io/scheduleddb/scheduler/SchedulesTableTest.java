@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -105,7 +106,7 @@ class SchedulesTableTest {
       assertTrue(directory.resolve(id).toFile().mkdir());
       run(
           id,
-          new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, maxAge),
+          new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, maxAge, 0),
           Duration.ofSeconds(1),
           Duration.ofMinutes(5),
           row.subList(2, row.size()));
@@ -129,7 +130,8 @@ class SchedulesTableTest {
               new JobMetadata(null, null, any.labels()),
               Duration.parse(row.get(1)),
               JobExclusions.NOTHING,
-              QueuePlacement.NONE);
+              QueuePlacement.NONE,
+              JobNotices.NONE);
       assertEquals(row.get(3), spec.startOf(Instant.parse(row.get(2))).toString());
     }
   }

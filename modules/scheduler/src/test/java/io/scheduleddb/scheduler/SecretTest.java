@@ -117,7 +117,7 @@ class SecretTest {
   void aQueueSignsTheCallsOfJobsThatNameNoSecret() {
     put("own", "1", Duration.ZERO);
     put("common", "2", Duration.ZERO);
-    Queue queue = new Queue("mail", null, 0, 1, false, null, "common", JobNotices.NONE);
+    Queue queue = new Queue("mail", null, 0, 1, false, null, "common", JobNotices.NONE, null);
     simulation.askServices(services -> services.queues().put(queue, null));
     JobDraft draft = JobSamples.draft("a", in(5)).with(JobSchema.QUEUE, "mail");
     simulation.ask(jobs -> jobs.create(draft));

@@ -187,7 +187,8 @@ final class Simulation implements AutoCloseable {
 
   /// Starts the process and elects it in a new term.
   private void boot() {
-    Scheduler parts = new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random);
+    Scheduler parts =
+        new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random, null);
     stateMachine = parts.stateMachine();
     scheduler =
         parts.connect(

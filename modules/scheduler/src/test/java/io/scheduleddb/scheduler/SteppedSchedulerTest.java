@@ -219,7 +219,8 @@ class SteppedSchedulerTest {
     apply(JobSamples.every("report", DAY, START));
     for (int i = 0; i < 5; i++) {
       apply(
-          new ManualRunCommand.TriggerJob(new JobId("report"), START, null, null, null, List.of()));
+          new ManualRunCommand.TriggerJob(
+              new JobId("report"), START, null, null, null, List.of(), null));
     }
     assertEquals(5, calls.size());
     assertEquals(new Moved(START.plus(DAY), 1), advance(DAY));

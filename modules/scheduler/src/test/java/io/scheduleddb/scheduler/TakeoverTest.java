@@ -351,7 +351,7 @@ class TakeoverTest {
     three.advance(Duration.ofMillis(100));
     Instant at = three.now();
     Command trigger =
-        new ManualRunCommand.TriggerJob(new JobId("job"), at, null, null, null, List.of());
+        new ManualRunCommand.TriggerJob(new JobId("job"), at, null, null, null, List.of(), null);
     assertInstanceOf(Reply.Placed.class, apply(three, trigger));
     three.advance(Duration.ofSeconds(10));
     assertEquals(List.of("n2"), arrivals("job").stream().map(Arrival::node).toList());

@@ -9,6 +9,7 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
@@ -24,7 +25,7 @@ public final class TestSchedulers implements SchedulerFactory {
   public Starting create(
       Limits limits, JobStore store, InstantSource clock, RandomGenerator random) {
     return new Parts(
-        new Scheduler(options(limits), store, Telemetry.Deliveries.NONE, clock, random));
+        new Scheduler(options(limits), store, Telemetry.Deliveries.NONE, clock, random, null));
   }
 
   public static SchedulerOptions options(Limits limits) {
@@ -40,7 +41,10 @@ public final class TestSchedulers implements SchedulerFactory {
         Duration.ofHours(720),
         Duration.ofHours(720),
         SimulationSettings.FENCE,
-        new SchedulerOptions.Defaults(null, Duration.ofSeconds(30)));
+        new SchedulerOptions.Defaults(
+            null, Duration.ofSeconds(30), null, SchedulerOptions.Notices.NONE),
+        EarlyPurge.AUTO,
+        "");
   }
 
   private record Parts(Scheduler scheduler) implements Starting {

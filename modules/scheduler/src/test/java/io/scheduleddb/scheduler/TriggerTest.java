@@ -238,12 +238,14 @@ class TriggerTest {
     every(10, Overlap.ALLOW);
     IdempotencyKey key = new IdempotencyKey("k", "print");
     ManualRunCommand.TriggerJob trigger =
-        new ManualRunCommand.TriggerJob(new JobId("r"), at(1_500), null, null, key, List.of());
+        new ManualRunCommand.TriggerJob(
+            new JobId("r"), at(1_500), null, null, key, List.of(), null);
     Reply first = simulation.apply(trigger);
     simulation.advance(seconds(3));
     Reply again =
         simulation.apply(
-            new ManualRunCommand.TriggerJob(new JobId("r"), at(4_500), null, null, key, List.of()));
+            new ManualRunCommand.TriggerJob(
+                new JobId("r"), at(4_500), null, null, key, List.of(), null));
     assertEquals(
         assertInstanceOf(Reply.Placed.class, first).due(),
         assertInstanceOf(Reply.Placed.class, again).due());
@@ -253,7 +255,7 @@ class TriggerTest {
     Reply reused =
         simulation.apply(
             new ManualRunCommand.TriggerJob(
-                new JobId("r"), at(4_500), null, null, other, List.of()));
+                new JobId("r"), at(4_500), null, null, other, List.of(), null));
     assertEquals(
         Problem.Kind.KEY_REUSED, assertInstanceOf(Reply.Refused.class, reused).problem().kind());
   }

@@ -242,7 +242,7 @@ class WorkerPolicyTest {
   void aJobThatNoWorkerTakesIsMissedAtItsMaximumAge() {
     Policies policies =
         new Policies(
-            Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofMinutes(5));
+            Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofMinutes(5), 0);
     workers.create(JobSamples.create("a", new Schedule.Once(in(0)), in(0), policies, Bounds.NONE));
     workers.advance(300);
     assertEquals(JobStatus.PENDING, simulation.job("a").status());

@@ -3,6 +3,7 @@ package io.scheduleddb.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.checker.ManualTable;
@@ -44,11 +45,16 @@ class OrdinaryInputTest {
                 WebOptions.Access.open(null),
                 Path.of("target"),
                 null,
-                WebOptions.Limits.DEFAULT),
+                WebOptions.Limits.DEFAULT,
+                null,
+                List::of,
+                WebOptions.Browsers.DEFAULT),
             Tracing.NONE);
     var log = new SimulatedLog(_ -> null, _ -> 0, () -> false);
     var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
-    rest.serve(new NodeServices(services, log, null, null, null, SimulateTest.FROZEN_CLOCK));
+    rest.serve(
+        new NodeServices(
+            services, log, null, null, null, SimulateTest.FROZEN_CLOCK, CallSettings.NONE));
     client = HttpClient.newHttpClient();
   }
 

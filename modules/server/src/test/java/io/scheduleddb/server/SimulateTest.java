@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Outcome;
@@ -29,6 +30,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.Scheduler;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.server.data.TemporarySqliteStores;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
@@ -71,7 +73,10 @@ class SimulateTest {
           Duration.ofHours(720),
           Duration.ofHours(720),
           SimulationSettings.FENCE,
-          new SchedulerOptions.Defaults(null, Duration.ofSeconds(30)));
+          new SchedulerOptions.Defaults(
+              null, Duration.ofSeconds(30), null, SchedulerOptions.Notices.NONE),
+          EarlyPurge.AUTO,
+          "");
 
   @TempDir Path directory;
 
@@ -116,7 +121,10 @@ class SimulateTest {
             .set(JobSchema.INTERVAL, new JobInterval.Exact(interval))
             .set(JobSchema.ANCHOR, FROM)
             .set(JobSchema.MISFIRE_POLICY, Misfire.FIRE_ALL)
-            .set(JobSchema.WEBHOOK_URL, "http://receiver.test/new"));
+            .set(JobSchema.WEBHOOK_URL, "http://receiver.test/new"),
+        null,
+        null,
+        NamespaceName.DEFAULT);
   }
 
   private static AssertionError never(Object what) {
@@ -153,7 +161,10 @@ class SimulateTest {
         new JobDraft(
             new JobValues()
                 .set(JobSchema.DELAY, Duration.ZERO)
-                .set(JobSchema.WEBHOOK_URL, "http://receiver.test/new"));
+                .set(JobSchema.WEBHOOK_URL, "http://receiver.test/new"),
+            null,
+            null,
+            NamespaceName.DEFAULT);
     Script script = new Script(FROM.plusNanos(123_456), FROM.plus(MINUTE), List.of(), WELL, null);
     JobSimulation played =
         services(directory.resolve("scratch"), FROZEN_CLOCK).insight().simulate(draft, script);

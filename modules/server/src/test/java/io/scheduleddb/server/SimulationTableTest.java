@@ -2,6 +2,7 @@ package io.scheduleddb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.checker.OpenApiValidator;
@@ -49,11 +50,16 @@ class SimulationTableTest {
                     WebOptions.Access.open(null),
                     Path.of("target"),
                     null,
-                    WebOptions.Limits.DEFAULT),
+                    WebOptions.Limits.DEFAULT,
+                    null,
+                    List::of,
+                    WebOptions.Browsers.DEFAULT),
                 Tracing.NONE);
         HttpClient client = HttpClient.newHttpClient()) {
       var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
-      rest.serve(new NodeServices(services, log, null, null, null, InstantSource.system()));
+      rest.serve(
+          new NodeServices(
+              services, log, null, null, null, InstantSource.system(), CallSettings.NONE));
       URI file = URI.create("http://127.0.0.1:" + rest.port() + "/openapi.yaml");
       var contract =
           new OpenApiValidator(

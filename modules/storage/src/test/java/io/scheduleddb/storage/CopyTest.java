@@ -107,7 +107,7 @@ class CopyTest {
       writer.putIdempotencyKey("key" + i, new KeyUse(number, "print"), at(i));
     }
     if (i == 5) {
-      writer.put(new Grant(100, 3, List.of("n1"), 17, at(9)));
+      writer.put(new Grant(100, 3, List.of("n1"), 17, at(9), null));
       writer.claim(new SlotEntry(100, at(1), 1, at(1), 1), 3);
       writer.delete(Objects.requireNonNull(writer.job(number)));
       writer.calendars().put(new Calendar("closed", StoreSamples.EXCLUSIONS, "d", 7, at(1), at(2)));
@@ -151,7 +151,8 @@ class CopyTest {
                       3),
                   false,
                   at(1),
-                  at(2)));
+                  at(2),
+                  JobNotices.NONE));
       writer.secrets().put(new Secret("s", List.of(new Secret.Sealed("x", null)), at(1), at(2)));
       writer.queues().put(Queue.unlimited("mail"));
       writer.statistics().count(number, at(60), Outcome.FAILED);

@@ -85,7 +85,7 @@ class JobStoreTest extends StoreContract {
     writer.insert(once(2), "print");
     writer.update(once(1), once(1).moved(JobStatus.PAUSED, null, at(5)));
     writer.put(entry(6, 1));
-    writer.put(new Grant(6, 1, List.of("a"), 5, null));
+    writer.put(new Grant(6, 1, List.of("a"), 5, null, null));
     writer.record(1, at(60), attempt(1));
     writer.record(1, at(60), Outcome.COMPLETED, at(61), null);
     writer.putIdempotencyKey("key", new KeyUse(1, "print"), T0);

@@ -33,7 +33,9 @@ class LedgerStoreTest extends StoreContract {
     assertEquals(Outcome.MISSED, store.reader().outcome(1, at(60)));
     assertNull(store.reader().outcome(1, at(61)));
     assertEquals(
-        List.of(new Execution(at(60), Outcome.MISSED, at(99), "outage", List.of())),
+        List.of(
+            new Execution(
+                at(60), Outcome.MISSED, at(99), "outage", List.of(), SlotEntry.Origin.SCHEDULED)),
         store.reader().executions(1, null, 10));
   }
 
@@ -56,10 +58,19 @@ class LedgerStoreTest extends StoreContract {
       writer.record(1, at(180), attempt(1));
       writer.record(2, at(180), attempt(1));
     });
-    Execution open = new Execution(at(180), null, null, null, List.of(attempt(1)));
-    Execution skipped = new Execution(at(120), Outcome.SKIPPED, at(120), "overlap", List.of());
+    Execution open =
+        new Execution(at(180), null, null, null, List.of(attempt(1)), SlotEntry.Origin.SCHEDULED);
+    Execution skipped =
+        new Execution(
+            at(120), Outcome.SKIPPED, at(120), "overlap", List.of(), SlotEntry.Origin.SCHEDULED);
     Execution done =
-        new Execution(at(60), Outcome.COMPLETED, at(63), null, List.of(failed, attempt(2)));
+        new Execution(
+            at(60),
+            Outcome.COMPLETED,
+            at(63),
+            null,
+            List.of(failed, attempt(2)),
+            SlotEntry.Origin.SCHEDULED);
     assertEquals(List.of(open, skipped, done), store.reader().executions(1, null, 10));
     assertEquals(List.of(open, skipped), store.reader().executions(1, null, 2));
     assertEquals(List.of(skipped, done), store.reader().executions(1, at(180), 2));

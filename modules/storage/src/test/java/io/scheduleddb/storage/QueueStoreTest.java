@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
@@ -72,7 +74,8 @@ class QueueStoreTest extends StoreContract {
             new JobMetadata(null, null, spec.labels()),
             null,
             JobExclusions.NOTHING,
-            placement);
+            placement,
+            JobNotices.NONE);
     store.write(writer -> {
       writer.insert(StoreSamples.job(number, inLine), null);
       return true;
@@ -143,10 +146,23 @@ class QueueStoreTest extends StoreContract {
     List<Queue> all = List.of(Queue.unlimited("fax"), LIMITED, Queue.unlimited("sms"));
     assertEquals(all, reader().queues("", 9));
     assertEquals(all.subList(1, 2), reader().queues("fax", 1));
-    JobFilter filter = new JobFilter(Set.of(), null, Map.of(), Set.of("sms"));
+    JobFilter filter =
+        new JobFilter(
+            Set.of(), null, Map.of(), Set.of("sms"), null, Set.of(), false, null, null, null);
     assertEquals(
         List.of(2L, 4L), store.reader().jobs(filter, 0, 9).stream().map(Job::number).toList());
-    filter = new JobFilter(Set.of(), null, Map.of(), Set.of("sms", "mail", "fax"));
+    filter =
+        new JobFilter(
+            Set.of(),
+            null,
+            Map.of(),
+            Set.of("sms", "mail", "fax"),
+            null,
+            Set.of(),
+            false,
+            null,
+            null,
+            null);
     assertEquals(
         List.of(1L, 2L, 4L), store.reader().jobs(filter, 0, 9).stream().map(Job::number).toList());
   }
@@ -164,7 +180,14 @@ class QueueStoreTest extends StoreContract {
     });
     var filter =
         new LedgerEntry.Filter(
-            Set.of(Outcome.FAILED), Set.of(), Map.of(), Set.of("sms", "fax"), null, null, null);
+            Set.of(Outcome.FAILED),
+            Set.of(),
+            Map.of(),
+            Set.of("sms", "fax"),
+            null,
+            null,
+            null,
+            ErrorFilter.ANY);
     assertEquals(
         List.of(2L),
         store.reader().settled(filter, null, 9, Long.MAX_VALUE).page().items().stream()

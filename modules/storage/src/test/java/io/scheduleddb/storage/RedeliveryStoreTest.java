@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -121,7 +122,14 @@ class RedeliveryStoreTest extends StoreContract {
     Set<JobId> jobs = Set.of(two, labelled.id(), new JobId("none"));
     LedgerEntry.Filter some =
         new LedgerEntry.Filter(
-            Set.of(Outcome.FAILED, Outcome.TIMEOUT), jobs, Map.of(), Set.of(), null, null, null);
+            Set.of(Outcome.FAILED, Outcome.TIMEOUT),
+            jobs,
+            Map.of(),
+            Set.of(),
+            null,
+            null,
+            null,
+            ErrorFilter.ANY);
     assertEquals(List.of("3@6", "2@2", "3@5"), settled(some, 2));
     LedgerEntry newest =
         store

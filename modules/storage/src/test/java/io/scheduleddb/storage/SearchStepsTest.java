@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.table.JobSearch;
@@ -55,7 +56,8 @@ class SearchStepsTest {
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
             JobNotices.NONE);
-    return new Job(number, spec, JobStatus.PENDING, at(0), 1, at(0), at(0), 1, null, null);
+    return new Job(
+        number, spec, JobStatus.PENDING, at(0), 1, at(0), at(0), 1, null, null, null, Streak.NONE);
   }
 
   @Test
@@ -88,7 +90,7 @@ class SearchStepsTest {
 
   private static JobFilter filter(Map<String, String> labels, @Nullable String text, boolean down) {
     return new JobFilter(
-        Set.of(), null, labels, Set.of(), text, Set.of(), down, NamespaceName.DEFAULT);
+        Set.of(), null, labels, Set.of(), text, Set.of(), down, NamespaceName.DEFAULT, null, null);
   }
 
   private static int steps(SqliteJobStore store, JobFilter filter) {

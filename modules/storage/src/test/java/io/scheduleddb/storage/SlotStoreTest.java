@@ -125,9 +125,9 @@ class SlotStoreTest extends StoreContract {
 
   @Test
   void grantsAreKeptPerSlot() {
-    Grant first = new Grant(5, 1, List.of("a", "b"), 10, null);
-    Grant second = new Grant(5, 2, List.of(), 20, at(5));
-    Grant other = new Grant(4, 2, List.of("a"), 21, null);
+    Grant first = new Grant(5, 1, List.of("a", "b"), 10, null, null);
+    Grant second = new Grant(5, 2, List.of(), 20, at(5), null);
+    Grant other = new Grant(4, 2, List.of("a"), 21, null, null);
     write(writer -> {
       writer.put(first);
       assertEquals(first, writer.grant(5));
@@ -143,13 +143,15 @@ class SlotStoreTest extends StoreContract {
   @Test
   void aReleasedGrantIsKeptOnlyIfItIsUncertain() {
     write(writer -> {
-      writer.put(new Grant(4, 1, List.of("a"), 10, null));
-      writer.put(new Grant(5, 2, List.of("a"), 20, at(5)));
-      writer.put(new Grant(6, 2, List.of("a"), 21, null));
+      writer.put(new Grant(4, 1, List.of("a"), 10, null, null));
+      writer.put(new Grant(5, 2, List.of("a"), 20, at(5), null));
+      writer.put(new Grant(6, 2, List.of("a"), 21, null, null));
       writer.releaseGrants(2);
     });
     assertEquals(
-        List.of(new Grant(4, 1, List.of("a"), 10, null), new Grant(5, 2, List.of(), 20, at(5))),
+        List.of(
+            new Grant(4, 1, List.of("a"), 10, null, null),
+            new Grant(5, 2, List.of(), 20, at(5), null)),
         store.reader().grants());
   }
 

@@ -6,6 +6,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -103,7 +104,8 @@ class SpecRoundTripTest {
             new JobMetadata("Invoices", null, queued.labels()),
             queued.jitter(),
             queued.exclude(),
-            queued.placement());
+            queued.placement(),
+            JobNotices.NONE);
     assertComeBack(List.of(named, SpecSamples.targets().get(1)));
     assertEquals(
         "UTC|mail|Invoices|https://example.com/hook\nnull|null|null|null\n",

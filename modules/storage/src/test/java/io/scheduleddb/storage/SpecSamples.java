@@ -4,6 +4,7 @@ import static io.scheduleddb.storage.StoreSamples.at;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -81,7 +82,7 @@ public final class SpecSamples {
         for (var guarantee : Policies.Guarantee.values()) {
           int n = specs.size();
           Duration maxAge = n % 2 == 0 ? null : Duration.ofMillis(10_000 + n);
-          specs.add(policies(n, new Policies(misfire, overlap, guarantee, maxAge)));
+          specs.add(policies(n, new Policies(misfire, overlap, guarantee, maxAge, 0)));
         }
       }
     }
@@ -99,7 +100,8 @@ public final class SpecSamples {
         new JobMetadata(null, null, new TreeMap<>()),
         n % 3 == 0 ? null : Duration.ofMillis(1 + n),
         JobExclusions.NOTHING,
-        LINES.get(n % LINES.size()));
+        LINES.get(n % LINES.size()),
+        JobNotices.NONE);
   }
 
   /// Covers ordered headers with colons, spaces and backslashes; missing, empty and large payloads;

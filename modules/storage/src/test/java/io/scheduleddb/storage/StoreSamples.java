@@ -7,11 +7,13 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -67,13 +69,26 @@ public final class StoreSamples {
   }
 
   public static Job job(long number, JobSpec spec) {
-    return new Job(number, spec, JobStatus.PENDING, at(60), 1, T0, T0, 1, null, null);
+    return new Job(
+        number, spec, JobStatus.PENDING, at(60), 1, T0, T0, 1, null, null, null, Streak.NONE);
   }
 
   /// Returns a job that was created by a traced request.
   static Job traced(long number, TraceContext trace) {
     Job job = once(number);
-    return new Job(number, job.spec(), JobStatus.PENDING, at(60), 1, T0, T0, 1, null, trace);
+    return new Job(
+        number,
+        job.spec(),
+        JobStatus.PENDING,
+        at(60),
+        1,
+        T0,
+        T0,
+        1,
+        null,
+        trace,
+        null,
+        Streak.NONE);
   }
 
   public static Job once(long number) {
@@ -130,7 +145,8 @@ public final class StoreSamples {
             new JobMetadata(null, null, spec.labels()),
             null,
             new JobExclusions(List.of(calendars), EXCLUSIONS),
-            QueuePlacement.NONE));
+            QueuePlacement.NONE,
+            JobNotices.NONE));
   }
 
   static Job labelled(long number, Map<String, String> labels) {

@@ -21,6 +21,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.namespace.Usage;
@@ -110,7 +111,9 @@ class UsageStoreTest {
       NAMES.stream()
           .skip(1)
           .forEach(name ->
-              writer.namespaces().put(new Namespace(name, Quota.NONE, false, at(0), at(0))));
+              writer
+                  .namespaces()
+                  .put(new Namespace(name, Quota.NONE, false, at(0), at(0), JobNotices.NONE)));
       return true;
     });
     for (int i = 0; i < 100; i++) {
@@ -161,7 +164,18 @@ class UsageStoreTest {
     if (job == null) {
       writer.insert(
           new Job(
-              writer.nextNumber(name), spec, JobStatus.PENDING, now, 1, now, now, 1, null, null),
+              writer.nextNumber(name),
+              spec,
+              JobStatus.PENDING,
+              now,
+              1,
+              now,
+              now,
+              1,
+              null,
+              null,
+              null,
+              Streak.NONE),
           null);
       return;
     }
@@ -204,7 +218,7 @@ class UsageStoreTest {
               .secrets()
               .put(new Secret(name, List.of(new Secret.Sealed(text, null)), at(0), at(0)));
       case 8, 9 ->
-          writer.queues().put(new Queue(name, null, 0, 1, true, text, text, JobNotices.NONE));
+          writer.queues().put(new Queue(name, null, 0, 1, true, text, text, JobNotices.NONE, null));
       default ->
           writer
               .apiKeys()

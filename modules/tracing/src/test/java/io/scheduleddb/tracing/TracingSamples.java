@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class TracingSamples {
   static final Instant DUE = Instant.parse("2026-01-01T00:00:00Z");
   static final SlotEntry ENTRY = new SlotEntry(17, DUE, 4, DUE, 2);
-  static final Grant GRANT = new Grant(17, 3, List.of("n1"), 99, null);
+  static final Grant GRANT = new Grant(17, 3, List.of("n1"), 99, null, null);
   static final TraceContext CALLER =
       new TraceContext("4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7", (byte) 1);
   static final TraceContext UNSAMPLED =
@@ -62,7 +63,7 @@ final class TracingSamples {
             RetryPolicy.DEFAULT,
             Collections.emptySortedMap(),
             null);
-    return new Job(4, spec, JobStatus.PENDING, DUE, 1, DUE, DUE, 1, null, trace);
+    return new Job(4, spec, JobStatus.PENDING, DUE, 1, DUE, DUE, 1, null, trace, null, Streak.NONE);
   }
 
   static Attempt.Result result(int status, @Nullable ErrorType error) {

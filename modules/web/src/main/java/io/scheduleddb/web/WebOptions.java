@@ -42,40 +42,10 @@ public record WebOptions(
     Supplier<List<Map<String, String>>> signingKeys,
     Browsers browsers) {
 
-  /// Creates options for plain HTTP without signing keys.
-  public WebOptions(
-      String host,
-      int port,
-      String node,
-      String version,
-      Access access,
-      Path folder,
-      @Nullable String publicUrl,
-      Limits limits) {
-    this(
-        host,
-        port,
-        node,
-        version,
-        access,
-        folder,
-        publicUrl,
-        limits,
-        null,
-        List::of,
-        Browsers.DEFAULT);
-  }
-
   /// Returns a copy with the given TLS settings; null selects plain HTTP.
   public WebOptions over(@Nullable Tls other) {
     return new WebOptions(
         host, port, node, version, access, folder, publicUrl, limits, other, signingKeys, browsers);
-  }
-
-  /// Returns a copy with the given signing keys.
-  public WebOptions signing(Supplier<List<Map<String, String>>> keys) {
-    return new WebOptions(
-        host, port, node, version, access, folder, publicUrl, limits, tls, keys, browsers);
   }
 
   /// Returns a copy that serves the given hosts and origins.

@@ -7,6 +7,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.SteppedScheduler;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
@@ -43,7 +44,10 @@ public final class InProcessScheduler implements AutoCloseable {
           Duration.ofDays(30),
           Duration.ofDays(30),
           Duration.ZERO,
-          new SchedulerOptions.Defaults(5, Duration.ofSeconds(30)));
+          new SchedulerOptions.Defaults(
+              5, Duration.ofSeconds(30), null, SchedulerOptions.Notices.NONE),
+          EarlyPurge.AUTO,
+          "");
 
   private static final TemporaryStores IN_MEMORY =
       new TemporaryStores() {

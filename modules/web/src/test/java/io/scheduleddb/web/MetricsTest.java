@@ -45,7 +45,8 @@ final class MetricsTest {
   private void see(
       Role role, @Nullable String leader, List<ClusterView.Member> members, @Nullable String bad) {
     server.replicator.view =
-        new ClusterView("n1", "n1~a", role, leader, 3, 5000, 4000, members, null, bad);
+        new ClusterView(
+            "n1", "n1~a", role, leader, 3, 5000, 4000, members, null, bad, leader != null);
   }
 
   @Test
@@ -104,7 +105,7 @@ final class MetricsTest {
   void readsTheNode() {
     server.create(JOB);
     reportOldestDue(InProcessScheduler.NOW.minusMillis(2500));
-    server.spy.intercept("backlog", _ -> new JobService.Backlog(3, 4, 5));
+    server.spy.intercept("backlog", _ -> new JobService.Backlog(3, 4, 5, 0));
     expect(
         Map.ofEntries(
             Map.entry("scheduled_db_build_info{version=\"1.2.3\"}", 1.0),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -88,7 +89,8 @@ final class NamespaceEndpointsTest {
             Set.of(),
             null,
             null,
-            null),
+            null,
+            ErrorFilter.ANY),
         server.spy.last("settled").arguments().getFirst());
   }
 

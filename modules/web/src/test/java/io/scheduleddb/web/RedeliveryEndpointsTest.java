@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -107,7 +108,8 @@ final class RedeliveryEndpointsTest {
             Set.of(),
             null,
             null,
-            NamespaceName.DEFAULT),
+            NamespaceName.DEFAULT,
+            ErrorFilter.ANY),
         lastArguments("settled").getFirst());
     String next = list.headers().firstValue("Link").orElse("").replaceAll("^<|>.*", "");
     String second = server.get(next).body();
@@ -125,7 +127,8 @@ final class RedeliveryEndpointsTest {
             Set.of(),
             Instant.ofEpochSecond(1),
             Instant.parse("2026-01-02T06:00:00Z"),
-            NamespaceName.DEFAULT);
+            NamespaceName.DEFAULT,
+            ErrorFilter.ANY);
     var list = server.get("/executions" + filter + "&limit=1");
     assertEquals(read, lastArguments("settled").getFirst());
     assertTrue(list.headers().firstValue("Link").orElse("").contains("job=a"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.telemetry.Tracing;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RestServerTest {
@@ -54,7 +55,10 @@ final class RestServerTest {
               WebOptions.Access.open(null),
               Path.of("target"),
               null,
-              WebOptions.Limits.DEFAULT);
+              WebOptions.Limits.DEFAULT,
+              null,
+              List::of,
+              WebOptions.Browsers.DEFAULT);
       var refused =
           assertThrows(IllegalStateException.class, () -> RestServer.start(same, Tracing.NONE));
       String message = String.valueOf(refused.getMessage());

@@ -78,7 +78,18 @@ public final class RunningServer implements AutoCloseable {
   }
 
   private static WebOptions options(WebOptions.Access access, WebOptions.Limits limits) {
-    return new WebOptions("127.0.0.1", 0, "n1", "1.2.3", access, Path.of("target"), null, limits);
+    return new WebOptions(
+        "127.0.0.1",
+        0,
+        "n1",
+        "1.2.3",
+        access,
+        Path.of("target"),
+        null,
+        limits,
+        null,
+        List::of,
+        WebOptions.Browsers.DEFAULT);
   }
 
   private RunningServer(WebOptions.Limits limits) {

@@ -45,7 +45,8 @@ public final class StubCluster implements ClusterService, Snapshots {
         "n2:8080",
         Set.of("n2~b", "n1~a"),
         Instant.parse("2026-06-01T12:00:00.123Z"),
-        3);
+        3,
+        Set.of());
   }
 
   @Override

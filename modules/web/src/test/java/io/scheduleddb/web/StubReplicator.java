@@ -23,7 +23,7 @@ public final class StubReplicator implements Replicator {
 
   public volatile ClusterView view =
       new ClusterView(
-          "n1", "n1~a", ClusterView.Role.LEADER, "n1~a", 3, 42, 42, MEMBERS, null, null);
+          "n1", "n1~a", ClusterView.Role.LEADER, "n1~a", 3, 42, 42, MEMBERS, null, null, true);
 
   @Override
   public CompletableFuture<Long> reached(long index, Duration timeout) {

@@ -24,12 +24,8 @@ public record KeyBinding(
   public static final String ALL = "*";
 
   /// No restriction: covers every job.
-  public static final KeyBinding NONE = new KeyBinding(new TreeSet<>(), new TreeMap<>());
-
-  /// Creates a binding that doesn't specify namespaces.
-  public KeyBinding(SortedSet<String> queues, SortedMap<String, String> labels) {
-    this(queues, labels, new TreeSet<>());
-  }
+  public static final KeyBinding NONE =
+      new KeyBinding(new TreeSet<>(), new TreeMap<>(), new TreeSet<>());
 
   public KeyBinding {
     queues = Collections.unmodifiableSortedSet(new TreeSet<>(queues));

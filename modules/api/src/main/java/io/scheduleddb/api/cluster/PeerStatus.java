@@ -47,30 +47,4 @@ public record PeerStatus(
     members = Set.copyOf(members);
     memberAddresses = Set.copyOf(memberAddresses);
   }
-
-  /// Creates a status without the members' addresses.
-  public PeerStatus(
-      Peer peer,
-      String clusterName,
-      @Nullable UUID cluster,
-      Duration slotGap,
-      Stage stage,
-      @Nullable String endorses,
-      @Nullable String leader,
-      Set<String> members,
-      Instant time,
-      int logFormat) {
-    this(
-        peer,
-        clusterName,
-        cluster,
-        slotGap,
-        stage,
-        endorses,
-        leader,
-        members,
-        time,
-        logFormat,
-        Set.of());
-  }
 }

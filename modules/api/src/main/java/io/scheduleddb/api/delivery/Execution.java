@@ -18,16 +18,6 @@ public record Execution(
     @Nullable String reason,
     List<Attempt> attempts,
     SlotEntry.Origin origin) {
-  /// Creates a scheduled execution.
-  public Execution(
-      Instant due,
-      @Nullable Outcome outcome,
-      @Nullable Instant recordedAt,
-      @Nullable String reason,
-      List<Attempt> attempts) {
-    this(due, outcome, recordedAt, reason, attempts, SlotEntry.Origin.SCHEDULED);
-  }
-
   public Execution {
     attempts = List.copyOf(attempts);
   }

@@ -27,12 +27,6 @@ public record Grant(
     owners = List.copyOf(owners);
   }
 
-  /// Creates a grant whose holder claims no attempts.
-  public Grant(
-      long slot, long epoch, List<String> owners, long fence, @Nullable Instant uncertainUntil) {
-    this(slot, epoch, owners, fence, uncertainUntil, null);
-  }
-
   /// Returns a copy without owners.
   public Grant released() {
     return new Grant(slot, epoch, List.of(), fence, uncertainUntil, claimsAfter);

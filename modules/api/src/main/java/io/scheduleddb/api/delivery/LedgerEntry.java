@@ -51,18 +51,6 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
       queues = Set.copyOf(queues);
     }
 
-    /// Creates a filter that ignores errors.
-    public Filter(
-        Set<Outcome> outcomes,
-        Set<JobId> jobs,
-        Map<String, String> labels,
-        Set<String> queues,
-        @Nullable Instant from,
-        @Nullable Instant to,
-        @Nullable NamespaceName namespace) {
-      this(outcomes, jobs, labels, queues, from, to, namespace, ErrorFilter.ANY);
-    }
-
     /// Returns whether an instant is within the time range.
     public boolean includes(Instant at) {
       return (from == null || !at.isBefore(from)) && (to == null || at.isBefore(to));
@@ -75,7 +63,15 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
         Map<String, String> labels,
         @Nullable Instant from,
         @Nullable Instant to) {
-      this(outcomes, job == null ? Set.of() : Set.of(job), labels, Set.of(), from, to, null);
+      this(
+          outcomes,
+          job == null ? Set.of() : Set.of(job),
+          labels,
+          Set.of(),
+          from,
+          to,
+          null,
+          ErrorFilter.ANY);
     }
 
     /// Returns a copy with different labels and queues.

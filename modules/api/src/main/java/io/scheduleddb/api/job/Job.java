@@ -33,33 +33,6 @@ public record Job(
     @Nullable Pause pause,
     Streak streak) {
 
-  /// Creates a job with no pause and no finished occurrences.
-  public Job(
-      long number,
-      JobSpec spec,
-      JobStatus status,
-      @Nullable Instant nextDue,
-      long occurrences,
-      Instant createdAt,
-      Instant updatedAt,
-      long revision,
-      @Nullable String reason,
-      @Nullable TraceContext trace) {
-    this(
-        number,
-        spec,
-        status,
-        nextDue,
-        occurrences,
-        createdAt,
-        updatedAt,
-        revision,
-        reason,
-        trace,
-        null,
-        Streak.NONE);
-  }
-
   public JobId id() {
     return spec.id();
   }
@@ -167,13 +140,9 @@ public record Job(
     return withSpec(spec.bare());
   }
 
-  /// Returns a copy with a different status and the same revision, as part of a larger change.
+  /// Returns a copy with a different status and the same revision, either as part of a larger
+  /// change or as readers see the job while an attempt is in flight.
   public Job as(JobStatus status) {
-    return seenAs(status);
-  }
-
-  /// Returns a copy with the status that readers see while an attempt is in flight.
-  public Job seenAs(JobStatus status) {
     return amended(status, nextDue, reason, pause);
   }
 

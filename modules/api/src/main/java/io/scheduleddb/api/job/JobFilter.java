@@ -32,59 +32,13 @@ public record JobFilter(
     @Nullable Boolean retrying,
     @Nullable JobId after) {
 
-  /// Creates a filter that ignores dependencies.
-  public JobFilter(
-      Set<JobStatus> statuses,
-      @Nullable Boolean recurring,
-      Map<String, String> labels,
-      Set<String> queues,
-      @Nullable String text,
-      Set<Outcome> lastOutcomes,
-      boolean newestFirst,
-      @Nullable NamespaceName namespace,
-      @Nullable Boolean retrying) {
-    this(
-        statuses,
-        recurring,
-        labels,
-        queues,
-        text,
-        lastOutcomes,
-        newestFirst,
-        namespace,
-        retrying,
-        null);
-  }
-
   /// Matches every job.
   public static final JobFilter ALL = new JobFilter(Set.of(), null, Map.of());
 
   /// Creates a filter for jobs in any queue.
   public JobFilter(
       Set<JobStatus> statuses, @Nullable Boolean recurring, Map<String, String> labels) {
-    this(statuses, recurring, labels, Set.of());
-  }
-
-  /// Creates a filter with no text search, in creation order.
-  public JobFilter(
-      Set<JobStatus> statuses,
-      @Nullable Boolean recurring,
-      Map<String, String> labels,
-      Set<String> queues) {
-    this(statuses, recurring, labels, queues, null, Set.of(), false, null, null);
-  }
-
-  /// Creates a filter that ignores whether jobs are retrying.
-  public JobFilter(
-      Set<JobStatus> statuses,
-      @Nullable Boolean recurring,
-      Map<String, String> labels,
-      Set<String> queues,
-      @Nullable String text,
-      Set<Outcome> lastOutcomes,
-      boolean newestFirst,
-      @Nullable NamespaceName namespace) {
-    this(statuses, recurring, labels, queues, text, lastOutcomes, newestFirst, namespace, null);
+    this(statuses, recurring, labels, Set.of(), null, Set.of(), false, null, null, null);
   }
 
   /// Returns a copy with different labels and queues.

@@ -38,32 +38,6 @@ public record JobSpec(
     Invariant.check(jitter == null || jitter.toMillis() >= 1, "jitter below 1 ms", id);
   }
 
-  /// Creates a spec with no notification rules.
-  public JobSpec(
-      JobId id,
-      Schedule schedule,
-      Bounds bounds,
-      Policies policies,
-      Target target,
-      RetryPolicy retry,
-      JobMetadata metadata,
-      @Nullable Duration jitter,
-      JobExclusions exclude,
-      QueuePlacement placement) {
-    this(
-        id,
-        schedule,
-        bounds,
-        policies,
-        target,
-        retry,
-        metadata,
-        jitter,
-        exclude,
-        placement,
-        JobNotices.NONE);
-  }
-
   /// Creates a spec with no jitter, exclusions or queue.
   public JobSpec(
       JobId id,
@@ -84,7 +58,8 @@ public record JobSpec(
         new JobMetadata(null, description, labels),
         null,
         JobExclusions.NOTHING,
-        QueuePlacement.NONE);
+        QueuePlacement.NONE,
+        JobNotices.NONE);
   }
 
   /// Returns the display name, if any.

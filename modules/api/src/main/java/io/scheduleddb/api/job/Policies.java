@@ -16,15 +16,9 @@ public record Policies(
     @Nullable Duration misfireMaxAge,
     int pauseAfterFailures) {
 
-  /// Creates policies that never pause the job after failures.
-  public Policies(
-      Misfire misfire, Overlap overlap, Guarantee delivery, @Nullable Duration misfireMaxAge) {
-    this(misfire, overlap, delivery, misfireMaxAge, 0);
-  }
-
   /// Creates policies with no age limit for misfires.
   public Policies(Misfire misfire, Overlap overlap, Guarantee delivery) {
-    this(misfire, overlap, delivery, null);
+    this(misfire, overlap, delivery, null, 0);
   }
 
   /// How misfires are handled. An occurrence is a misfire if it is overdue by more than the

@@ -36,19 +36,6 @@ public record Queue(
         keyConcurrency);
   }
 
-  /// Creates a queue without OAuth credentials.
-  public Queue(
-      String name,
-      @Nullable Rate rate,
-      int concurrency,
-      int keyConcurrency,
-      boolean paused,
-      @Nullable String reason,
-      @Nullable String signingSecret,
-      JobNotices notices) {
-    this(name, rate, concurrency, keyConcurrency, paused, reason, signingSecret, notices, null);
-  }
-
   /// Creates a queue with no signing secret and no notification rules.
   public Queue(
       String name,
@@ -57,7 +44,7 @@ public record Queue(
       int keyConcurrency,
       boolean paused,
       @Nullable String reason) {
-    this(name, rate, concurrency, keyConcurrency, paused, reason, null, JobNotices.NONE);
+    this(name, rate, concurrency, keyConcurrency, paused, reason, null, JobNotices.NONE, null);
   }
 
   /// A rate limit of `starts` calls per `period`, evenly spaced.

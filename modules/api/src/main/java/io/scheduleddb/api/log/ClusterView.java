@@ -70,32 +70,6 @@ public record ClusterView(
     members = List.copyOf(members);
   }
 
-  /// Creates a view in which `hasLeaderContact` is true if `leader` is not null.
-  public ClusterView(
-      String node,
-      String peer,
-      Role role,
-      @Nullable String leader,
-      long term,
-      long commitIndex,
-      long appliedIndex,
-      List<Member> members,
-      @Nullable Content content,
-      @Nullable String trouble) {
-    this(
-        node,
-        peer,
-        role,
-        leader,
-        term,
-        commitIndex,
-        appliedIndex,
-        members,
-        content,
-        trouble,
-        leader != null);
-  }
-
   /// Returns the member with the given peer ID, or null.
   public @Nullable Member member(@Nullable String id) {
     return members.stream().filter(each -> each.id().equals(id)).findFirst().orElse(null);

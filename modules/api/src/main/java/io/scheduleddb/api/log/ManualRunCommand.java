@@ -35,17 +35,6 @@ public sealed interface ManualRunCommand extends Command {
     public TriggerJob {
       inFlight = List.copyOf(inFlight);
     }
-
-    /// Creates the command for an occurrence that uses the job's payload.
-    public TriggerJob(
-        JobId id,
-        Instant at,
-        @Nullable Overlap overlap,
-        @Nullable String reason,
-        @Nullable IdempotencyKey key,
-        List<Instant> inFlight) {
-      this(id, at, overlap, reason, key, inFlight, null);
-    }
   }
 
   /// Starts the job's pending retries now, under their existing webhook-id.

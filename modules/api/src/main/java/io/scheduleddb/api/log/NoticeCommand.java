@@ -22,11 +22,6 @@ public sealed interface NoticeCommand extends Command {
     public SendNotices {
       jobs = List.copyOf(jobs);
     }
-
-    /// Creates a command whose jobs are subject to the quota of their namespace.
-    public SendNotices(Notice.Place last, List<JobCommand.CreateJob> jobs) {
-      this(last, jobs, false);
-    }
   }
 
   /// Stores the cluster's default notification rules, taken from the leader's configuration.

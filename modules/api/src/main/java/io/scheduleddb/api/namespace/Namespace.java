@@ -17,12 +17,6 @@ public record Namespace(
     Instant updatedAt,
     JobNotices notices) {
 
-  /// Creates a namespace with no notification rules.
-  public Namespace(
-      NamespaceName name, Quota quota, boolean deleting, Instant createdAt, Instant updatedAt) {
-    this(name, quota, deleting, createdAt, updatedAt, JobNotices.NONE);
-  }
-
   /// Returns a copy with different settings.
   public Namespace with(Quota quota, JobNotices notices, Instant now) {
     return new Namespace(name, quota, deleting, createdAt, now, notices);

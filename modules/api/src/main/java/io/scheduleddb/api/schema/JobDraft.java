@@ -15,16 +15,6 @@ public record JobDraft(
     @Nullable String idempotencyKey,
     NamespaceName namespace) {
 
-  /// Creates a draft in the default namespace.
-  public JobDraft(JobValues values, @Nullable String fingerprint, @Nullable String idempotencyKey) {
-    this(values, fingerprint, idempotencyKey, NamespaceName.DEFAULT);
-  }
-
-  /// Creates a draft for a request that isn't idempotent.
-  public JobDraft(JobValues values) {
-    this(values, null, null);
-  }
-
   public <T> @Nullable T get(JobField<T> field) {
     return values.get(field);
   }

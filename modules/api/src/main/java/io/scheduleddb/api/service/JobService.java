@@ -146,11 +146,6 @@ public interface JobService {
   /// @param overdue the entries in all earlier slots, except those counted in `held`
   /// @param held the entries in earlier slots that are, or were, delayed by a delivery pause
   record Backlog(long current, long next, long overdue, long held) {
-    /// Creates a backlog without a delivery pause.
-    public Backlog(long current, long next, long overdue) {
-      this(current, next, overdue, 0);
-    }
-
     /// The cap for each count.
     public static final int MOST = 100_000;
   }

@@ -22,17 +22,6 @@ public record NodeServices(
     InstantSource clock,
     CallSettings calls) {
 
-  /// Creates the components of a node without [CallSettings].
-  public NodeServices(
-      Services services,
-      Replicator replicator,
-      Supplier<Storage> storage,
-      PeerLink.Handler link,
-      Snapshots snapshots,
-      InstantSource clock) {
-    this(services, replicator, storage, link, snapshots, clock, CallSettings.NONE);
-  }
-
   /// Returns a copy with different services.
   public NodeServices with(Services services) {
     return new NodeServices(services, replicator, storage, link, snapshots, clock, calls);

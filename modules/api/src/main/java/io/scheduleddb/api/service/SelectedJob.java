@@ -54,7 +54,7 @@ public record SelectedJob(JobId id, long number, long revision, JobFilter filter
     // During a call, reading the job returns `IN_PROGRESS`, but job lists still show `PENDING`, so
     // accept either.
     boolean calling = job.status() == JobStatus.IN_PROGRESS;
-    if (!filter.shows(job) && !(calling && filter.shows(job.seenAs(JobStatus.PENDING)))) {
+    if (!filter.shows(job) && !(calling && filter.shows(job.as(JobStatus.PENDING)))) {
       throw new ProblemException(
           Problem.Kind.CONFLICT, "job \"" + id + "\" has changed and no longer matches the filter");
     }

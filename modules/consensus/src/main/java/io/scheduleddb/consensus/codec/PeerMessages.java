@@ -68,11 +68,7 @@ public final class PeerMessages {
   ///   has confirmed yet. In the leader's message, true if at least one voter doesn't have this
   ///   digest
   public record Content(long index, int schema, String hash, boolean provisional) {
-    public static final Content NONE = new Content(0, 0, "");
-
-    public Content(long index, int schema, String hash) {
-      this(index, schema, hash, false);
-    }
+    public static final Content NONE = new Content(0, 0, "", false);
 
     /// Returns whether the two digests have the same index and schema, so that identical replicas
     /// would have the same hash.

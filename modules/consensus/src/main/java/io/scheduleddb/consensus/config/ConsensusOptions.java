@@ -46,51 +46,6 @@ public record ConsensusOptions(
   /// @param trusted verifies the certificates of other nodes
   public record Certificates(KeyManager own, TrustManager trusted) {}
 
-  /// Creates options without TLS.
-  public ConsensusOptions(
-      Peer self,
-      UUID cluster,
-      boolean founder,
-      boolean listens,
-      String bindHost,
-      int port,
-      Path raftDirectory,
-      Limits limits,
-      Timing timing,
-      Pace pace,
-      ClusterClock clock) {
-    this(
-        self,
-        cluster,
-        founder,
-        listens,
-        bindHost,
-        port,
-        raftDirectory,
-        limits,
-        timing,
-        pace,
-        clock,
-        null);
-  }
-
-  /// Returns a copy that uses the given certificates, or no TLS if they are null.
-  public ConsensusOptions withCertificates(@Nullable Certificates others) {
-    return new ConsensusOptions(
-        self,
-        cluster,
-        founder,
-        listens,
-        bindHost,
-        port,
-        raftDirectory,
-        limits,
-        timing,
-        pace,
-        clock,
-        others);
-  }
-
   public ConsensusOptions {
     Invariant.check(port > 0 && port < 65_536, "raft port", port);
   }

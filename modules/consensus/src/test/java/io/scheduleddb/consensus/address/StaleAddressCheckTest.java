@@ -41,7 +41,8 @@ class StaleAddressCheckTest {
         null,
         Set.of(),
         Instant.EPOCH,
-        18);
+        18,
+        Set.of());
   }
 
   private boolean isStale() {

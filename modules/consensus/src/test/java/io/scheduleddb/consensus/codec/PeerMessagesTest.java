@@ -87,7 +87,7 @@ class PeerMessagesTest {
             3,
             "n1~a",
             "n1:8080",
-            new Content(9, 2, "00ff"),
+            new Content(9, 2, "00ff", false),
             LogSamples.TIME,
             MINUTE,
             4711,
@@ -95,7 +95,7 @@ class PeerMessagesTest {
     assertFits("Pulse", PeerMessages.write(pulse));
     assertEquals(pulse, PeerMessages.readPulse(PeerMessages.write(pulse)));
     for (String shortage : new String[] {null, "", "limit: 80 %"}) {
-      Content content = new Content(9, 1, "00ff");
+      Content content = new Content(9, 1, "00ff", false);
       PulseResponse response =
           new PulseResponse("n2~b", 3, LogSamples.TIME, shortage, content, 4, shortage != null);
       assertFits("PulseResponse", PeerMessages.write(response));
@@ -106,7 +106,7 @@ class PeerMessagesTest {
   /// The first version stops a replica whose digest differs, regardless of its schema.
   @Test
   void nodesOfTheFirstVersionExchangeNoDigest() {
-    Content content = new Content(9, 2, "00ff");
+    Content content = new Content(9, 2, "00ff", false);
     Pulse pulse = new Pulse(CLUSTER, 3, "n1~a", "n1:8080", content, MINUTE, MINUTE, 4711, FORMATS);
     PulseResponse response = new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false);
     assertEquals(Set.of(1, 2, 3, 4, 7, 8, 9, 11, 12, 13), fields(PeerMessages.write(pulse)));

@@ -35,7 +35,7 @@ class FollowerWatchTest {
 
   private ClusterView view() {
     Member silent = new Member("n2~a", "n2:7000", "n2:80", Role.FOLLOWER, 5, silence);
-    return new ClusterView("n1", "n1~a", role, "n1~a", 1, 9, 9, List.of(silent), null, null);
+    return new ClusterView("n1", "n1~a", role, "n1~a", 1, 9, 9, List.of(silent), null, null, true);
   }
 
   private void pass(int seconds) {

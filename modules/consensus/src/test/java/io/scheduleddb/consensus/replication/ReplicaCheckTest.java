@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
 class ReplicaCheckTest {
-  private static final Content ONE = new Content(9, 1, "aa");
-  private static final Content OTHER = new Content(9, 1, "bb");
+  private static final Content ONE = new Content(9, 1, "aa", false);
+  private static final Content OTHER = new Content(9, 1, "bb", false);
   private static final Content PROVISIONAL = new Content(9, 1, "aa", true);
 
   @TempDir Path directory;
@@ -38,7 +38,7 @@ class ReplicaCheckTest {
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, OTHER), 2));
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, ONE), 4));
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(Content.NONE, Content.NONE), 3));
-    Content upgraded = new Content(9, 2, "aa");
+    Content upgraded = new Content(9, 2, "aa", false);
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, upgraded), 3));
   }
 

@@ -56,12 +56,7 @@ public record SchedulerOptions(
       @Nullable Integer maxAttempts,
       Duration timeout,
       @Nullable String signingSecret,
-      Notices notices) {
-    /// Creates defaults without a signing secret or notifications.
-    public Defaults(@Nullable Integer maxAttempts, Duration timeout) {
-      this(maxAttempts, timeout, null, Notices.NONE);
-    }
-  }
+      Notices notices) {}
 
   /// The operator's notification settings.
   ///
@@ -90,37 +85,6 @@ public record SchedulerOptions(
     Invariant.check(maxInFlightBytes >= 1, "max bytes in flight", maxInFlightBytes);
     Invariant.check(catchUpRate >= 1, "catch-up rate", catchUpRate);
     Invariant.check(maxBuffered >= 1, "max buffered entries", maxBuffered);
-  }
-
-  /// Creates options with the default for early purging, and with relative lease URLs.
-  public SchedulerOptions(
-      String node,
-      Duration slotGap,
-      int maxInFlight,
-      int maxInFlightPerHost,
-      long maxInFlightBytes,
-      int maxBuffered,
-      int catchUpRate,
-      long jobLimit,
-      Duration retention,
-      Duration auditRetention,
-      Duration fenceWindow,
-      Defaults defaults) {
-    this(
-        node,
-        slotGap,
-        maxInFlight,
-        maxInFlightPerHost,
-        maxInFlightBytes,
-        maxBuffered,
-        catchUpRate,
-        jobLimit,
-        retention,
-        auditRetention,
-        fenceWindow,
-        defaults,
-        EarlyPurge.AUTO,
-        "");
   }
 
   /// Returns a copy that purges no history, for a temporary store in which years may be simulated.

@@ -251,6 +251,6 @@ public final class NoticeSender implements LeaderTask {
   private void send(Notice.Place last, Recipient recipient, List<JobCommand.CreateJob> notices) {
     sent.put(recipient, last);
     limits.sent(notices.size());
-    commandSender.send(new NoticeCommand.SendNotices(last, notices));
+    commandSender.send(new NoticeCommand.SendNotices(last, notices, false));
   }
 }

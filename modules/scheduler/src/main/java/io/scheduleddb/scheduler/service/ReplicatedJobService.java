@@ -350,7 +350,7 @@ public final class ReplicatedJobService implements JobService {
   /// `pending` until an attempt is recorded.
   private Job withLiveStatus(Job job) {
     boolean delivering = job.status() == JobStatus.PENDING && !calls.dues(job.id()).isEmpty();
-    return delivering ? job.seenAs(JobStatus.IN_PROGRESS) : job;
+    return delivering ? job.as(JobStatus.IN_PROGRESS) : job;
   }
 
   @Override

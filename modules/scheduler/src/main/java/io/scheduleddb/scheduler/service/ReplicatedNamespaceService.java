@@ -46,7 +46,7 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
   private @Nullable Namespace found(NamespaceName name) {
     Namespace namespace = commandClient.reader().namespaces().namespace(name);
     return namespace == null && name.isDefault()
-        ? new Namespace(name, Quota.NONE, false, Instant.EPOCH, Instant.EPOCH)
+        ? new Namespace(name, Quota.NONE, false, Instant.EPOCH, Instant.EPOCH, JobNotices.NONE)
         : namespace;
   }
 

@@ -71,7 +71,8 @@ final class TimelineReader {
   /// Reads the timeline of a namespace, or of all namespaces if it is null.
   Timeline read(@Nullable NamespaceName namespace) {
     JobFilter recurring =
-        new JobFilter(ACTIVE, true, Map.of(), Set.of(), null, Set.of(), false, namespace);
+        new JobFilter(
+            ACTIVE, true, Map.of(), Set.of(), null, Set.of(), false, namespace, null, null);
     long first = slots.of(from);
     long last = slots.of(to.minusMillis(1));
     List<JobStore.SlotLoad> loads =

@@ -62,8 +62,8 @@ final class GrantTransitions {
 
   /// Returns the time after which a missing claim proves that an attempt wasn't sent. That isn't
   /// true for the uncertain entries of a holder that claimed nothing. Nor is it true if the cluster
-  /// has been recovered since the earlier grant, because the surviving node may have lacked the last
-  /// claims.
+  /// has been recovered since the earlier grant, because the surviving node may have lacked the
+  /// last claims.
   private static Instant claimsAfter(
       @Nullable Grant earlier, SlotCommand.GrantSlot command, @Nullable Instant uncertainUntil) {
     if (earlier != null

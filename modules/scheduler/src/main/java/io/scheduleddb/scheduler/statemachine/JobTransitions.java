@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
@@ -54,7 +55,9 @@ final class JobTransitions {
             now,
             1,
             null,
-            create.trace());
+            create.trace(),
+            null,
+            Streak.NONE);
     context.writer().insert(job, create.fingerprint());
     if (first != null) {
       context.occurrences().schedule(job, first);

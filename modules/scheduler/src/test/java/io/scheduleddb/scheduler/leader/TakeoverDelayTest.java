@@ -19,7 +19,7 @@ class TakeoverDelayTest {
           TestSchedulers.options(new Limits("n1", Duration.ofSeconds(10), 1, 1, 1_000, 500)));
 
   private static Grant of(String... owners) {
-    return new Grant(1, 1, List.of(owners), 1, null);
+    return new Grant(1, 1, List.of(owners), 1, null, null);
   }
 
   /// Returns the real duration of the wait if every step is on time, and the clock jumps by `jump`

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -35,7 +36,7 @@ class DueTimesTest {
             RetryPolicy.DEFAULT,
             new TreeMap<>(),
             null);
-    return new Job(1, spec, status, T, 1, T, T, 1, null, null);
+    return new Job(1, spec, status, T, 1, T, T, 1, null, null, null, Streak.NONE);
   }
 
   private static final Schedule MINUTELY = new Schedule.Every(Duration.ofMinutes(1), T);

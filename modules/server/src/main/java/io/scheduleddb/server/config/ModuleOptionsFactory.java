@@ -62,38 +62,37 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     WebOptions.Limits standard = WebOptions.Limits.DEFAULT;
     TlsSettings tls = configuration.tls();
     return new WebOptions(
-            configuration.http().host(),
-            configuration.http().port(),
-            configuration.node(),
-            version,
-            new WebOptions.Access(
-                configuration.cluster().token(),
-                configuration.cluster().otherTokens(),
-                configuration.access().mode(),
-                configuration.access().guardsMetrics(),
-                configuration.access().adminKeys(),
-                identityProvider()),
-            configuration.dataDirectory(),
-            configuration.publicUrl(),
-            new WebOptions.Limits(
-                configuration.limits().requestBytes(),
-                standard.headerBytes(),
-                files().connections(),
-                standard.requests(),
-                standard.readTimeout(),
-                standard.idleTimeout(),
-                standard.stopTimeout(),
-                standard.readyLag()))
-        .over(
-            tls == null
-                ? null
-                : new WebOptions.Tls(
-                    tls.node().api(),
-                    tls.clients(),
-                    tls.node().mutual() ? tls.node().apiPeers() : null,
-                    tls::certificate))
-        .allowing(configuration.browsers())
-        .signing(this::publicKeys);
+        configuration.http().host(),
+        configuration.http().port(),
+        configuration.node(),
+        version,
+        new WebOptions.Access(
+            configuration.cluster().token(),
+            configuration.cluster().otherTokens(),
+            configuration.access().mode(),
+            configuration.access().guardsMetrics(),
+            configuration.access().adminKeys(),
+            identityProvider()),
+        configuration.dataDirectory(),
+        configuration.publicUrl(),
+        new WebOptions.Limits(
+            configuration.limits().requestBytes(),
+            standard.headerBytes(),
+            files().connections(),
+            standard.requests(),
+            standard.readTimeout(),
+            standard.idleTimeout(),
+            standard.stopTimeout(),
+            standard.readyLag()),
+        tls == null
+            ? null
+            : new WebOptions.Tls(
+                tls.node().api(),
+                tls.clients(),
+                tls.node().mutual() ? tls.node().apiPeers() : null,
+                tls::certificate),
+        this::publicKeys,
+        configuration.browsers());
   }
 
   private @Nullable IdentityProvider identityProvider() {
@@ -199,18 +198,18 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
       Peer self, MembershipState state, boolean listens, Path raft, ClusterClock clock) {
     Duration election = configuration.cluster().electionTimeout();
     return new ConsensusOptions(
-            self,
-            Objects.requireNonNull(state.cluster()),
-            state.founder(),
-            listens,
-            configuration.raft().host(),
-            port(self),
-            raft,
-            ConsensusOptions.Limits.DEFAULT,
-            ConsensusOptions.Timing.of(election),
-            ConsensusOptions.Pace.DEFAULT,
-            clock)
-        .withCertificates(certificates());
+        self,
+        Objects.requireNonNull(state.cluster()),
+        state.founder(),
+        listens,
+        configuration.raft().host(),
+        port(self),
+        raft,
+        ConsensusOptions.Limits.DEFAULT,
+        ConsensusOptions.Timing.of(election),
+        ConsensusOptions.Pace.DEFAULT,
+        clock,
+        certificates());
   }
 
   private ConsensusOptions.@Nullable Certificates certificates() {

@@ -33,7 +33,8 @@ record DevCluster(Configuration configuration, Peer peer, UUID id, InstantSource
         peer.httpAddress(),
         Set.of(peer.id()),
         clock.instant(),
-        LogFormat.NEWEST);
+        LogFormat.NEWEST,
+        Set.of());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -53,7 +54,7 @@ final class OldSpecColumns {
     Policies.Guarantee delivery = EnumCodes.DELIVERY.word(row.code());
     TargetColumns target = TargetColumns.read(row);
     var retry = OldRetryColumns.read(row);
-    Policies policies = new Policies(misfire, overlap, delivery, row.millisOrNull());
+    Policies policies = new Policies(misfire, overlap, delivery, row.millisOrNull(), 0);
     Duration jitter = row.millisOrNull();
     SortedMap<String, String> labels = new TreeMap<>();
     OldPairsText.read(row.textOrNull(), OldPairsText.LABELS, labels::put);
@@ -71,7 +72,8 @@ final class OldSpecColumns {
         new JobMetadata(null, description, labels),
         jitter,
         exclude,
-        placement);
+        placement,
+        JobNotices.NONE);
   }
 
   private static JobExclusions exclude(@Nullable String calendars, @Nullable String own) {

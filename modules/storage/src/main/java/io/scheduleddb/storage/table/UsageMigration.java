@@ -86,7 +86,15 @@ public final class UsageMigration {
         .each(row -> {
           Queue queue =
               new Queue(
-                  row.text(), null, 0, 1, false, null, row.textOrNull(), NoticeTable.read(row));
+                  row.text(),
+                  null,
+                  0,
+                  1,
+                  false,
+                  null,
+                  row.textOrNull(),
+                  NoticeTable.read(row),
+                  null);
           return add(NamespaceName.of(queue.name()), Usage.Kind.QUEUES, StoredSize.of(queue));
         });
   }

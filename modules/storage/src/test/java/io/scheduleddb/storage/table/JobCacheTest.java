@@ -118,8 +118,8 @@ final class JobCacheTest {
 
   @Test
   void aCachedGrantMatchesTheStoreAfterAChange() {
-    Grant first = new Grant(6, 1, List.of("a"), 5, null);
-    Grant next = new Grant(6, 2, List.of("b"), 9, at(3));
+    Grant first = new Grant(6, 1, List.of("a"), 5, null, null);
+    Grant next = new Grant(6, 2, List.of("b"), 9, at(3), null);
     write(writer -> {
       writer.put(first);
       assertEquals(first, writer.grant(6));
@@ -138,7 +138,7 @@ final class JobCacheTest {
         IllegalStateException.class,
         () ->
             write(writer -> {
-              writer.put(new Grant(6, 1, List.of("a"), 5, null));
+              writer.put(new Grant(6, 1, List.of("a"), 5, null, null));
               writer.grant(6);
               throw new IllegalStateException("on purpose");
             }));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Streak;
@@ -69,7 +70,9 @@ class JobSearchTest {
     List<Job> all = new ArrayList<>();
     store.write(writer -> {
       NamespaceName billing = new NamespaceName("billing");
-      writer.namespaces().put(new Namespace(billing, Quota.NONE, false, at(0), at(0)));
+      writer
+          .namespaces()
+          .put(new Namespace(billing, Quota.NONE, false, at(0), at(0), JobNotices.NONE));
       for (int i = 1; i <= JOBS; i++) {
         NamespaceName namespace = i > JOBS / 2 ? billing : NamespaceName.DEFAULT;
         Job job = random(writer.nextNumber(namespace), namespace, random);
@@ -100,7 +103,7 @@ class JobSearchTest {
         random.nextBoolean()
             ? Streak.NONE
             : Streak.NONE.then(Outcome.values()[random.nextInt(Outcome.values().length)], false);
-    return job.withStreak(streak).seenAs(status(random));
+    return job.withStreak(streak).as(status(random));
   }
 
   private static JobStatus status(Random random) {
@@ -142,7 +145,9 @@ class JobSearchTest {
         text,
         lastOutcomes,
         random.nextBoolean(),
-        NAMESPACES.get(random.nextInt(NAMESPACES.size())));
+        NAMESPACES.get(random.nextInt(NAMESPACES.size())),
+        null,
+        null);
   }
 
   private static List<Job> scan(List<Job> all, JobFilter filter, long after, int limit) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -141,7 +142,10 @@ final class RelativeTimesHistory {
     job.set(JobSchema.OVERLAP_POLICY, Policies.Overlap.QUEUE);
     job.set(JobSchema.PAYLOAD, Integer.toString(++requests));
     trace.note(cluster.now(), "request", requests);
-    ask(services -> services.jobs().replace(new JobDraft(job), Precondition.none()));
+    ask(services ->
+        services
+            .jobs()
+            .replace(new JobDraft(job, null, null, NamespaceName.DEFAULT), Precondition.none()));
   }
 
   private void control(JobId id) {
@@ -170,7 +174,10 @@ final class RelativeTimesHistory {
     job.set(JobSchema.CONCURRENCY_KEY, random.nextBoolean() ? "shared" : null);
     boolean bounded = !id.equals(FIXED.getLast()) && random.nextBoolean();
     return new JobDraft(
-        job.set(JobSchema.MAX_OCCURRENCES, bounded ? 1L + random.nextInt(8) : null));
+        job.set(JobSchema.MAX_OCCURRENCES, bounded ? 1L + random.nextInt(8) : null),
+        null,
+        null,
+        NamespaceName.DEFAULT);
   }
 
   private static JobValues values(JobId id) {

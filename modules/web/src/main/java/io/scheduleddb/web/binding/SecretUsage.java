@@ -67,7 +67,8 @@ public final class SecretUsage {
 
   private void searchJobs() {
     JobFilter filter =
-        new JobFilter(UNFINISHED, null, Map.of(), Set.of(), null, Set.of(), false, namespace);
+        new JobFilter(
+            UNFINISHED, null, Map.of(), Set.of(), null, Set.of(), false, namespace, null, null);
     List<String> found = new ArrayList<>();
     Long after = 0L;
     for (int pages = 0; after != null && pages < MAX_PAGES; pages++) {

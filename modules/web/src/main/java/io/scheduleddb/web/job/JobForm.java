@@ -1,5 +1,6 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -100,7 +101,8 @@ public final class JobForm {
         instants.end(JobSchema.LAST_DATE.name(), times.get(JobSchema.LAST_DATE)));
     errors.refuse();
     boolean repeatable = values.get(JobSchema.ID) != null || idempotencyKey != null;
-    return new JobDraft(values, repeatable ? Fingerprint.of(json) : null, idempotencyKey);
+    return new JobDraft(
+        values, repeatable ? Fingerprint.of(json) : null, idempotencyKey, NamespaceName.DEFAULT);
   }
 
   private void resolve(JobField<Instant> field, LocalInstants instants) {

@@ -1,6 +1,6 @@
 package io.scheduleddb.web.resource;
 
-import io.scheduleddb.web.http.HttpTokens;
+import io.scheduleddb.web.http.AsciiCharacters;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
@@ -35,6 +35,6 @@ public final class LabelFields {
   public static boolean isKey(String name) {
     return !name.isEmpty()
         && name.length() <= MAX_KEY
-        && name.chars().allMatch(c -> HttpTokens.isAlphanumeric(c) || "._/-".indexOf(c) >= 0);
+        && name.chars().allMatch(c -> AsciiCharacters.isAlphanumeric(c) || "._/-".indexOf(c) >= 0);
   }
 }

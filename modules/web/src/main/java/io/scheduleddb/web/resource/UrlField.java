@@ -4,7 +4,7 @@ import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.HeaderCheck;
 import io.scheduleddb.api.secret.SecretText;
-import io.scheduleddb.web.http.HttpTokens;
+import io.scheduleddb.web.http.AsciiCharacters;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.Scalars;
@@ -56,7 +56,7 @@ public final class UrlField {
   }
 
   private static boolean isOfAuthority(char c) {
-    return HttpTokens.isAlphanumeric(c) || c == '.' || c == '-' || c == '_' || c == ':';
+    return AsciiCharacters.isAlphanumeric(c) || c == '.' || c == '-' || c == '_' || c == ':';
   }
 
   private static String checked(String text) {

@@ -27,7 +27,17 @@ final class HealthEndpointsTest {
   private void see(Role role, @Nullable String leader, long applied, @Nullable String trouble) {
     server.replicator.view =
         new ClusterView(
-            "n1", "n1~a", role, leader, 3, 5000, applied, StubReplicator.MEMBERS, null, trouble);
+            "n1",
+            "n1~a",
+            role,
+            leader,
+            3,
+            5000,
+            applied,
+            StubReplicator.MEMBERS,
+            null,
+            trouble,
+            leader != null);
   }
 
   private void expect(int ready, int health, String status) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -21,7 +22,7 @@ class LatestExecutionTest {
   private static Job job(String when, JobStatus status) {
     try (InProcessScheduler scheduler = new InProcessScheduler()) {
       JobDraft draft = JobForm.read("{" + when + "}", (String) null);
-      return scheduler.services().jobs().create(draft).job().seenAs(status);
+      return scheduler.services().jobs().create(draft).job().as(status);
     }
   }
 
@@ -37,7 +38,8 @@ class LatestExecutionTest {
         outcome,
         outcome == null ? null : NOW.plusSeconds(recorded),
         null,
-        tries == 0 ? List.of() : List.of(new Attempt(1, "n", 1, Duration.ZERO, result)));
+        tries == 0 ? List.of() : List.of(new Attempt(1, "n", 1, Duration.ZERO, result)),
+        SlotEntry.Origin.SCHEDULED);
   }
 
   @Test
@@ -67,6 +69,6 @@ class LatestExecutionTest {
     Execution newest = execution(9, Outcome.FAILED, 10, 1);
     List<Execution> all = List.of(ahead, newest, execution(5, Outcome.COMPLETED, 20, 1));
     assertEquals(newest, LatestExecution.of(job, all));
-    assertEquals(ahead, LatestExecution.of(job.seenAs(JobStatus.CANCELLED), all));
+    assertEquals(ahead, LatestExecution.of(job.as(JobStatus.CANCELLED), all));
   }
 }

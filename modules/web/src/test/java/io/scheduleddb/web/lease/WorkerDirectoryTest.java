@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.WorkerStatus;
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.web.InProcessScheduler;
 import io.scheduleddb.web.RunningServer;
@@ -67,7 +68,8 @@ final class WorkerDirectoryTest {
               () -> RunningServer.STORAGE,
               cluster::respond,
               cluster,
-              scheduler::now);
+              scheduler::now,
+              CallSettings.NONE);
       directory.connect(
           link(request ->
               CompletableFuture.completedFuture(

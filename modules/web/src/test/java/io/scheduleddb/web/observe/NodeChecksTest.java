@@ -7,6 +7,7 @@ import io.helidon.health.HealthCheck;
 import io.helidon.health.HealthCheckType;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.web.InProcessScheduler;
@@ -49,7 +50,8 @@ final class NodeChecksTest {
             () -> RunningServer.STORAGE,
             cluster::respond,
             cluster,
-            InstantSource.fixed(InProcessScheduler.NOW)));
+            InstantSource.fixed(InProcessScheduler.NOW),
+            CallSettings.NONE));
   }
 
   private List<String> failing() {
@@ -62,7 +64,17 @@ final class NodeChecksTest {
   private void see(Role role, @Nullable String leader, long applied, @Nullable String trouble) {
     replicator.view =
         new ClusterView(
-            "n1", "n1~a", role, leader, 3, 100, applied, StubReplicator.MEMBERS, null, trouble);
+            "n1",
+            "n1~a",
+            role,
+            leader,
+            3,
+            100,
+            applied,
+            StubReplicator.MEMBERS,
+            null,
+            trouble,
+            leader != null);
   }
 
   private List<String> named(HealthCheckType type) {
@@ -111,7 +123,8 @@ final class NodeChecksTest {
     see(Role.CANDIDATE, null, 100, null);
     assertEquals(List.of("leader"), failing());
     replicator.view =
-        new ClusterView("n1", "n1~a", Role.FOLLOWER, "n2", 3, 100, 100, List.of(), null, null);
+        new ClusterView(
+            "n1", "n1~a", Role.FOLLOWER, "n2", 3, 100, 100, List.of(), null, null, true);
     assertEquals(List.of("member"), failing());
     see(Role.LEADER, "n1", 100, "the disk is full");
     assertEquals(List.of("working"), failing());
