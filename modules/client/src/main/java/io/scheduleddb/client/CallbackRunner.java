@@ -29,7 +29,10 @@ public final class CallbackRunner implements AutoCloseable {
   private final @Nullable WebhookVerifier verifier;
 
   /** The running handlers, by {@code webhook-id}. */
-  private final Map<String, LeaseState> running = new HashMap<>();
+  private final Map<String, Running> running = new HashMap<>();
+
+  /** A running handler, and the fence of the call whose token it uses. */
+  private record Running(LeaseState state, long fence) {}
 
   private CallbackRunner(Builder builder) {
     concurrency = builder.concurrency;
@@ -66,16 +69,26 @@ public final class CallbackRunner implements AutoCloseable {
 
   private synchronized boolean start(String id, JsonObject lease, WorkHandler handler) {
     String token = lease.string("token").orElseThrow();
-    LeaseState earlier = running.get(id);
+    long fence = lease.integer("fence").orElseThrow();
+    Running earlier = running.get(id);
+    if (earlier != null && fence < earlier.fence) {
+      // This call was delayed. Its token is no longer valid, and would stop the handler.
+      return true;
+    }
     if (earlier != null) {
-      return earlier.adopt(token);
+      running.put(id, new Running(earlier.state, fence));
+      return earlier.state.adopt(token);
+    }
+    if (pool.holds(token)) {
+      // A new leader has repeated the call before it received the outcome.
+      return true;
     }
     LeaseState state = new LeaseState(token, heartbeatInterval);
     boolean hasRoom = running.size() < concurrency && !pool.isBackedUp();
     if (!hasRoom || !pool.start(lease, state, handler, () -> ended(id))) {
       return false;
     }
-    running.put(id, state);
+    running.put(id, new Running(state, fence));
     return true;
   }
 

@@ -24,6 +24,13 @@ final class HandlerPool {
   private final PayloadCodec codec;
   private final ThreadPoolExecutor threads;
   private final Set<LeaseState> running = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The leases that need heartbeats: those of the running handlers, and those whose outcome no node
+   * has confirmed. Otherwise finished work would run again if its report was slow.
+   */
+  private final Set<LeaseState> held = ConcurrentHashMap.newKeySet();
+
   private final HeartbeatLoop heartbeats;
   private final ReportQueue reports;
 
@@ -39,7 +46,7 @@ final class HandlerPool {
             new LinkedBlockingQueue<>(),
             factory);
     threads.allowCoreThreadTimeOut(true);
-    heartbeats = new HeartbeatLoop(requests, running);
+    heartbeats = new HeartbeatLoop(requests, held);
     reports = new ReportQueue(requests);
     heartbeats.start();
     reports.start();
@@ -58,11 +65,13 @@ final class HandlerPool {
    */
   boolean start(JsonObject lease, LeaseState state, WorkHandler handler, Runnable whenDone) {
     running.add(state);
+    held.add(state);
     try {
       threads.execute(() -> run(new LeasedJob(lease, codec, state), state, handler, whenDone));
       return true;
     } catch (RejectedExecutionException closed) {
       running.remove(state);
+      held.remove(state);
       return false;
     }
   }
@@ -80,7 +89,7 @@ final class HandlerPool {
     }
     running.remove(state);
     whenDone.run();
-    reports.add(state.end(failure), job.webhookId());
+    reports.add(state.end(failure), job.webhookId(), () -> held.remove(state));
     if (failure != null) {
       boolean isExpected = state.stopReason() != null || failure instanceof JobFailedException;
       ConnectionStatus.LOG.log(
@@ -92,7 +101,13 @@ final class HandlerPool {
   void release(JsonObject lease) {
     reports.add(
         LeaseReport.release(lease.string("token").orElseThrow()),
-        lease.string("webhook_id").orElse(""));
+        lease.string("webhook_id").orElse(""),
+        () -> {});
+  }
+
+  /** Returns whether the handler of this lease is running, or its outcome is being reported. */
+  boolean holds(String token) {
+    return held.stream().anyMatch(each -> each.token().equals(token));
   }
 
   int running() {
@@ -120,11 +135,11 @@ final class HandlerPool {
 
   /** Sends the remaining reports and stops the background threads. */
   void close() {
-    heartbeats.close();
     try {
       reports.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    heartbeats.close();
   }
 }

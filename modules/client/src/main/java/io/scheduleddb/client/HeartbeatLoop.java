@@ -22,7 +22,7 @@ final class HeartbeatLoop {
   private final Duration timeLimit;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** Creates the loop. {@code leases} is a concurrent view of the running handlers. */
+  /** Creates the loop. {@code leases} is a concurrent view of the leases to keep. */
   HeartbeatLoop(Requests requests, Collection<LeaseState> leases) {
     this.leases = leases;
     this.sender = new ReportSender(requests, new ConnectionStatus("Sending heartbeats"));

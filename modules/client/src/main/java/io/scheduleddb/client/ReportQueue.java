@@ -28,8 +28,9 @@ final class ReportQueue {
    * A report that waits to be sent.
    *
    * @param execution names the execution in log messages
+   * @param whenAnswered runs when a node has accepted or rejected the report
    */
-  private record Entry(LeaseReport report, String execution) {}
+  private record Entry(LeaseReport report, String execution, Runnable whenAnswered) {}
 
   ReportQueue(Requests requests) {
     sender = new ReportSender(requests, new ConnectionStatus("Reporting outcomes"));
@@ -41,8 +42,8 @@ final class ReportQueue {
     thread.start();
   }
 
-  synchronized void add(LeaseReport report, String execution) {
-    waiting.add(new Entry(report, execution));
+  synchronized void add(LeaseReport report, String execution, Runnable whenAnswered) {
+    waiting.add(new Entry(report, execution, whenAnswered));
     unanswered++;
     notifyAll();
   }
@@ -96,6 +97,7 @@ final class ReportQueue {
       if (ReportSender.isRetryable(results.get(i))) {
         again.add(entries.get(i));
       } else {
+        entries.get(i).whenAnswered.run();
         warnIfNotKept(entries.get(i).execution, results.get(i));
       }
     }

@@ -174,6 +174,17 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
+  void keepsTheLeaseUntilTheOutcomeIsRecorded() throws Exception {
+    result = report -> "complete".equals(report.value("action")) ? "{\"status\":503}" : OK;
+    pollResponses.add(leases("a"));
+    worker = builder().handle("h", _ -> {}).start();
+    next("complete");
+    next("heartbeat");
+    next("heartbeat");
+    result = _ -> OK;
+  }
+
+  @Test
   void aRejectedResultDoesNotPreventTheCompletion() throws Exception {
     result = report -> report.value("result") == null ? OK : "{\"status\":400}";
     pollResponses.add(leases("a"));
