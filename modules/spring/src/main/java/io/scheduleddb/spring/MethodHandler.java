@@ -12,6 +12,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
@@ -24,6 +26,8 @@ import org.springframework.util.ReflectionUtils;
  * Calls an annotated method through its bean's proxy, so that transactions and other advice apply.
  */
 final class MethodHandler implements WorkHandler {
+  private static final Log LOG = LogFactory.getLog(MethodHandler.class);
+
   private final Supplier<Object> bean;
   private final Method method;
   private final Class<?> beanClass;
@@ -76,13 +80,22 @@ final class MethodHandler implements WorkHandler {
     try {
       Object result = awaited(invocable.invoke(target, arguments));
       if (result != null) {
-        job.result(result);
+        keep(result, job);
       }
     } catch (InvocationTargetException | ExecutionException e) {
       if (e.getCause() instanceof Error error) {
         throw error;
       }
       throw e.getCause() instanceof Exception cause ? cause : e;
+    }
+  }
+
+  /** The method's transaction has committed, so failing the attempt would repeat its work. */
+  private void keep(Object result, JobContext job) {
+    try {
+      job.result(result);
+    } catch (IllegalArgumentException e) {
+      LOG.warn("The result of " + this + " was not stored: " + e.getMessage());
     }
   }
 

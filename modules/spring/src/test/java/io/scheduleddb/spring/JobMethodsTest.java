@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.PayloadCodec;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Flow;
@@ -74,6 +78,13 @@ class JobMethodsTest {
     void run(String payload) {}
   }
 
+  static class WithResult {
+    @JobHandler("a")
+    Object run() {
+      return new Object();
+    }
+  }
+
   private static JobMethods find(Class<?> type) {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     beans.registerBeanDefinition("bean", new RootBeanDefinition(type));
@@ -91,6 +102,21 @@ class JobMethodsTest {
              "id":"shop.Valid.poll","queue":"shop","handler":"shop.Valid.poll"}
             """),
         methods.jobs().get("shop.Valid.poll").toJson(PayloadCodec.plain()));
+  }
+
+  @Test
+  void aResultThatCannotBeConvertedDoesNotFailFinishedWork() throws Exception {
+    List<String> calls = new ArrayList<>();
+    Object job =
+        Proxy.newProxyInstance(
+            JobContext.class.getClassLoader(),
+            new Class<?>[] {JobContext.class},
+            (_, method, arguments) -> {
+              calls.add(method.getName());
+              return PayloadCodec.plain().toJson(arguments[0]);
+            });
+    find(WithResult.class).handlers().get("a").handle((JobContext) job);
+    assertEquals(List.of("result"), calls);
   }
 
   @Test
