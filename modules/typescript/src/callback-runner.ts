@@ -59,7 +59,8 @@ function factsOf(call: WebhookCall): JobFacts {
   const envelope = envelopeOf(call);
   const header = call.header('scheduled-checkpoint');
   return {
-    id: call.id.replace(/^.*\/|@.*$/g, ''),
+    // In a `webhook-id`, dots and the slash after a namespace are percent-encoded.
+    id: call.id.replace(/^.*%2F|@.*$/g, '').replaceAll('%2E', '.'),
     webhookId: call.id,
     scheduledAt: new Date(envelope?.scheduled_at ?? call.header('scheduled-time') ?? ''),
     attempt: envelope?.attempt ?? Number(call.header('scheduled-attempt')),

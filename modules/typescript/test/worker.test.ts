@@ -193,7 +193,7 @@ describe('workers and callbacks', () => {
         response.writeHead(202).end();
       });
       const job = {
-        id: 'a',
+        id: 'a.b',
         delay: '0s',
         webhook_url,
         webhook_body,
@@ -201,12 +201,12 @@ describe('workers and callbacks', () => {
         completion: 'callback',
       } as const;
       await node().client.jobs.create(job);
-      await until(async () => (await node().client.jobs.get('a')).retrying);
+      await until(async () => (await node().client.jobs.get('a.b')).retrying);
       await node().advance('1s');
-      assert.equal((await finished('a')).outcome, 'completed');
+      assert.equal((await finished('a.b')).outcome, 'completed');
       assert.deepEqual(seen, [
-        ['a', 1, { n: 1 }, undefined],
-        ['a', 2, { n: 1 }, 'é'],
+        ['a.b', 1, { n: 1 }, undefined],
+        ['a.b', 2, { n: 1 }, 'é'],
       ]);
     });
   }
