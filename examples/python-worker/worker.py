@@ -61,10 +61,22 @@ class Job:
         self._status: Json = {}
 
     def report(self, progress: float, checkpoint: Any = None) -> None:
-        """Sets the progress and the checkpoint that the next heartbeat sends."""
+        """Sets the progress and the checkpoint that the next heartbeat sends.
+
+        An invalid value fails here, in the handler, because it would end the heartbeats:
+
+        >>> Job({"token": "sdbl_x"}).report(0.5, checkpoint="x" * 5000)
+        Traceback (most recent call last):
+        ValueError: the checkpoint has 5002 bytes as JSON; the limit is 4096
+        """
+        if not 0 <= progress <= 1:
+            raise ValueError(f"the progress is {progress}; expected a number from 0 to 1")
+        encoded = json.dumps(checkpoint, allow_nan=False, ensure_ascii=False, separators=(",", ":")).encode()
+        if len(encoded) > 4096:
+            raise ValueError(f"the checkpoint has {len(encoded)} bytes as JSON; the limit is 4096")
         self._status = {**self._status, "progress": progress}
         if checkpoint is not None:
-            self._status = {**self._status, "checkpoint": checkpoint}
+            self._status = {**self._status, "checkpoint": json.loads(encoded)}  # a copy that can't change
 
     def run(self, handler: Callable[["Job"], Any]) -> None:
         threading.Thread(target=self._send_heartbeats, daemon=True).start()
