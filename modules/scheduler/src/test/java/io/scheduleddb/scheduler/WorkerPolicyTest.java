@@ -38,6 +38,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +50,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How queues, policies and operations on jobs apply to workers.
 class WorkerPolicyTest {
@@ -114,6 +117,37 @@ class WorkerPolicyTest {
     workers.report(leases.getFirst(), COMPLETE);
     assertEquals(List.of("work"), signals);
     assertEquals(List.of("c"), workers.polledIds());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBacklogOfWebhooksDoesNotStarveWorkers(boolean byRate) {
+    enqueueWebhooksAndAnUrgentWorkerJob(byRate);
+    List<String> leased = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      simulation.advance(Duration.ofMillis(100));
+      leased.addAll(workers.polledIds());
+    }
+    assertEquals(List.of("urgent"), leased);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMissingWorkerDoesNotBlockWebhooks(boolean byRate) {
+    enqueueWebhooksAndAnUrgentWorkerJob(byRate);
+    workers.advance(30);
+    assertEquals(20, simulation.deliveries().size());
+  }
+
+  private void enqueueWebhooksAndAnUrgentWorkerJob(boolean byRate) {
+    limit(byRate ? new Queue.Rate(1, Duration.ofSeconds(1)) : null, byRate ? 0 : 1);
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
+    for (int i = 0; i < 20; i++) {
+      JobCommand.CreateJob call = JobSamples.once("call-" + i, in(0));
+      simulation.apply(LeaseFixture.with(call.spec().target(), LeaseFixture.WORK, call));
+    }
+    workers.advance(1);
+    workers.create(new QueuePlacement("work", 9, null), JobSamples.once("urgent", in(1)));
   }
 
   @Test

@@ -42,6 +42,10 @@ public final class QueuePromoter {
   /// ends.
   private static final int MAX_KEYS = 1_000;
 
+  /// How long free capacity is left to a worker job that is ahead of the next call. The queue may
+  /// have no idle worker for that job, so calls can't wait indefinitely.
+  private static final Duration WORKER_HEAD_START = Duration.ofMillis(250);
+
   private static final long MICROS = 1_000;
 
   private final ApplyContext context;
@@ -64,7 +68,7 @@ public final class QueuePromoter {
       int moved = free.key() == null ? 0 : promote(free.name(), free.key());
       if (moved > 0 || !free.name().equals(drained)) {
         drained = null;
-        proceed(free.name(), 1 + moved);
+        proceed(free.name(), 1 + moved, context.now());
       }
     }
   }
@@ -137,14 +141,26 @@ public final class QueuePromoter {
   }
 
   /// Releases up to `limit` occurrences from the front of a queue.
-  void proceed(String name, int limit) {
+  ///
+  /// @param freedAt now if the current command has freed capacity, and the epoch otherwise
+  void proceed(String name, int limit, Instant freedAt) {
     Queue queue = settings(name);
     int done = 0;
+    boolean workersPassed = false;
     while (!isFull(queue)) {
       var waiting = queues.first(name, Stage.QUEUE, 1);
       if (waiting.isEmpty()) {
         drained = name;
         return;
+      }
+      if (!workersPassed && isBehindWorkerJob(waiting.getFirst(), queue)) {
+        Instant until = availableSince(queue, freedAt).plus(WORKER_HEAD_START);
+        if (until.isAfter(context.now())) {
+          context.offer(name);
+          context.effects().add(new Inbox.Message.Waiting(name, until));
+          return;
+        }
+        workersPassed = true;
       }
       Instant start = start(queue);
       Instant allowed = inMillis(start).minus(AHEAD);
@@ -156,6 +172,20 @@ public final class QueuePromoter {
       done++;
       left--;
     }
+  }
+
+  private boolean isBehindWorkerJob(QueueTicket call, Queue queue) {
+    boolean limited = queue.concurrency() > 0 || queue.rate() != null;
+    QueueTicket ready = limited ? context.writer().leases().firstReady(queue.name()) : null;
+    return ready != null && QueueTicket.ORDER.compare(ready, call) < 0;
+  }
+
+  private Instant availableSince(Queue queue, Instant freedAt) {
+    return queue.rate() == null || nextStart(queue).isBefore(freedAt) ? freedAt : nextStart(queue);
+  }
+
+  private Instant nextStart(Queue queue) {
+    return Instant.EPOCH.plusNanos(queues.nextStart(queue.name()) * MICROS);
   }
 
   private Queue settings(String name) {
@@ -179,7 +209,7 @@ public final class QueuePromoter {
     if (queue.rate() == null) {
       return from;
     }
-    Instant next = Instant.EPOCH.plusNanos(queues.nextStart(queue.name()) * MICROS);
+    Instant next = nextStart(queue);
     return next.isBefore(from) ? from : next;
   }
 

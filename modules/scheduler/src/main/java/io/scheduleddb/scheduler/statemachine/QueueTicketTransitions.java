@@ -221,7 +221,7 @@ final class QueueTicketTransitions {
   }
 
   static Reply proceed(QueueCommand.Proceed proceed, ApplyContext context) {
-    new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_RELEASED);
+    new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_RELEASED, Instant.EPOCH);
     context.offer(proceed.queue());
     return new Reply.Done();
   }
