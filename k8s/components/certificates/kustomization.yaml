@@ -90,3 +90,26 @@ patches:
                 secret:
                   secretName: scheduled-db-certificates
                   items: [{key: ca.crt, path: ca.crt}]
+  - target:
+      kind: Deployment
+      labelSelector: app=scheduled-db-backup
+    patch: |-
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: any
+      spec:
+        template:
+          spec:
+            containers:
+              - name: backup
+                env:
+                  - {name: API_SCHEME, value: https}
+                  - {name: SCHEDULED_DB_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
+                volumeMounts:
+                  - {name: node-ca, mountPath: /etc/scheduled-db/certificates, readOnly: true}
+            volumes:
+              - name: node-ca
+                secret:
+                  secretName: scheduled-db-certificates
+                  items: [{key: ca.crt, path: ca.crt}]

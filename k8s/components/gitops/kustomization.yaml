@@ -8,4 +8,7 @@ patches:
       kind: StatefulSet
       labelSelector: app=scheduled-db
     patch: |-
+      # Fails in staging or production themselves, whose `replicas:` would silently add the field again. They set this
+      # label only after their components.
+      - {op: move, from: /metadata/labels/environment, path: /metadata/labels/environment}
       - {op: remove, path: /spec/replicas}

@@ -22,3 +22,22 @@ patches:
                       secretKeyRef:
                         name: scheduled-db-secrets
                         key: CLUSTER_TOKEN
+  - target:
+      kind: Deployment
+      labelSelector: app=scheduled-db-backup
+    patch: |-
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: any
+      spec:
+        template:
+          spec:
+            containers:
+              - name: backup
+                env:
+                  - name: CLUSTER_TOKEN
+                    valueFrom:
+                      secretKeyRef:
+                        name: scheduled-db-secrets
+                        key: CLUSTER_TOKEN

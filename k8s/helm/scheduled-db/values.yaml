@@ -55,6 +55,21 @@ ingress:
   className: ""
   annotations: {}
 
+backups:
+  enabled: false
+  # A divisor of 24.
+  intervalHours: 24
+  # The hour, in UTC, from which the intervals are counted.
+  hour: 2
+  # The number of backups to keep.
+  keep: 14
+  # The name of a Secret with BACKUP_DESTINATION and rclone's variables. Without it, backups are stored on a volume.
+  secretName: ""
+  storage:
+    size: 16Gi
+    className: ""
+  rcloneImage: rclone/rclone:1.73.3
+
 podAnnotations: {}
 nodeSelector: {}
 tolerations: []

@@ -1,4 +1,4 @@
-# Production with API keys, node TLS, the network policy and the Ingress. It needs the Secrets that
+# Production with API keys, node TLS, the network policy, the Ingress and scheduled backups. It needs the Secrets that
 # "The hardened overlay" in ../../security.md lists.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -12,6 +12,12 @@ labels:
     includeSelectors: true
   - pairs:
       app.kubernetes.io/instance: prod
+    fields:
+      - {group: apps, path: spec/template/metadata/labels, create: true}
+patches:
+  - target: {name: scheduled-db-backup}
+    patch: |-
+      - {op: replace, path: /metadata/name, value: prod-scheduled-db-backup}
 transformers:
   - |-
     apiVersion: builtin
@@ -24,6 +30,7 @@ transformers:
       - {kind: NetworkPolicy, path: metadata/name}
 # Keep this list at the end of the file, so that appended lines extend it.
 components:
+  - ../../components/backups
   - ../../components/api-keys
   - ../../components/network-policy
   - ../../components/tls

@@ -41,7 +41,8 @@ scrape_configs:
       ca_file: node-ca/ca.crt
     relabel_configs:
       # Each overlay puts the name of its environment between the first two double quotes of this file.
-      - source_labels: [__meta_kubernetes_pod_label_environment]
+      - &own-environment
+        source_labels: [__meta_kubernetes_pod_label_environment]
         regex: ".*"
         action: keep
       # A node with a certificate is scraped over HTTPS, at the DNS name that the certificate is valid for.
@@ -71,6 +72,23 @@ scrape_configs:
       # The pod name is stable across restarts, unlike the address in the instance label.
       - source_labels: [__meta_kubernetes_pod_name]
         target_label: node
+
+  - job_name: scheduled-db-backup
+    metrics_path: /metrics.txt
+    kubernetes_sd_configs:
+      - role: pod
+        namespaces:
+          own_namespace: true
+        selectors:
+          - role: pod
+            label: app=scheduled-db-backup
+    relabel_configs:
+      - *own-environment
+      - source_labels: [__meta_kubernetes_pod_container_port_name]
+        regex: metrics
+        action: keep
+      - source_labels: [__meta_kubernetes_namespace]
+        target_label: namespace
 
   - job_name: otel-collector
     kubernetes_sd_configs:

@@ -81,3 +81,19 @@ groups:
           summary: The replicas of {{ $labels.job }} differ
           description: A content check found different data, and no replica was rebuilt automatically.
           runbook: docs/alerts.md#scheduleddbreplicasdiffer
+
+      # The ranges keep the alert working after the backup pod has disappeared.
+      - alert: ScheduledDbBackupOverdue
+        expr: |-
+          time() - max by (namespace, statefulset) (max_over_time(scheduled_db_backup_last_success_timestamp_seconds[7d]))
+          > 3600 + (
+            max by (namespace, statefulset) (scheduled_db_backup_interval_seconds)
+            or max by (namespace, statefulset) (last_over_time(scheduled_db_backup_interval_seconds[7d]))
+          )
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: The backup of {{ $labels.statefulset }} is overdue
+          description: No verified backup was made in the last interval. Check the log of the backup pod.
+          runbook: docs/alerts.md#scheduleddbbackupoverdue

@@ -6,6 +6,9 @@ tests:
   - name: an idle cluster, and a rolling restart
     interval: 15s
     input_series:
+      # The backup pod
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="prod",statefulset="prod-scheduled-db"}', values: '0x3 60x236'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="prod",statefulset="prod-scheduled-db"}', values: '86400x240'}
       # n1
       - {series: 'up{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 0x3 1x196'}
       - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="prod",job="prod-scheduled-db",node="n1",certificate="node"}', values: '0x39 stale _x3 0x196'}

@@ -111,3 +111,29 @@ tests:
         eval_time: 11m
         exp_samples:
           - {labels: '{alertname="ScheduledDbReplicasDiffer"}', value: 1}
+  - name: hourly backups stop after the second, and a restart reports 0 briefly
+    interval: 5m
+    input_series:
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '0x11 3600x13 0 3600x30'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '3600x60'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h32m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}
+  - name: the backup pod disappears
+    interval: 5m
+    input_series:
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '600x3 stale'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '3600x3 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h39m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h42m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}

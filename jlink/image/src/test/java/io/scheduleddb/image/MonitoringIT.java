@@ -109,7 +109,10 @@ class MonitoringIT {
   private static void assertEveryAlertHasItsSeries(PrometheusProcess prometheus) throws Exception {
     for (PrometheusRule rule : SHIPPED.rules()) {
       for (String selector : new PromqlExpression(rule.expression()).selectors()) {
-        awaitSeries(prometheus, selector);
+        // The backup pod exports these series. ScheduledBackupsIT compares them with the alert.
+        if (!selector.startsWith("scheduled_db_backup_")) {
+          awaitSeries(prometheus, selector);
+        }
       }
     }
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.manifests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
@@ -59,6 +60,7 @@ class GitOpsTest {
   @Test
   void theComponentLeavesTheReplicasToTheAutoscaler() {
     assertFalse(Renderings.of("minimal+gitops").database().manifest().has("spec.replicas"));
+    assertThrows(IllegalStateException.class, () -> Renderings.of("production+gitops"));
   }
 
   @ParameterizedTest

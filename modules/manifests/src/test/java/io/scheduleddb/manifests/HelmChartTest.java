@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The Helm chart renders the same objects as the overlays.
 class HelmChartTest {
   private static final String HARDENED =
-      "apiKeys=true,secretName=scheduled-db-secrets,networkPolicy=true,"
+      "apiKeys=true,secretName=scheduled-db-secrets,networkPolicy=true,backups.enabled=true,"
           + "certificatesSecretName=scheduled-db-certificates,ingress.host=";
 
   /// The labels and annotations that only Helm needs.
@@ -55,6 +55,15 @@ class HelmChartTest {
   }
 
   @Test
+  void backupsToS3MatchTheComponent() {
+    Rendering overlay = Renderings.of("hardened+backups-s3+no-monitoring+gitops");
+    String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");
+    assertEquivalent(
+        overlay,
+        chart("environment=production,backups.secretName=scheduled-db-backups," + HARDENED + host));
+  }
+
+  @Test
   void aChangedSettingRestartsThePods() {
     Rendering changed = chart("settings.MAX_JOBS=1000000,autoscaling.enabled=false");
     assertEquals("1000000", changed.settings().text("data.MAX_JOBS"));
@@ -69,6 +78,7 @@ class HelmChartTest {
   @CsvSource({
     "apiKeys=true, secretName must name a Secret",
     "replica=3, replica",
+    "backups.keep=0, keep",
     "settings.HTTP_PORT=80, settings.HTTP_PORT",
     "autoscaling.maxReplicas=2, must not exceed autoscaling.maxReplicas",
   })

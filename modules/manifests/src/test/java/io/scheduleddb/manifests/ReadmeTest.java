@@ -32,9 +32,14 @@ class ReadmeTest {
       Set.of("docker-build", "docker-push", "k8s-deploy", "k8s-status");
   private static final Map<String, String> KINDS =
       Map.of(
-          "svc", "Service",
-          "statefulset", "StatefulSet",
-          "hpa", "HorizontalPodAutoscaler");
+          "svc",
+          "Service",
+          "deployment",
+          "Deployment",
+          "statefulset",
+          "StatefulSet",
+          "hpa",
+          "HorizontalPodAutoscaler");
 
   @TempDir Path folder;
 
@@ -116,7 +121,7 @@ class ReadmeTest {
   }
 
   private static boolean exists(@Nullable String kind, String name) {
-    return Renderings.OVERLAYS.stream()
+    return Stream.concat(Renderings.OVERLAYS.stream(), Stream.of("hardened"))
         .map(Renderings::of)
         .anyMatch(each -> exists(each, kind == null ? "" : kind, name));
   }

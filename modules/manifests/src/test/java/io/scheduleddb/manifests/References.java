@@ -15,7 +15,11 @@ final class References {
   /// The Secrets that users create, as the manual describes.
   static final Set<String> BY_HAND =
       Set.of(
-          "scheduled-db-secrets", "scheduled-db-tls", "scheduled-db-certificates", "grafana-admin");
+          "scheduled-db-secrets",
+          "scheduled-db-tls",
+          "scheduled-db-certificates",
+          "scheduled-db-backups",
+          "grafana-admin");
 
   /// The ConfigMap that Kubernetes creates in every namespace.
   private static final String CLUSTER_CA = "kube-root-ca.crt";
@@ -72,7 +76,10 @@ final class References {
     requireOne("ConfigMap", pod, "containers.*.envFrom.*.configMapRef.name");
     requireOne("ConfigMap", pod, "volumes.*.configMap.name");
     requireOne("PersistentVolumeClaim", pod, "volumes.*.persistentVolumeClaim.claimName");
-    Stream.of("containers.*.env.*.valueFrom.secretKeyRef.name", "volumes.*.secret.secretName")
+    Stream.of(
+            "containers.*.env.*.valueFrom.secretKeyRef.name",
+            "containers.*.envFrom.*.secretRef.name",
+            "volumes.*.secret.secretName")
         .flatMap(path -> pod.texts(path).stream())
         .forEach(name -> require(BY_HAND.contains(name), workload, "Secret " + name));
     require(

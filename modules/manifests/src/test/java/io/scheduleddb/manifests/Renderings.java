@@ -27,7 +27,12 @@ final class Renderings {
     return Stream.concat(
         OVERLAYS.stream().flatMap(each -> Stream.of(each, with(each, ALL))),
         Stream.of(
-            with("production", SAFE), with("dev", List.of("maintenance")), "hardened", "minimal"));
+            with("production", SAFE),
+            with("dev", List.of("maintenance")),
+            "hardened",
+            "minimal",
+            "hardened+backups-s3",
+            "production+backups"));
   }
 
   private static String with(String overlay, List<String> components) {

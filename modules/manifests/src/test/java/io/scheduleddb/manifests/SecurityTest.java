@@ -37,7 +37,7 @@ class SecurityTest {
 
   private static List<String> unrestricted(Manifest pod) {
     List<String> found = new ArrayList<>();
-    Stream.of("hostNetwork", "hostPID", "hostIPC", "securityContext.sysctls", "initContainers")
+    Stream.of("hostNetwork", "hostPID", "hostIPC", "securityContext.sysctls")
         .filter(pod::has)
         .forEach(found::add);
     require(found, pod, "securityContext.runAsNonRoot", "true");
@@ -47,7 +47,9 @@ class SecurityTest {
           .filter(each -> !each.equals("name") && !VOLUMES.contains(each))
           .forEach(found::add);
     }
-    for (Manifest container : pod.parts("containers.*")) {
+    List<Manifest> containers = new ArrayList<>(pod.parts("containers.*"));
+    containers.addAll(pod.parts("initContainers.*"));
+    for (Manifest container : containers) {
       require(found, container, "securityContext.allowPrivilegeEscalation", "false");
       require(found, container, "securityContext.readOnlyRootFilesystem", "true");
       require(found, container, "securityContext.capabilities.drop.*", "ALL");

@@ -35,8 +35,10 @@ public enum ExternalProgram {
   PROMTOOL,
   PSQL,
   PYTHON3,
+  RCLONE,
   STRACE,
-  SYSTEMD_NSPAWN;
+  SYSTEMD_NSPAWN,
+  WEED;
 
   /// The exit status and the combined output of a finished program.
   public record Result(int status, String output) {}

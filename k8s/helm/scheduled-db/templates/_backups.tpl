@@ -1,0 +1,14 @@
+{{/* The labels of a backup resource. The argument is a list of the root context and the component. */}}
+{{- define "scheduled-db.backupLabels" -}}
+{{- $labels := include "scheduled-db.labels" (first .) | fromYaml -}}
+{{- mergeOverwrite $labels (dict "app" "scheduled-db-backup" "app.kubernetes.io/component" (last .)) | toYaml -}}
+{{- end }}
+
+{{/* The metadata of a backup resource, with the same argument. */}}
+{{- define "scheduled-db.backupMetadata" -}}
+metadata:
+  name: {{ include "scheduled-db.name" (first .) }}-backup
+  namespace: {{ (first .).Release.Namespace | quote }}
+  labels:
+    {{- include "scheduled-db.backupLabels" . | nindent 4 }}
+{{- end }}

@@ -1,0 +1,141 @@
+{{- if .Values.backups.enabled }}
+{{- $name := include "scheduled-db.name" . }}
+{{- $backups := .Values.backups }}
+{{- $tls := .Values.certificatesSecretName }}
+apiVersion: v1
+kind: ConfigMap
+{{ include "scheduled-db.backupMetadata" (list . "backup") }}
+data:
+  backups.sh: |
+    {{- .Files.Get "backups.sh" | trim | nindent 4 }}
+---
+apiVersion: apps/v1
+kind: Deployment
+{{ include "scheduled-db.backupMetadata" (list . "backup") }}
+spec:
+  replicas: 1
+  # Two pods must never write to the destination at once.
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app: scheduled-db-backup
+      {{- include "scheduled-db.environment" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "scheduled-db.backupLabels" (list . "backup") | nindent 8 }}
+        scheduled-db-client: backup
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "9102"
+        prometheus.io/path: /metrics.txt
+        scheduled-db/settings-hash: {{ .Files.Get "backups.sh" | sha256sum | quote }}
+    spec:
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{ toJson . }}
+      {{- end }}
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65534
+        runAsGroup: 65534
+        fsGroup: 65534
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        - name: rclone
+          image: {{ quote $backups.rcloneImage }}
+          command: [cp, /usr/local/bin/rclone, /tools/]
+          resources:
+            requests: {cpu: 10m, memory: 32Mi}
+            limits: {cpu: 500m, memory: 256Mi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: tools, mountPath: /tools}
+      containers:
+        - name: backup
+          image: {{ include "scheduled-db.image" . | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [sh, /scripts/backups.sh, run]
+          ports:
+            - {name: metrics, containerPort: 9102}
+          {{- with $backups.secretName }}
+          envFrom:
+            - secretRef:
+                name: {{ quote . }}
+          {{- end }}
+          env:
+            - {name: BACKUP_INTERVAL_HOURS, value: {{ quote $backups.intervalHours }}}
+            - {name: BACKUP_HOUR, value: {{ quote $backups.hour }}}
+            - {name: BACKUP_KEEP, value: {{ quote $backups.keep }}}
+            {{- if not $backups.secretName }}
+            - {name: BACKUP_DESTINATION, value: /backups}
+            {{- end }}
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - {name: STATEFULSET, value: {{ $name }}}
+            - {name: API_SCHEME, value: {{ if $tls }}https{{ else }}http{{ end }}}
+            - {name: SCHEDULED_DB_URL, value: "$(API_SCHEME)://$(STATEFULSET)-api.$(POD_NAMESPACE).svc:8080"}
+            {{- with .Values.secretName }}
+            - name: CLUSTER_TOKEN
+              valueFrom:
+                secretKeyRef: {name: {{ quote . }}, key: CLUSTER_TOKEN}
+            {{- end }}
+            {{- if $tls }}
+            - {name: SCHEDULED_DB_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
+            {{- end }}
+          resources:
+            requests: {cpu: 10m, memory: 64Mi}
+            limits: {cpu: 500m, memory: 512Mi}
+          livenessProbe:
+            httpGet: {path: /metrics.txt, port: metrics}
+            periodSeconds: 30
+            timeoutSeconds: 10
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: scripts, mountPath: /scripts, readOnly: true}
+            - {name: tools, mountPath: /tools, readOnly: true}
+            - {name: work, mountPath: /work}
+            {{- if not $backups.secretName }}
+            - {name: backups, mountPath: /backups}
+            {{- end }}
+            {{- if $tls }}
+            - {name: node-ca, mountPath: /etc/scheduled-db/certificates, readOnly: true}
+            {{- end }}
+      volumes:
+        - name: scripts
+          configMap:
+            name: {{ $name }}-backup
+        - {name: tools, emptyDir: {}}
+        - {name: work, emptyDir: {}}
+        {{- if not $backups.secretName }}
+        - name: backups
+          persistentVolumeClaim:
+            claimName: {{ $name }}-backup
+        {{- end }}
+        {{- if $tls }}
+        - name: node-ca
+          secret:
+            secretName: {{ quote $tls }}
+            items: [{key: ca.crt, path: ca.crt}]
+        {{- end }}
+{{- end }}
