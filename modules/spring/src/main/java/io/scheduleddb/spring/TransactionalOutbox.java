@@ -62,9 +62,12 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
           "the current transaction does not include the outbox's DataSource, so a rollback would"
               + " not remove the job");
     }
-    String id = String.valueOf(insert.doInConnection(connection));
+    if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+      throw new IllegalTransactionStateException(
+          "the current transaction has already completed; use a new one (REQUIRES_NEW)");
+    }
     TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
-    return id;
+    return String.valueOf(insert.doInConnection(connection));
   }
 
   private String committed(Connection connection, ConnectionCallback<String> insert)
