@@ -117,4 +117,26 @@ class DashboardExecutionsIT {
     api.post(lease + "/complete", "{\"result\":{\"rows\":7}}");
     browser.sees("\"rows\": 7").stopsSeeing("40%");
   }
+
+  @Test
+  void theDependencyGraphFollowsARunAndARedelivery() throws Exception {
+    node.receiver.on("/transform", Behavior.status(404));
+    node.create("extract", "\"manual\":true", "/extract");
+    node.create("transform", "\"after\":[\"extract\"]", "/transform");
+    browser.open("jobs/new").type("ID", "load").click("After jobs");
+    browser.type("After these jobs", "transform").click("No call").click("Create");
+    browser.sees("Dependencies").go("jobs/extract").click("Run now");
+    browser.type("Payload for this run", "[1234567890123456789]").confirm("Run now");
+    awaitExecution("load", "skipped");
+    assertTrue(
+        node.receiver.received().stream()
+            .anyMatch(call -> call.body().contains("[1234567890123456789]")));
+
+    node.receiver.on("/transform", Behavior.status(204));
+    browser.go("jobs/load").sees("Failed").sees("Skipped");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    browser.click("List").click("transform", "transform").sees("Execution of transform");
+    browser.click("Redeliver").confirm("Redeliver").stopsSeeing("Skipped");
+    awaitExecution("load", "completed");
+  }
 }

@@ -60,11 +60,12 @@ final class GeneratedJobs {
         .formatted(TIMES.getFirst(), String.join(",", payload));
   }
 
-  /// Returns the next job. Successive jobs cycle through the kinds of schedule.
+  /// Returns the next job. Successive jobs cycle through the kinds of schedule. A dependent job
+  /// needs the first job to be stored as `generated-0`.
   String next() {
     members = new ArrayList<>();
     text("name", NAME);
-    addSchedule(count++ % 5);
+    addSchedule(count++ % 7);
     boolean isWebhook = random.nextInt(4) > 0;
     if (isWebhook) {
       addWebhook();
@@ -92,6 +93,16 @@ final class GeneratedJobs {
   private void addSchedule(int kind) {
     if (kind == 0) {
       text("timestamp", pick(TIMES));
+      return;
+    }
+    if (kind == 5) {
+      members.add("\"manual\":true");
+      return;
+    }
+    if (kind == 6) {
+      members.add("\"after\":[\"generated-0\"]");
+      maybeText("after_outcome", "any", "failed");
+      maybeText("delay", "PT0.5S", "PT90M");
       return;
     }
     text("start_date", pick(TIMES));

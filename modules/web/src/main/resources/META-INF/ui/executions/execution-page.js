@@ -5,6 +5,7 @@ import { facts, muted } from '../components/data.js';
 import { confirmAction, toast } from '../components/dialogs.js';
 import { loaded, Page, Panel } from '../components/page.js';
 import { Status } from '../components/status.js';
+import { DependencyGraph } from '../jobs/dependency-graph.js';
 import { loadExplanation } from '../jobs/explain.js';
 import { get, post } from '../lib/api.js';
 import { dateTime, relative } from '../lib/format.js';
@@ -39,7 +40,8 @@ export function ExecutionPage({ route: { rest: [id, at = ''] }, can }) {
           <${ExplanationPanel} execution=${execution} />
         </div>
         <${AttemptDetails} execution=${execution} attempt=${execution.attempts[index]} lease=${lease} />
-      </div>`;
+      </div>
+      <${DependencyGraph} id=${id} scheduledAt=${execution.scheduled_at} />`;
   });
   const actions = source.data && html`
     <${Actions} execution=${source.data.execution} can=${can} onChange=${source.reload} />`;

@@ -2,6 +2,7 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
+import { validJson } from '../forms/field-values.js';
 import { post, request } from '../lib/api.js';
 import { dateTime, plural } from '../lib/format.js';
 import { jobLink, jobPath, query } from '../lib/links.js';
@@ -59,7 +60,12 @@ export function JobActions({ job, can, onChange }) {
   };
   /** @type {(label: string, run: () => Promise<void>) => View} */
   const button = (label, run) => html`<${ActionButton} run=${run}>${label}<//>`;
-  const trigger = () => send('trigger', 'triggered');
+  const trigger = () => !job.manual ? send('trigger', 'triggered') : confirmAction({
+    title: `Run ${name}?`,
+    inputs: [{ label: 'Payload for this run (JSON, optional)', multiline: true, rows: 5, class: 'mono' }],
+    action: 'Run now',
+    run: async payload => send('trigger', 'triggered', payload.trim() ? `{"payload":${validJson(payload, '')}}` : '{}'),
+  });
   const cancel = () => confirmAction({
     title: `Cancel ${name}?`,
     text: 'The job stops permanently. Its history is kept.',

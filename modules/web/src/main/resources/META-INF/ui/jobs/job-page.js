@@ -12,6 +12,7 @@ import { dateTime, relative } from '../lib/format.js';
 import { jobPath, query } from '../lib/links.js';
 import { displayZone, offsetName } from '../lib/time.js';
 import { useData } from '../lib/use-data.js';
+import { DependencyGraph } from './dependency-graph.js';
 import { Explain } from './explain.js';
 import { JobActions } from './job-actions.js';
 import { loadJob } from './job-api.js';
@@ -58,6 +59,7 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
       </div>
       <${UndeliveredWarning} jobs=${undelivered} />
       ${leases.length > 0 && html`<${Panel} title="In progress" flush><${LeaseTable} leases=${leases} /><//>`}
+      <${DependencyGraph} id=${id} />
       <div class="columns">
         <${Panel} title="Settings"><${JobSettings} job=${job} settings=${settings} schema=${schema} zone=${zone} /><//>
         <div class="stack">
@@ -94,7 +96,9 @@ function inHistoryOf(job, execution) {
 function NextExecutions({ job, times, zone }) {
   /** @param {number} i */
   const followsTransition = i => i > 0 && offsetName(times[i], zone) !== offsetName(times[i - 1], zone);
-  const none = job.status === 'paused' ? 'None while the job is paused.' : 'No executions are scheduled.';
+  const isAwaiting = job.after && job.status === 'pending';
+  const unscheduled = isAwaiting ? 'The job runs after its predecessors.' : 'No executions are scheduled.';
+  const none = job.status === 'paused' ? 'None while the job is paused.' : unscheduled;
   return html`
     <${Panel} title="Next executions" actions=${html`<small>${zone}</small>`}>
       ${times.length === 0 ? muted(none) : html`

@@ -1,5 +1,5 @@
 // Describes schedules in English.
-import { duration, period } from '../lib/format.js';
+import { duration, period, plural } from '../lib/format.js';
 
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
 const ABBREVIATIONS = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT'];
@@ -63,8 +63,14 @@ export function describeSchedule(job) {
   if (job.cron_expression) {
     return describeCron(job.cron_expression, job.cron_dialect) || job.cron_expression;
   }
+  if (job.after) {
+    return `After ${job.after.length === 1 ? job.after[0] : plural(job.after.length, 'job')}`;
+  }
   if (job.fixed_delay) {
     return `${duration(job.fixed_delay)} after each execution`;
+  }
+  if (job.manual) {
+    return 'When triggered';
   }
   if (job.interval) {
     return `Every ${period(job.interval)}`;

@@ -29,7 +29,7 @@ async function load(can) {
     countJobs({ status: 'paused', count: !can.all }),
     countJobs({ retrying: true, count: true }),
     loadRecentlyUndelivered(),
-    can.overview ? get('/activity') : isAll() ? {} : get(namespacePath(currentNamespace())),
+    can.overview ? get('/activity') : isAll() ? null : get(namespacePath(currentNamespace())),
   ]);
   return { health, queues, executions, counts: { total, pending, paused, retrying }, undelivered, scope };
 }
@@ -44,7 +44,7 @@ export function OverviewPage({ route, user, can }) {
     if (counts.total === 0 && canCreate && can.all) {
       return html`${banner}<${FirstSteps} user=${user} />`;
     }
-    const limit = scope.max_jobs;
+    const limit = scope?.max_jobs;
     const backlogs = html`<${Backlogs} queues=${queues} />`;
     return html`
       ${banner}
@@ -92,7 +92,7 @@ function Statistics({ range, onRangeChange }) {
 
 /** @param {{hosts: Api.ActivityHost[]}} props */
 const Receivers = ({ hosts }) => html`
-  <${Panel} title="Receivers" flush actions=${html`<small>Last hour</small>`}>
+  <${Panel} title="Receivers" flush actions=${html`<small>Last hour, or since a restart</small>`}>
     ${hosts.length === 0 ? html`<${Empty}>No recent calls.<//>` : table(hosts, [
       {
         label: 'Host',
