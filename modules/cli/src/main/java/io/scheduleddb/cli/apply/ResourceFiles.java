@@ -163,7 +163,8 @@ final class ResourceFiles {
     }
     findPartialImport(source);
     String title = kind.word + "/" + name;
-    if (kind == Resource.Kind.JOB && object.containsKey("delay")) {
+    // With `after`, the delay counts from the end of the predecessors, not from the request.
+    if (kind == Resource.Kind.JOB && object.containsKey("delay") && object.get("after") == null) {
       throw source
           .member("delay")
           .error(title + ": delay would restart with every apply; use timestamp instead");
