@@ -22,6 +22,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.JobStore.SlotLoad;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.StoredSize;
@@ -140,6 +141,40 @@ final class ExecutionStoreTest extends StoreContract {
     ExecutionSeries series = ExecutionSeries.endingAt(T0.plus(step), step, 2);
     store.reader().statistics().addNamespace(namespace, series);
     return series;
+  }
+
+  @Test
+  void rollupsDiscardTheCountsOfATransactionThatFails() {
+    Runnable count = () -> write(writer -> writer.statistics().count(1, at(5), Outcome.COMPLETED));
+    count.run();
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            write(writer -> {
+              writer.statistics().count(1, at(5), Outcome.COMPLETED);
+              var _ = writer.statistics().compact(T0, 1);
+              throw new IllegalStateException("rolled back");
+            }));
+    count.run();
+    count.run();
+    assertEquals(3, series(null, Duration.ofHours(1)).total().count(Outcome.COMPLETED));
+  }
+
+  @Test
+  void theSlotsOfALargeNamespaceExcludeTheEntriesOfOthers() {
+    Job team = StoreSamples.inTeam((1L << 40) + 1);
+    insert(once(1), team);
+    write(writer -> {
+      IntStream.range(0, 50_004).forEach(due -> writer.put(entry(due % 4 * 10L, 60, 1, due, 1)));
+      writer.put(entry(10, 60, team.number(), 1, 1));
+      writer.put(entry(15, 60, team.number(), 2, 1));
+    });
+    OpenExecutionStore open = store.reader().openExecutions();
+    List<SlotLoad> middle = List.of(new SlotLoad(10, 12_501), new SlotLoad(20, 12_501));
+    assertEquals(middle, open.slots(NamespaceName.DEFAULT, 10, 20, 100));
+    assertEquals(middle, open.slots(NamespaceName.DEFAULT, 1, 29, 100));
+    assertEquals(middle, open.slots(NamespaceName.DEFAULT, 1, 1_000_000, 2));
+    assertEquals(List.of(), open.slots(NamespaceName.DEFAULT, 31, 40, 100));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage;
 
 import io.scheduleddb.api.FailStop;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -93,6 +94,12 @@ public final class StoreSamples {
 
   public static Job once(long number) {
     return job(number, spec("job-" + number, new Schedule.Once(at(60)), Map.of()));
+  }
+
+  /// Returns a job of the namespace `team`.
+  static Job inTeam(long number) {
+    String id = new NamespaceName("team").qualify("job");
+    return job(number, spec(id, new Schedule.Once(at(60)), Map.of()));
   }
 
   /// Returns a job with a payload.

@@ -42,6 +42,10 @@ public final class RollupTable implements StatisticsStore.Writer {
   private final Session session;
   private final Map<Key, ExecutionTotals> changes = new HashMap<>();
 
+  /// The rows that were written last. The next transaction usually updates the same ones, and
+  /// needn't read them again.
+  private Map<Key, ExecutionTotals> written = Map.of();
+
   private record Key(long namespace, long spanMillis, long start) {
     static Key of(long namespace, long spanMillis, long at) {
       return new Key(namespace, spanMillis, at - Math.floorMod(at, spanMillis));
@@ -69,25 +73,32 @@ public final class RollupTable implements StatisticsStore.Writer {
 
   /// Stores the counts that are summed in memory.
   public void store() {
+    if (changes.isEmpty()) {
+      return;
+    }
+    Map<Key, ExecutionTotals> rows = new HashMap<>();
     Map<Key, ExecutionTotals> teams = new HashMap<>();
     changes.forEach((key, totals) -> {
-      add(key, totals);
+      rows.put(key, add(key, totals));
       if (key.namespace != 0) {
         teams.merge(new Key(TEAMS, key.spanMillis, key.start), totals, ExecutionTotals::addAll);
       }
     });
-    teams.forEach(this::add);
+    teams.forEach((key, totals) -> rows.put(key, add(key, totals)));
+    written = rows;
     changes.clear();
   }
 
   /// Discards the counts of a transaction that failed.
   public void forget() {
+    written = Map.of();
     changes.clear();
   }
 
   @Override
   public int compact(Instant now, int limit) {
     store();
+    written = Map.of();
     List<Key> minutes = older(MINUTE_MILLIS, now.minus(StatisticsStore.MINUTES_KEPT), limit);
     for (Key minute : minutes) {
       add(Key.of(minute.namespace, HOUR_MILLIS, minute.start), get(minute));
@@ -135,9 +146,12 @@ public final class RollupTable implements StatisticsStore.Writer {
     return body == null ? new ExecutionTotals() : ExecutionTotals.read(body);
   }
 
-  private void add(Key key, ExecutionTotals totals) {
-    byte[] body = get(key).addAll(totals).toBytes();
-    bind(PUT, key).bytes(body).checksum(CheckedTables.ROLLUP).run();
+  /// Adds `totals` to a row, and returns the row's new totals.
+  private ExecutionTotals add(Key key, ExecutionTotals totals) {
+    ExecutionTotals known = written.get(key);
+    ExecutionTotals sum = (known == null ? get(key) : known).addAll(totals);
+    bind(PUT, key).bytes(sum.toBytes()).checksum(CheckedTables.ROLLUP).run();
+    return sum;
   }
 
   private SqlStatement bind(String sql, Key key) {
