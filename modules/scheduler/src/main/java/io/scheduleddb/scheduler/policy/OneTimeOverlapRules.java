@@ -31,7 +31,7 @@ import java.util.List;
 /// them. `skip`, the default, has no effect.
 public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, AppliedLog log) {
   /// How often a retry or a redelivery checks whether the job's other call has ended.
-  private static final Duration POLL = Duration.ofMillis(100);
+  static final Duration POLL = Duration.ofMillis(100);
 
   /// Returns whether `job` is a one-time job whose calls must not overlap.
   public static boolean isExclusive(Job job) {

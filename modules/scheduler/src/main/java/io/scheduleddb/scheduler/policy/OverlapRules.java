@@ -75,11 +75,29 @@ public final class OverlapRules {
           : new DispatchDecision.Deliver();
     }
     if (job.spec().schedule() instanceof Schedule.After after) {
-      return overlapping(entry, job, overlap, lateness(entry, job, after, now), now);
+      DispatchDecision decision =
+          overlapping(entry, job, overlap, lateness(entry, job, after, now), now);
+      return decision instanceof DispatchDecision.Deliver ? afterLater(entry, job, now) : decision;
     }
     // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());
     return overlapping(entry, job, overlap, Duration.between(entry.due(), nominal), now);
+  }
+
+  /// Makes a dependent job wait while an occurrence with a later scheduled time is running. That
+  /// happens if the job was triggered, or if its predecessors ended out of order.
+  private DispatchDecision afterLater(SlotEntry entry, Job job, Instant now) {
+    for (SlotEntry open : reader.entries(entry.job())) {
+      if (open.due().isAfter(entry.due()) && !open.cause().origin().isRepair()) {
+        if (open.state() == LEASED) {
+          return new DispatchDecision.Wait();
+        }
+        if (calls.isInFlight(job.id(), open.due()) && !calls.isInFlight(job.id(), entry.due())) {
+          return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
+        }
+      }
+    }
+    return new DispatchDecision.Deliver();
   }
 
   /// Returns how late a dependent job is, not counting the time that its predecessors took. It is

@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.RateLimiter;
@@ -243,7 +244,7 @@ public final class QueuePromoter {
   /// Ends a queued occurrence as missed if it has exceeded `misfire_max_age`; returns whether it
   /// did.
   static boolean missIfTooOld(Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
-    if (!isTooOld(job, entry, context)) {
+    if (!isTooOld(job, entry, ticket, context)) {
       return false;
     }
     context.occurrences().remove(entry);
@@ -273,12 +274,23 @@ public final class QueuePromoter {
   /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Occurrences that were due
   /// during a pause are exempt. So is a recurring job's newest occurrence, which has only just been
   /// queued.
-  private static boolean isTooOld(Job job, SlotEntry entry, ApplyContext context) {
-    Instant nominal = context.now().minus(job.spec().offset());
+  private static boolean isTooOld(
+      Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
+    Duration age = Duration.between(startOfAge(job, entry, ticket.asked()), context.now());
     return entry.isFirst()
         && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
         && job.missedAt(entry.due()) == null
         && (!job.spec().schedule().recurring() || !entry.due().equals(job.nextDue()))
-        && MisfireRules.isTooOld(job.spec().policies(), Duration.between(entry.due(), nominal));
+        && MisfireRules.isTooOld(job.spec().policies(), age);
+  }
+
+  /// Returns the time from which `misfire_max_age` counts. A recurring dependent inherits its
+  /// scheduled time, and isn't late because its predecessors took long.
+  ///
+  /// @param planned the planned start of the attempt
+  static Instant startOfAge(Job job, SlotEntry entry, Instant planned) {
+    return job.spec().schedule() instanceof Schedule.After after && after.recurring()
+        ? planned
+        : entry.due().plus(job.spec().offset());
   }
 }

@@ -145,7 +145,9 @@ public final class WorkerTransitions {
       return new QueueTicket.Work(worker.handler(), null);
     }
     Duration allowed = maxAge.compareTo(MisfireRules.GRACE) < 0 ? MisfireRules.GRACE : maxAge;
-    Instant deadline = job.spec().startOf(entry.due()).plus(allowed).plusMillis(1);
+    QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
+    Instant planned = ticket == null ? entry.at() : ticket.asked();
+    Instant deadline = QueuePromoter.startOfAge(job, entry, planned).plus(allowed).plusMillis(1);
     context.events().expiresAt(deadline);
     return new QueueTicket.Work(worker.handler(), deadline);
   }
