@@ -13,7 +13,7 @@ export function RequestView({ request: call }) {
       ${call.job_changed && html`<div class="notice">The job has been edited since this request was sent.</div>`}
       ${call.may_differ && html`
         <div class="notice warn">
-          This request is based on the job's current settings, so the original may differ.
+          This request is rebuilt from current settings and results, so the original may differ.
         </div>`}
       <code class="request-line"><b>${call.method}</b> ${call.url}</code>
       <div class="headers">${facts(call.headers.map(({ name, value }) => [name, value || ' ']))}</div>

@@ -1,6 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
 import io.scheduleddb.api.delivery.Execution;
@@ -39,7 +40,14 @@ public interface ExecutionService {
   /// Returns the request of an attempt, or null if there is no such attempt or it made no call.
   ///
   /// @param attempt the attempt's number; 0 for the last recorded attempt, or else the next one
-  @Nullable AttemptRequest request(Snapshot execution, int attempt);
+  default @Nullable AttemptRequest request(Snapshot execution, int attempt) {
+    return request(execution, attempt, KeyBinding.NONE);
+  }
+
+  /// Returns the request of an attempt as a restricted key may see it.
+  ///
+  /// @param caller the results of predecessors that it doesn't cover are omitted from the request
+  @Nullable AttemptRequest request(Snapshot execution, int attempt, KeyBinding caller);
 
   /// Returns a future that completes when the execution may have changed on this node. The caller
   /// must cancel it if it stops waiting.
@@ -102,7 +110,7 @@ public interface ExecutionService {
   ///
   /// @param recorded false if the attempt is in flight or yet to start
   /// @param jobChanged whether the job's request was edited after the attempt
-  /// @param certain false if edits after the attempt may be unknown
+  /// @param certain false if the request that was sent may have been different
   record AttemptRequest(
       int attempt, boolean recorded, CallPreview call, boolean jobChanged, boolean certain) {}
 

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What an execution receives in addition to its job's spec.
@@ -37,13 +38,26 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
   /// @param mayBeTriggered false if the execution is known to be scheduled, which saves a query
   public static ExecutionInputs of(
       JobStore.Reader reader, long job, JobSpec spec, Instant due, boolean mayBeTriggered) {
+    return of(reader, job, spec, due, mayBeTriggered, _ -> true);
+  }
+
+  /// Reads the inputs of an execution, with only some of the results.
+  ///
+  /// @param showsResult gets the name of each predecessor that has ended
+  public static ExecutionInputs of(
+      JobStore.Reader reader,
+      long job,
+      JobSpec spec,
+      Instant due,
+      boolean mayBeTriggered,
+      Predicate<String> showsResult) {
     String payload = mayBeTriggered ? reader.dependencies().payload(job, due) : null;
     if (!(spec.schedule() instanceof Schedule.After after)) {
       return payload == null ? NONE : new ExecutionInputs(payload, null);
     }
     List<PredecessorResult> results =
         reader.dependencies().results(job, after.recurring() ? due : DependentRun.ONCE);
-    return new ExecutionInputs(payload, json(after.predecessors(), results));
+    return new ExecutionInputs(payload, json(after.predecessors(), results, showsResult));
   }
 
   /// Estimates how many bytes the inputs add to a call or lease, without reading the results.
@@ -62,7 +76,8 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
     return payload == null ? target : target.withJsonPayload(payload);
   }
 
-  private static String json(List<String> names, List<PredecessorResult> results) {
+  private static String json(
+      List<String> names, List<PredecessorResult> results, Predicate<String> showsResult) {
     Map<String, PredecessorResult> byName = new HashMap<>();
     results.forEach(result -> byName.put(result.name(), result));
     JsonBuffer out = new JsonBuffer().open('[');
@@ -74,7 +89,9 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
       }
       out.open('{').name("job_id").text(name).name("outcome").text(predecessor.outcome().text());
       String result = predecessor.result();
-      if (result != null && !result.isEmpty()) {
+      if (!showsResult.test(name)) {
+        out.name("result_omitted").bool(true);
+      } else if (result != null && !result.isEmpty()) {
         String value =
             JsonSyntax.isValid(result) ? result.strip() : new JsonBuffer().text(result).toString();
         roomBytes -= value.getBytes(StandardCharsets.UTF_8).length;

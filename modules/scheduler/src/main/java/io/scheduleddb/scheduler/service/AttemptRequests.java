@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
 import io.scheduleddb.api.delivery.Courier;
@@ -21,7 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Rebuilds the request of an attempt from the spec that its job had at the time.
-record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
+record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding caller) {
   private static final long NO_FENCE = -1;
 
   /// Implements [io.scheduleddb.api.service.ExecutionService#request].
@@ -41,11 +42,12 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
       return null;
     }
     Instant due = snapshot.execution().due();
-    ExecutionInputs inputs = ExecutionInputs.of(reader, snapshot.job(), used.spec(), due, true);
+    ShownInputs inputs = new ShownInputs(reader, snapshot.job(), used.spec(), due, caller);
     Courier.Delivery delivery =
-        delivery(used.spec(), target, inputs, due, attempt.number(), attempt.fence());
+        delivery(used.spec(), target, inputs.inputs(), due, attempt.number(), attempt.fence());
     CallPreview call = CallPreview.of(delivery, attempt.result().startedAt());
-    return new AttemptRequest(attempt.number(), true, call, used.replaced(), used.certain());
+    boolean certain = used.certain() && inputs.isUnchangedSince(attempt.result().startedAt());
+    return new AttemptRequest(attempt.number(), true, call, used.replaced(), certain);
   }
 
   private @Nullable AttemptRequest upcoming(SlotEntry entry) {
@@ -56,7 +58,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock) {
     Instant start =
         entry.state() instanceof OccurrenceState.Timed(Instant at) ? at : clock.instant();
     ExecutionInputs inputs =
-        ExecutionInputs.of(reader, job.number(), job.spec(), entry.due(), true);
+        new ShownInputs(reader, job.number(), job.spec(), entry.due(), caller).inputs();
     CallPreview call =
         CallPreview.of(
             delivery(job.spec(), target, inputs, entry.due(), entry.attempt(), NO_FENCE), start);

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
@@ -84,8 +85,8 @@ public record ReplicatedExecutionService(
   }
 
   @Override
-  public @Nullable AttemptRequest request(Snapshot execution, int attempt) {
-    return new AttemptRequests(reader(), clock).of(execution, attempt);
+  public @Nullable AttemptRequest request(Snapshot execution, int attempt, KeyBinding caller) {
+    return new AttemptRequests(reader(), clock, caller).of(execution, attempt);
   }
 
   @Override

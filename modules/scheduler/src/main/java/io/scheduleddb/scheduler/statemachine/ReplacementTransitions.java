@@ -83,6 +83,7 @@ final class ReplacementTransitions {
     JobSpec spec = replace.job().spec();
     boolean sameRequest =
         spec.target().equals(job.spec().target())
+            && spec.schedule().predecessors().equals(job.spec().schedule().predecessors())
             && spec.schedule().recurring() == job.spec().schedule().recurring();
     if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
       boolean inFlight =

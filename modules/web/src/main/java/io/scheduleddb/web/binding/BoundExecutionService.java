@@ -2,6 +2,7 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.Job;
@@ -53,7 +54,12 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
 
   @Override
   public @Nullable AttemptRequest request(Snapshot execution, int attempt) {
-    return all.request(execution, attempt);
+    return request(execution, attempt, jobs.binding());
+  }
+
+  @Override
+  public @Nullable AttemptRequest request(Snapshot execution, int attempt, KeyBinding caller) {
+    return all.request(execution, attempt, caller);
   }
 
   @Override
