@@ -14,7 +14,7 @@ enum HistoryKind {
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
   HELD_CALLS(20, 1, setup -> new HeldCallsHistory(setup).play()),
-  LEASES(5, 3, setup -> new LeaseHistory(setup).play()),
+  LEASES(8, 3, setup -> new LeaseHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());
 
   private final int everyNthSeed;

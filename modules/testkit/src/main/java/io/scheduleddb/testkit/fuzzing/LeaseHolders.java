@@ -58,6 +58,11 @@ final class LeaseHolders {
     ReportResult result = send(held, new LeaseReport.Heartbeat(0.5, null, checkpoint()));
     if (result instanceof ReportResult.Extended extended && extended.stop() != null) {
       finish(held, random.nextInt(4) == 0 ? new LeaseReport.Complete(null) : failure());
+    } else if (result instanceof ReportResult.Extended extended && random.nextInt(5) == 0) {
+      // Race the next heartbeat against the expiry.
+      Duration left = Duration.between(cluster.now(), extended.expiresAt());
+      cluster.after(
+          left.minus(random.nextBoolean() ? Duration.ZERO : millis(500)), () -> heartbeat(held));
     } else if (!(result instanceof ReportResult.Ended
             || result instanceof ReportResult.UnknownToken)
         || random.nextBoolean()) {

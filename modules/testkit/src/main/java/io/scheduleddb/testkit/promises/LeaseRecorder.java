@@ -50,6 +50,7 @@ public final class LeaseRecorder {
             new RepeatsChangeNothing(model),
             new LeasesSurvive(model, new Outages(cluster), calm),
             new LeasesFollowPolicies(model),
+            new MisfiresGetNoLease(model),
             new LeaseLimitsHold(model, calm),
             new LeasesGoInOrder(model),
             new EveryLeaseEnds(model));
