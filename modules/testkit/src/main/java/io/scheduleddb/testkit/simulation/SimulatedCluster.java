@@ -30,6 +30,12 @@ public final class SimulatedCluster implements AutoCloseable {
   /// The maximum number of rounds of work at one instant. More rounds indicate a livelock.
   private static final int MAX_ROUNDS = 100_000;
 
+  /// A log that gains this many entries within [#BUSY_PERIOD] indicates a livelock in which time
+  /// advances by a millisecond per round.
+  private static final int MAX_BUSY_ENTRIES = 5_000;
+
+  private static final Duration BUSY_PERIOD = Duration.ofSeconds(10);
+
   private final Random random;
   private final SchedulerFactory schedulers;
   private final boolean sharing;
@@ -138,6 +144,11 @@ public final class SimulatedCluster implements AutoCloseable {
   /// entry is never committed.
   SharedLog.Appended append(
       SimulatedNode node, List<Command> commands, List<WaitingCommand> batch) {
+    int earlier = committed().size() - MAX_BUSY_ENTRIES;
+    Invariant.check(
+        earlier < 0 || committed().get(earlier).time().plus(BUSY_PERIOD).isBefore(now()),
+        "the log becomes idle",
+        commands);
     Instant at = now().plus(randomFaults.committing());
     return leads(node)
         ? log.append(node.clock(), commands, batch, at)
