@@ -4,6 +4,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,14 +34,17 @@ final class SharedLog {
         && committed.get((int) index).position().equals(entry.position());
   }
 
-  /// Appends an entry of the leader. Its timestamp is never earlier than the previous entry's.
+  /// Appends an entry of the leader. Its timestamp is never earlier than the previous entry's, and
+  /// it is in whole milliseconds, as in the real log.
   Appended append(
       Instant clock, List<Command> commands, List<WaitingCommand> batch, Instant commitAt) {
     LogPosition position = new LogPosition(term, (long) committed.size() + tail.size());
     Instant last = tail.isEmpty() ? commitAt : tail.getLast().commitAt();
     Appended appended =
         new Appended(
-            new LogEntry(position, later(clock, newest()), commands), batch, later(commitAt, last));
+            new LogEntry(position, later(clock.truncatedTo(ChronoUnit.MILLIS), newest()), commands),
+            batch,
+            later(commitAt, last));
     tail.add(appended);
     return appended;
   }
