@@ -59,7 +59,6 @@ CREATE TABLE call_claim (
   checksum INTEGER,
   PRIMARY KEY (slot, job, due, attempt)
 ) STRICT, WITHOUT ROWID;
-CREATE TABLE checksum_backfill (one INTEGER PRIMARY KEY) STRICT;
 CREATE TABLE deleted_job (
   number INTEGER PRIMARY KEY
 ) STRICT;

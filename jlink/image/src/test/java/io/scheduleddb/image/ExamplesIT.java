@@ -34,6 +34,7 @@ class ExamplesIT {
     RECEIVER,
     LONG_EXPORT,
     PYTHON_WORKER,
+    PIPELINE,
     CAMPAIGN(
         "10000+",
         "300",

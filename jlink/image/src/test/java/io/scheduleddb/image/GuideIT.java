@@ -51,6 +51,7 @@ class GuideIT {
         "README.md",
         "docs/api.md",
         "docs/cli.md",
+        "docs/dependencies.md",
         "docs/webhooks.md",
         "docs/http.md",
         "docs/insight.md",

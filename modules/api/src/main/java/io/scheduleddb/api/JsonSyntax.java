@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// Checks whether a text is one JSON value according to RFC 8259.
 public final class JsonSyntax {
   /// Deeper values are rejected, because common parsers reject them too.
-  private static final int MAX_DEPTH = 50;
+  private static final int MAX_DEPTH = 32;
 
   private static final Pattern LITERAL =
       Pattern.compile("true|false|null|-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");

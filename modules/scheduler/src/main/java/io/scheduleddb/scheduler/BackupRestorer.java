@@ -2,11 +2,13 @@ package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.OccurrenceCommand;
@@ -43,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 ///   time. Its occurrences that were waiting also get the outcome `unknown`, whether they were
 ///   waiting in a queue, for an earlier occurrence, or as part of a redelivery or backfill. So do
 ///   its leased occurrences.
+/// - An at-most-once job whose predecessors may have ended gets the outcome `unknown` when it is
+///   released.
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
 ///   same `webhook-id`.
 ///
@@ -79,6 +83,7 @@ public final class BackupRestorer {
   /// Applies the changes and returns the number of occurrences recorded as unknown. Afterward, the
   /// store holds the last log position that was used.
   public long run() {
+    markDependents();
     makeUncertain();
     boolean more = true;
     while (more) {
@@ -106,6 +111,28 @@ public final class BackupRestorer {
     long before = unknown;
     work.run();
     return unknown > before;
+  }
+
+  /// Marks the at-most-once jobs that follow an execution which may have ended since the backup.
+  private void markDependents() {
+    RestoredDependents dependents = new RestoredDependents(store.reader());
+    OutcomeSignal signal;
+    while ((signal = store.reader().dependencies().firstSignal()) != null) {
+      apply(dependents.mark(signal.job()));
+      apply(List.of(new DependencyCommand.ReleaseDependents()));
+    }
+    LongConsumer markSlot =
+        slot -> {
+          List<DueJob> page = store.reader().due(slot, null, PAGE, PAGE_BYTES);
+          while (!page.isEmpty()) {
+            page.stream()
+                .filter(due -> mayHaveStarted(due.entry(), due.job()))
+                .forEach(due -> apply(dependents.mark(due.job().number())));
+            page = store.reader().due(slot, page.getLast().entry(), PAGE, PAGE_BYTES);
+          }
+        };
+    forEachSlot(markSlot);
+    untimedSlots().forEach(markSlot::accept);
   }
 
   private void makeUncertain() {

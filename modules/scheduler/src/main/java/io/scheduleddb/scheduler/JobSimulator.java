@@ -45,6 +45,7 @@ record JobSimulator(
       throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't support simulations");
     }
     WorkMeter request = WorkMeter.current();
+    JobDraft predecessor = SimulatedPredecessor.of(draft, store);
     return temporaryStores.withStore(temporaryStore -> {
       SimulationDeadline deadline = new SimulationDeadline(clock, request);
       try {
@@ -52,7 +53,12 @@ record JobSimulator(
             Event.withoutLogging(() ->
                 new SimulationRun(
                         options.keepingAll(), temporaryStore, script, deadline::isExceeded)
-                    .play(draft, setup -> prepare(draft, script, setup))));
+                    .play(
+                        draft,
+                        predecessor,
+                        setup ->
+                            prepare(
+                                draft, predecessor == null ? draft : predecessor, script, setup))));
       } catch (SimulationDeadline.ExceededException e) {
         throw new ProblemException(
             Problem.Kind.INVALID_REQUEST,
@@ -64,11 +70,14 @@ record JobSimulator(
 
   /// Passes to `setup` the commands that copy the job's namespace, calendars and queue into the
   /// simulation. Calendars can be large, so only one is held in memory at a time.
-  private void prepare(JobDraft draft, JobSimulation.Script script, Consumer<Command> setup) {
+  ///
+  /// @param scheduled the job that has the schedule
+  private void prepare(
+      JobDraft draft, JobDraft scheduled, JobSimulation.Script script, Consumer<Command> setup) {
     if (!draft.namespace().isDefault()) {
       setup.accept(new NamespaceCommand.PutNamespace(draft.namespace(), Quota.NONE));
     }
-    for (String name : draft.get(JobSchema.EXCLUDE_CALENDARS, List.of())) {
+    for (String name : scheduled.get(JobSchema.EXCLUDE_CALENDARS, List.of())) {
       Calendar calendar = store.calendars().calendar(name);
       if (calendar != null) {
         WorkMeter.current().charge(calendar.exclusions().length());

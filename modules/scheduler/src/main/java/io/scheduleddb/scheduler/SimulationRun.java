@@ -12,7 +12,9 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.JobSimulation.End;
 import io.scheduleddb.api.service.JobSimulation.Occurrence;
@@ -69,6 +71,9 @@ final class SimulationRun {
   private Scheduler.Running scheduler;
   private Instant now;
 
+  /// The number of the simulated predecessor, or 0 if there is none.
+  private long source;
+
   /// The poll of the simulated worker, or null if the job has no handler.
   private @Nullable LeaseRequest poll;
 
@@ -108,17 +113,23 @@ final class SimulationRun {
 
   /// Creates the job and plays the script.
   ///
+  /// @param predecessor see [SimulatedPredecessor]; null if the job has none
   /// @param setup supplies the commands that create what the job needs
   /// @throws ProblemException if the job is invalid
-  JobSimulation play(JobDraft draft, Consumer<Consumer<Command>> setup) {
+  JobSimulation play(
+      JobDraft draft, @Nullable JobDraft predecessor, Consumer<Consumer<Command>> setup) {
     setup.accept(command -> {
       var _ = log.submit(command);
       settle();
     });
     settle();
-    CompletableFuture<Reply.Stored> stored = scheduler.services().jobs().propose(draft);
-    log.work(node);
-    Job job = CommandClient.await(stored::join).job();
+    JobDraft simulated = draft;
+    if (predecessor != null) {
+      Job first = create(predecessor);
+      source = first.number();
+      simulated = draft.with(JobSchema.AFTER, List.of(first.id().name()));
+    }
+    Job job = create(simulated);
     if (job.spec().target() instanceof Target.Worker worker) {
       poll =
           new LeaseRequest(
@@ -135,7 +146,22 @@ final class SimulationRun {
       end = End.TIME;
     }
     Job after = Objects.requireNonNull(store.reader().job(job.number()));
+    if (after.spec().schedule() instanceof Schedule.After(_, var outcome, var delay, var repeats)) {
+      after =
+          after.withSpec(
+              after
+                  .spec()
+                  .with(
+                      new Schedule.After(
+                          draft.get(JobSchema.AFTER, List.of()), outcome, delay, repeats)));
+    }
     return new JobSimulation(after, occurrences(job.number()), now, end);
+  }
+
+  private Job create(JobDraft draft) {
+    CompletableFuture<Reply.Stored> stored = scheduler.services().jobs().propose(draft);
+    log.work(node);
+    return CommandClient.await(stored::join).job();
   }
 
   private End play(long job) {
@@ -165,7 +191,10 @@ final class SimulationRun {
       boolean idle = !wake.isBefore(now.plus(Dispatcher.IDLE));
       Instant next =
           earlier(
-              idle ? later(wake, idleUntil(job)) : wake, earlier(courier.next(), leases.next()));
+              idle
+                  ? later(wake, earlier(idleUntil(job), idleUntil(source == 0 ? job : source)))
+                  : wake,
+              earlier(courier.next(), leases.next()));
       // The scheduler also knows when a lease expires.
       next = earlier(next, scheduler.next());
       next = later(next, now.plusMillis(1));
@@ -213,7 +242,8 @@ final class SimulationRun {
     if (job == null || (job.status().isFinal() && store.reader().entries(number).isEmpty())) {
       return End.OVER;
     }
-    if (job.occurrences() > MAX_OCCURRENCES) {
+    Job counted = source == 0 ? job : Objects.requireNonNull(store.reader().job(source));
+    if (counted.occurrences() > MAX_OCCURRENCES) {
       return End.MOST_OCCURRENCES;
     }
     if (courier.count() >= MAX_CALLS) {

@@ -17,7 +17,9 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
@@ -117,6 +119,28 @@ class RestorationTest {
       long highest = old.deliveries().stream().mapToLong(Delivery::fence).max().orElseThrow();
       assertTrue(again.fence() > highest, again.fence() + " after " + highest);
       assertTrue(restored.deliveries().stream().allMatch(d -> d.fence() > FIRST.index()));
+    }
+  }
+
+  @Test
+  void anAtMostOnceJobIsNotReleasedAgain() throws Exception {
+    old.apply(JobSamples.once("first", in(30)));
+    JobCommand.CreateJob second = JobSamples.atMostOnce("second", in(0));
+    old.apply(
+        second.with(
+            second
+                .spec()
+                .with(
+                    new Schedule.After(
+                        List.of("first"), AfterOutcome.COMPLETED, Duration.ZERO, null))));
+    backUpAndLose();
+    assertEquals(1, dues(old, "second").size());
+
+    try (Simulation restored = restored()) {
+      restored.advance(Duration.ofSeconds(60));
+      assertEquals(List.of(in(30)), dues(restored, "first"));
+      assertEquals(List.of(), dues(restored, "second"));
+      assertEquals(List.of(Outcome.UNKNOWN), restored.outcomes("second"));
     }
   }
 

@@ -184,6 +184,18 @@ final class DependencyReleaseTest {
   }
 
   @Test
+  void aSimulationAssumesThatThePredecessorsCompleteOnTime() {
+    jobs.diamond(HOURLY);
+    String period = "'from':'2026-01-02T03:30:00Z','to':'2026-01-02T05:30:00Z'";
+    String job = job("new", after("t1", "t2") + ",'delay':'5m'," + period);
+    String simulation = admin.expect(200, "POST", "/simulate", job).body();
+    assertHas("\"after\":[\"t1\",\"t2\"]", simulation);
+    assertHas("\"called_at\":[\"2026-01-02T05:05:00.000Z\"]", simulation);
+    admin.expect(
+        200, "POST", "/simulate", job("new", "'manual':true," + period), "'occurrences':[]");
+  }
+
+  @Test
   void aLongChainIsSkippedToItsEnd() {
     jobs.create("j0", "'delay':'1h'");
     jobs.createAll(

@@ -4,11 +4,16 @@ import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.job.JobDocuments;
 import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
-import java.util.ArrayList;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,7 +55,7 @@ public final class ApplyCommand {
     if (set == null && invocation.has("--prune")) {
       throw CliException.usage("--prune requires --set, which names the set of jobs to prune");
     }
-    List<Resource> resources = ResourceFiles.read(paths, invocation);
+    List<Resource> resources = DependencyOrder.sorted(ResourceFiles.read(paths, invocation));
     ChangePlanner planner = new ChangePlanner(invocation, set);
     List<Change> changes = planner.plan(resources);
     if (!planner.refusals().isEmpty()) {
@@ -109,7 +114,7 @@ public final class ApplyCommand {
       throw CliException.badData(
           "the files contain no jobs, so --prune would delete the whole set; nothing was changed");
     }
-    List<String> obsolete = new ArrayList<>();
+    Map<String, JsonObject> obsolete = new LinkedHashMap<>();
     RequestUrl url = RequestUrl.of("jobs").with("label", ChangePlanner.SET_LABEL + ":" + set);
     invocation
         .server()
@@ -120,10 +125,30 @@ public final class ApplyCommand {
             job -> {
               String id = JsonFields.text(job, "id");
               if (!kept.contains(id)) {
-                obsolete.add(id);
+                obsolete.put(
+                    id,
+                    JsonDocuments.JSON
+                        .createObjectBuilder()
+                        .add("after", job.getOrDefault("after", JsonValue.NULL))
+                        .build());
               }
             });
-    return obsolete;
+    for (Resource job : resources) {
+      for (String id : JobDocuments.names(job.body(), "after")) {
+        if (obsolete.containsKey(id)) {
+          throw CliException.badData(
+              job.title()
+                  + " runs after "
+                  + id
+                  + ", which --prune would delete; nothing was changed");
+        }
+      }
+    }
+    // Dependents go first, because the deletion of a predecessor can make them run.
+    List<String> sorted = DependencyOrder.of(obsolete);
+    return obsolete.values().stream().anyMatch(job -> !JobDocuments.names(job, "after").isEmpty())
+        ? sorted.reversed()
+        : sorted;
   }
 
   private void delete(String id) {

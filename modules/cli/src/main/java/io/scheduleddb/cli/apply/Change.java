@@ -9,7 +9,16 @@ import org.jspecify.annotations.Nullable;
 /// @param revision the stored job's revision, for `If-Match`
 /// @param before the stored resource, or null if it doesn't exist
 /// @param after the resource after the change
-record Change(Resource resource, String revision, @Nullable JsonObject before, JsonObject after) {
+/// @param relinks whether a predecessor of the job is created, which changes the job in any case
+record Change(
+    Resource resource,
+    String revision,
+    @Nullable JsonObject before,
+    JsonObject after,
+    boolean relinks) {
+  Change(Resource resource, String revision, @Nullable JsonObject before, JsonObject after) {
+    this(resource, revision, before, after, false);
+  }
 
   List<String> differences() {
     return before == null ? List.of() : FieldDifferences.between(before, after);
@@ -20,7 +29,7 @@ record Change(Resource resource, String revision, @Nullable JsonObject before, J
     if (before == null) {
       return "created";
     }
-    return differences().isEmpty() ? "unchanged" : "changed";
+    return differences().isEmpty() && !relinks ? "unchanged" : "changed";
   }
 
   boolean isNeeded() {

@@ -28,6 +28,7 @@ final class ChangePlanner {
   private final ServerConnection server;
   private final @Nullable String set;
   private final Set<String> newCalendars = new HashSet<>();
+  private final PlannedGraph graph = new PlannedGraph();
   private final List<String> refusals = new ArrayList<>();
 
   /// @param set the set that the jobs belong to, or null for none
@@ -109,9 +110,38 @@ final class ChangePlanner {
     ServerResponse stored = stored(job);
     JsonObject before = stored == null ? null : JobDocuments.editable(stored.body());
     JsonObject body = withSetLabel(job, before);
-    JsonObject preview = preview(job, withoutNewCalendars(body)).getJsonObject("job");
-    JsonObject after = withCalendarsOf(body, JobDocuments.editable(preview));
-    return new Change(job.with(body), stored == null ? "" : stored.revision(), before, after);
+    JsonObject after =
+        graph.followsMoved(body)
+            ? previewDependent(body, before)
+            : withCalendarsOf(
+                body,
+                JobDocuments.editable(
+                    preview(job, withoutNewCalendars(body)).getJsonObject("job")));
+    Change change =
+        new Change(
+            job.with(body),
+            stored == null ? "" : stored.revision(),
+            before,
+            after,
+            graph.followsCreated(body));
+    graph.add(change);
+    return change;
+  }
+
+  /// Previews a job whose predecessors this `apply` creates or moves.
+  private JsonObject previewDependent(JsonObject body, @Nullable JsonObject before) {
+    List<String> known = before == null ? List.of() : JobDocuments.names(before, "after");
+    for (String id : JobDocuments.names(body, "after")) {
+      if (!graph.isCreated(id) && !known.contains(id)) {
+        server.get(RequestUrl.of("jobs", id));
+      }
+    }
+    JsonObject preview =
+        server
+            .send("POST", RequestUrl.of("jobs").with("dry_run", true), JobDocuments.standIn(body))
+            .body();
+    return PlannedGraph.withDependencies(
+        JobDocuments.editable(preview.getJsonObject("job")), body, before);
   }
 
   /// Returns the job with its set label. Without `--set`, a job that already exists stays in its

@@ -6,6 +6,7 @@ import io.scheduleddb.cli.connection.ServerConnection;
 import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.importer.entry.ImportResult;
 import io.scheduleddb.cli.importer.entry.ImportedJob;
+import io.scheduleddb.cli.job.JobDocuments;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
@@ -84,7 +85,13 @@ final class ImportPreview {
   private void check(ImportedJob job) {
     try {
       RequestUrl url = RequestUrl.of("jobs", job.id()).with("dry_run", true);
-      ServerResponse response = server.send("PUT", url, job.toJson());
+      ServerResponse response =
+          job.schedule().parent().isEmpty()
+              ? server.send("PUT", url, job.toJson())
+              : server.send(
+                  "POST",
+                  RequestUrl.of("jobs").with("dry_run", true),
+                  JobDocuments.standIn(job.toJson()));
       if (response.body().get("next") instanceof JsonArray times && !times.isEmpty()) {
         List<Instant> after =
             times.stream().limit(SHOWN).map(JsonFields::text).map(Instant::parse).toList();

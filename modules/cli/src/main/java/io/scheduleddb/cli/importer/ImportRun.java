@@ -75,6 +75,7 @@ final class ImportRun {
     }
     ImportPreview preview = new ImportPreview(invocation.server(), result);
     preview.check();
+    result.linkParents();
     writeCommands(result);
     preview.print(terminal);
     return result;

@@ -54,6 +54,15 @@ public final class JobChangeCommands {
   public static List<CommandSpec> all() {
     return List.of(
         command(Change.TRIGGER, "Run jobs now, without changing their schedules.")
+            .option(
+                "--payload", "JSON", "payload for this execution, or @FILE to read it from a file")
+            .flag(
+                "--wait",
+                "wait for the outcome; exit with 2 if it failed, and with 3 if it didn't run")
+            .option("--wait-timeout", "DURATION", "stop waiting after this long, and exit with 4")
+            .examples(
+                "scheduled-db jobs trigger nightly-report",
+                "scheduled-db jobs trigger reindex --payload @customer.json --wait")
             .runsAgainstServer(invocation -> run(Change.TRIGGER, invocation)),
         selecting(Change.RETRY, "Start pending retries now, with the same webhook-id.")
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
@@ -105,8 +114,16 @@ public final class JobChangeCommands {
     if (change == Change.MOVE && invocation.option("--by") == null) {
       throw CliException.usage("missing --by: specify a duration, such as --by 1h");
     }
+    boolean waits = invocation.has("--wait") || invocation.has("--wait-timeout");
+    if ((waits || invocation.has("--payload")) && ids.size() != 1) {
+      throw CliException.usage("--payload and --wait require exactly one job ID");
+    }
     if (invocation.has("--dry-run")) {
       return count(change, ids, invocation);
+    }
+    if (waits) {
+      TriggerAndWait waiter = new TriggerAndWait(invocation);
+      return waiter.await(ids.getFirst(), trigger(ids.getFirst(), invocation));
     }
     if (filtered && invocation.has("--until")) {
       return each(change, matching(invocation), invocation);
@@ -166,13 +183,23 @@ public final class JobChangeCommands {
         add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
         post(id, change, body, invocation);
       }
-      case TRIGGER -> {
-        if (JsonFields.isTrue(post(id, change, body, invocation), "retry_pending")) {
-          invocation.terminal().say("job/" + id + ": " + PendingRetryText.triggerWarning(id));
-        }
-      }
+      case TRIGGER -> trigger(id, invocation);
       case RETRY, RESUME, CANCEL -> post(id, change, body, invocation);
     }
+  }
+
+  private static JsonObject trigger(String id, Invocation invocation) {
+    JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder();
+    add(body, "reason", invocation.option("--reason"));
+    String payload = invocation.option("--payload");
+    if (payload != null) {
+      body.add("payload", JobFlags.payload(payload, invocation));
+    }
+    JsonObject triggered = post(id, Change.TRIGGER, body, invocation);
+    if (JsonFields.isTrue(triggered, "retry_pending")) {
+      invocation.terminal().say("job/" + id + ": " + PendingRetryText.triggerWarning(id));
+    }
+    return triggered;
   }
 
   private static void oneWithLoggedReason(Change change, String id, Invocation invocation) {

@@ -2,11 +2,34 @@ package io.scheduleddb.cli.job;
 
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.cli.terminal.JsonFields;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import java.util.List;
 
 /// Converts a job as the server returns it to the form that users write.
 public final class JobDocuments {
   private JobDocuments() {}
+
+  /// Returns the elements of a list of names, such as `after`.
+  public static List<String> names(JsonObject job, String field) {
+    return job.get(field) instanceof JsonArray names
+        ? names.stream().map(JsonFields::text).toList()
+        : List.of();
+  }
+
+  /// Returns a job that the server can check in place of a dependent job whose predecessors don't
+  /// exist yet.
+  public static JsonObject standIn(JsonObject dependent) {
+    JsonObject rest =
+        JsonDocuments.without(dependent, List.of("after", "after_outcome", "delay", "type"));
+    return JsonDocuments.JSON
+        .createObjectBuilder()
+        .add("misfire_policy", "fire_all")
+        .addAll(JsonDocuments.JSON.createObjectBuilder(rest))
+        .add("manual", true)
+        .build();
+  }
 
   /// Removes a job's read-only fields. Unknown fields are kept, because a newer server may use
   /// them.

@@ -17,6 +17,7 @@ public final class JobFilters {
           "--type",
           "--last-outcome",
           "--retrying",
+          "--after",
           "--search");
 
   private JobFilters() {}
@@ -37,6 +38,7 @@ public final class JobFilters {
             "filter by the outcome of the last execution, comma-separated: completed, failed,"
                 + " timeout, missed, unknown")
         .flag("--retrying", "only jobs with a failed attempt that will be retried")
+        .option("--after", "ID", "only jobs that depend directly on this job")
         .option("-q, --search", "TEXT", "only jobs whose ID, name or URL contains this text");
   }
 
@@ -51,6 +53,7 @@ public final class JobFilters {
         .with("type", invocation.option("--type"))
         .with("last_outcome", invocation.option("--last-outcome"))
         .with("retrying", invocation.has("--retrying") ? true : null)
+        .with("after", invocation.option("--after"))
         .with("q", invocation.option("--search"));
   }
 

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The options that define a job, and the fields that they set.
@@ -29,6 +30,7 @@ final class JobFlags {
     FIELDS.put("--rrule", "rrule");
     FIELDS.put("--at", "timestamp");
     FIELDS.put("--in", "delay");
+    FIELDS.put("--after-outcome", "after_outcome");
     FIELDS.put("--zone", "time_zone");
     FIELDS.put("--url", "webhook_url");
     FIELDS.put("--method", "webhook_method");
@@ -43,7 +45,8 @@ final class JobFlags {
   }
 
   private static final List<String> SCHEDULES =
-      List.of("--at", "--in", "--every", "--fixed-delay", "--cron", "--rrule");
+      List.of(
+          "--at", "--in", "--every", "--fixed-delay", "--cron", "--rrule", "--after", "--manual");
 
   private JobFlags() {}
 
@@ -59,6 +62,13 @@ final class JobFlags {
             "TIME",
             "run once at this time; without an offset, it is in --zone or your time zone")
         .option("--in", "DURATION", "run once after this delay")
+        .options(
+            "--after", "ID", "run when this job has ended, after the delay --in if set; repeatable")
+        .option(
+            "--after-outcome",
+            "OUTCOME",
+            "what --after requires: completed (default), failed or any")
+        .flag("--manual", "run only when triggered")
         .option("--zone", "ZONE", "time zone of the schedule, such as Europe/Berlin")
         .option("--url", "URL", "URL to call")
         .option(
@@ -90,8 +100,7 @@ final class JobFlags {
 
   /// Rejects a job that is defined only by options and has no schedule.
   static void requireSchedule(Invocation invocation) {
-    if (invocation.options("--set").isEmpty()
-        && SCHEDULES.stream().allMatch(each -> invocation.option(each) == null)) {
+    if (invocation.options("--set").isEmpty() && SCHEDULES.stream().noneMatch(invocation::has)) {
       throw CliException.usage("missing schedule: specify one of " + String.join(", ", SCHEDULES));
     }
   }
@@ -105,6 +114,17 @@ final class JobFlags {
         job.add(field, value);
       }
     });
+    if (invocation.has("--after")) {
+      List<String> ids =
+          invocation.options("--after").stream()
+              .flatMap(each -> Stream.of(each.split(",", -1)))
+              .map(JobIds::of)
+              .toList();
+      job.add("after", JsonDocuments.JSON.createArrayBuilder(ids));
+    }
+    if (invocation.has("--manual")) {
+      job.add("manual", true);
+    }
     String at = invocation.option("--at");
     if (at != null && !base.containsKey("time_zone") && invocation.option("--zone") == null) {
       job.add("timestamp", TimeArgument.inZoneOfUser(at, invocation));
@@ -138,7 +158,7 @@ final class JobFlags {
     return job;
   }
 
-  private static JsonValue payload(String argument, Invocation invocation) {
+  static JsonValue payload(String argument, Invocation invocation) {
     if (argument.startsWith("@")) {
       String file = argument.substring(1);
       return JsonDocuments.read(TextFile.read(file, invocation.terminal()), file);

@@ -54,6 +54,12 @@ final class JobListing {
 
   /// Returns a short description of a job's schedule.
   static String schedule(JsonObject job) {
+    if (job.containsKey("after")) {
+      return "after " + GraphCommand.after(job);
+    }
+    if (JsonFields.isTrue(job, "manual")) {
+      return "manual";
+    }
     String cron = JsonFields.text(job, "cron_expression");
     String zone = JsonFields.text(job, "time_zone");
     if (!cron.isEmpty()) {

@@ -46,6 +46,7 @@ public final class JobReadCommands {
             .printing()
             .runsAgainstServer(JobReadCommands::next),
         ExplainCommand.command(),
+        GraphCommand.command(),
         CommandBuilder.named("history", "List a job's executions, newest first.")
             .arguments("ID", "job ID", 1, 1)
             .option("--limit", "N", "maximum number of results (default: 20)")

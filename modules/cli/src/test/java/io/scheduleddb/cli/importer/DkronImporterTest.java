@@ -55,6 +55,7 @@ class DkronImporterTest {
           0 0 9 */10 * FRI               | {cron_expression: 0 9 1-31/10 * FRI, time_zone: UTC}
           30 0 9 * * */2                 | {cron_expression: 30 0 9 * * 0-6/2, cron_dialect: spring}
           0 ~ ~ ? * *                    | cron_expression: 8 20 * * *
+          @manually                      | manual: true
           @minutely                      | cron_expression: '* * * * *'
           @every 1.5h                    | interval: 90m
           @at 2030-01-02T03:00:00+01:00  | timestamp: '2030-01-02T02:00:00Z'
@@ -72,8 +73,8 @@ class DkronImporterTest {
           schedule: '@at 2024-01-02T03:00:00Z'                    | is in the past
           schedule: '@daily', expires_at: '2025-01-31T00:00:00Z'  | it ended at 2025-01-31
           schedule: '@daily', disabled: true                      | it is disabled
-          schedule: '@manually'                                   | only when triggered manually
-          parent_job: load                                        | it runs after load
+          schedule: '@manually', ephemeral: true                  | no schedule of its own
+          parent_job: load                                        | it runs after load, which is not imported
           schedule: 30 0 7 1 * 1                                  | matches either day field
           schedule: 0 7 * * *                                     | must have 6 fields
           schedule: 0 0 7 * * *, timezone: Mars/Olympus           | unknown time zone

@@ -10,6 +10,7 @@ import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.ZoneImpact;
 import java.time.Instant;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +38,10 @@ record BoundInsightService(BoundJobs jobs, InsightService all) implements Insigh
     return all.graph(id, due, visible.and(jobs.binding()::covers), consistency);
   }
 
-  /// A simulation stores nothing, so the key doesn't have to cover the job.
+  /// A simulation stores nothing, so the key has to cover only the job's predecessors.
   @Override
   public JobSimulation simulate(JobDraft draft, JobSimulation.Script script) {
+    jobs.requirePredecessors(draft, Set.of(), Set.of());
     return all.simulate(draft, script);
   }
 

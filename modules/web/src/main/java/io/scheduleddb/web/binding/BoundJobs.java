@@ -122,7 +122,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   ///
   /// @param covered the names that need no check
   /// @param optional the names of predecessors that may have been deleted
-  private void requirePredecessors(JobDraft draft, Set<String> covered, Set<String> optional) {
+  void requirePredecessors(JobDraft draft, Set<String> covered, Set<String> optional) {
     List<String> names = binding.isBound() ? draft.get(JobSchema.AFTER, List.of()) : List.of();
     Consistency consistency = Consistency.LEADER;
     for (int i = 0; i < names.size(); i++) {

@@ -108,6 +108,12 @@ public final class ImportResult {
   /// Assigns the IDs. Call it once, after the last entry.
   public void finish() {
     ImportedIds.assign(entries);
+    linkParents();
+  }
+
+  /// Makes jobs depend on their parents, and rejects those whose parent is missing or rejected.
+  public void linkParents() {
+    ImportedParents.link(this);
   }
 
   public List<ImportedJob> jobs() {

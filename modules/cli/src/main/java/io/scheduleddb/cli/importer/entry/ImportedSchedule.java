@@ -27,6 +27,7 @@ public final class ImportedSchedule {
   private final Instant now;
   private final Map<String, JsonValue> fields = new LinkedHashMap<>();
   private String original = "";
+  private String parent = "";
   private ZoneId zone = ZoneId.of("UTC");
   private @Nullable SourceCron cron;
   private Duration interval = MAX_INTERVAL;
@@ -64,6 +65,32 @@ public final class ImportedSchedule {
     original = "once at " + time;
     times = _ -> List.of(time);
     set("timestamp", time);
+  }
+
+  /// Makes the job run only when it is triggered.
+  public void manual() {
+    original = "only when triggered";
+    fields.put("manual", JsonValue.TRUE);
+  }
+
+  /// Makes the job run after each successful run of the entry with this name.
+  public void after(String name) {
+    original = "after " + name;
+    parent = name;
+  }
+
+  /// Returns the name of the entry that the job runs after, or an empty string.
+  public String parent() {
+    return parent;
+  }
+
+  void setPredecessor(String id) {
+    fields.put("after", JsonDocuments.JSON.createArrayBuilder().add(id).build());
+  }
+
+  /// Returns whether the job has no scheduled times of its own.
+  public boolean hasNoTimes() {
+    return !parent.isEmpty() || fields.containsKey("manual");
   }
 
   /// Sets an exact interval.

@@ -52,19 +52,30 @@ public final class DkronImporter {
 
   private void convert(SourceFields source, ImportedJob job) {
     source.ignore(
-        "id", "success_count", "error_count", "last_success", "last_error", "status", "next");
+        "id",
+        "success_count",
+        "error_count",
+        "last_success",
+        "last_error",
+        "status",
+        "next",
+        "dependent_jobs");
     String name = source.required("name");
     job.name(name, ImportedIds.withHash(name, name));
     if (source.flag("disabled")) {
       throw CliException.badData("it is disabled");
     }
-    if (source.has("parent_job")) {
-      throw CliException.badData(
-          "it runs after " + source.text("parent_job") + " instead of on a schedule");
-    }
+
     job.describe("name", source.text("displayname"), 200);
     schedule(source, name, job);
-    job.schedule().between(time(source, "starts_at"), time(source, "expires_at"));
+    Instant start = time(source, "starts_at");
+    Instant end = time(source, "expires_at");
+    if (!job.schedule().hasNoTimes()) {
+      job.schedule().between(start, end);
+    } else if (start != null || end != null || source.flag("ephemeral")) {
+      throw CliException.badData(
+          "it has no schedule of its own, so it can't be limited by starts_at, expires_at or ephemeral");
+    }
     job.set("misfire_policy", "skip");
     job.set(
         "overlap_policy",
@@ -99,10 +110,17 @@ public final class DkronImporter {
   }
 
   private void schedule(SourceFields source, String name, ImportedJob job) {
+    if (!source.text("parent_job").isEmpty()) {
+      // Dkron doesn't schedule a job that has a parent.
+      source.ignore("schedule", "timezone");
+      job.schedule().after(source.text("parent_job"));
+      return;
+    }
     String times = source.required("schedule");
     String zone = source.text("timezone");
     if (times.equals("@manually")) {
-      throw CliException.badData("it runs only when triggered manually");
+      job.schedule().manual();
+      return;
     }
     if (times.startsWith("@at ")) {
       job.schedule().once(SourceTimes.instant(times.substring("@at ".length()), ZoneOffset.UTC));
