@@ -37,7 +37,8 @@ class DependenciesIT {
             echo '[{id: a, after: [b]}, {id: b, manual: true}, {id: c, after: [a]}]' | apply -f - | grep job/
             echo '{id: other, manual: true}' | apply -f -
             http='executor: http, executor_config: {method: GET, url: "http://example.com/"}'
-            echo "[{name: load it, parent_job: dump it, $http}, {name: dump it, schedule: '@manually', $http}]" |
+            { echo "- {name: load it, parent_job: dump it, $http}"
+              echo "- {name: dump it, schedule: '@manually', $http}"; } |
               scheduled-db import dkron - 2>/dev/null | scheduled-db apply -f -
             scheduled-db jobs list --after dump-it -o name
             """;

@@ -38,6 +38,7 @@ public final class BenchMain {
           options.has("capacity")
               ? new WorkerCapacityScenario(options).measure()
               : new WorkersScenario(options).measure();
+      case "dependencies" -> new DependenciesScenario(options).measure();
       case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
       case "lateness" -> scenarios.lateness().toString();

@@ -132,7 +132,7 @@ public final class BackupRestorer {
           }
         };
     forEachSlot(markSlot);
-    untimedSlots().forEach(markSlot::accept);
+    untimedSlots().forEach(markSlot);
   }
 
   private void makeUncertain() {

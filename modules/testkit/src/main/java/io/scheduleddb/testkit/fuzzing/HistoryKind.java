@@ -13,6 +13,7 @@ enum HistoryKind {
   MAIN(1, 0, null),
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
+  DEPENDENCIES(20, 3, setup -> new DependenciesHistory(setup).play()),
   HELD_CALLS(20, 1, setup -> new HeldCallsHistory(setup).play()),
   LEASES(8, 3, setup -> new LeaseHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());

@@ -1,0 +1,252 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.schedule.AfterOutcome;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobInterval;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.promises.DependentsFollow;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A random dependency graph whose first job is one-time, recurring or manual. Jobs fail and are
+/// redelivered while nodes fail. In half of the histories, users also pause, trigger, replace,
+/// cancel and delete jobs, which allows only the weaker checks.
+final class DependenciesHistory {
+  private static final int STEPS = 30;
+  private static final Duration DRAIN_TIME = Duration.ofSeconds(60);
+  private static final String FIRST = "j0";
+
+  /// More dependents than one log entry releases.
+  private static final int FAN_OUT = 140;
+
+  private final Random random;
+  private final SimulatedCluster cluster;
+  private final SimulationTrace trace;
+  private final boolean disturbed;
+  private final boolean manual;
+  private final boolean wide;
+  private final List<String> ids = new ArrayList<>();
+  private final Map<String, Schedule.After> dependencies = new HashMap<>();
+  private final DependentsFollow promise = new DependentsFollow();
+
+  DependenciesHistory(HistorySetup setup) {
+    random = setup.random;
+    trace = setup.trace;
+    disturbed = random.nextBoolean();
+    manual = random.nextInt(4) == 0;
+    wide = random.nextInt(12) == 0;
+    cluster = setup.start(random.nextBoolean());
+    cluster.receiver = (_, call) -> respond(call);
+  }
+
+  private SimulatedCourier.Response respond(Courier.Delivery call) {
+    boolean success = random.nextInt(5) > 0;
+    trace.note(cluster.now(), "call", call.job(), call.due(), success);
+    Schedule.After after = dependencies.get(call.job().name());
+    if (after != null && !disturbed) {
+      promise.checkCall(call, after);
+    }
+    promise.responded(call, success);
+    return new SimulatedCourier.Response(success ? 200 : 400, millis(2_000));
+  }
+
+  void play() {
+    createGraph();
+    NodeFaults faults = new NodeFaults(cluster);
+    for (int i = 0; i < STEPS; i++) {
+      redeliverFailure(someJob());
+      if (manual && random.nextInt(wide ? 15 : 4) == 0) {
+        trigger(new JobId(FIRST));
+      }
+      if (disturbed) {
+        disturb(someJob());
+      }
+      if (random.nextBoolean()) {
+        faults.step();
+      }
+      cluster.advance(millis(2_000).plusMillis(1));
+    }
+    cluster.randomFaults().end();
+    cluster.nodes().forEach(SimulatedNode::heal);
+    cluster.advance(DRAIN_TIME);
+    for (Job job : jobs()) {
+      if (job.status() == JobStatus.PAUSED) {
+        ask(services -> services.pauses().resume(job.id(), null, null, Precondition.none()));
+      }
+    }
+    // The backlog of a wide graph can take minutes at the catch-up rate.
+    for (int minutes = 0; minutes < 20 && (minutes == 0 || hasEntries()); minutes++) {
+      cluster.advance(DRAIN_TIME);
+    }
+    JobStore.Reader store = Objects.requireNonNull(cluster.leader()).reader();
+    if (!disturbed) {
+      jobs().stream()
+          .filter(job -> dependencies.containsKey(job.id().name()))
+          .forEach(job -> promise.checkOutcomes(job, store));
+    }
+    if (manual) {
+      ask(services -> services.jobs().cancel(new JobId(FIRST), null, Precondition.none()));
+      cluster.advance(Duration.ofSeconds(10));
+    }
+    checkSettled(store);
+  }
+
+  private void checkSettled(JobStore.Reader store) {
+    for (Job job : jobs()) {
+      promise.checkSettled(job, store);
+    }
+    if (cluster.nodes().stream().map(SimulatedNode::content).distinct().count() > 1) {
+      throw new AssertionError("the replicas differ");
+    }
+  }
+
+  private boolean hasEntries() {
+    return !Objects.requireNonNull(cluster.leader()).reader().slots(0, Long.MAX_VALUE, 1).isEmpty();
+  }
+
+  private List<Job> jobs() {
+    return Objects.requireNonNull(cluster.leader())
+        .reader()
+        .jobs(JobFilter.ALL, 0, Integer.MAX_VALUE);
+  }
+
+  private void createGraph() {
+    JobValues first = values(FIRST);
+    if (manual) {
+      first.set(JobSchema.MANUAL, true);
+    } else if (random.nextInt(3) == 0) {
+      first.set(JobSchema.DELAY, millis(8_000));
+    } else {
+      first.set(JobSchema.INTERVAL, new JobInterval.Exact(millis(5_000).plusSeconds(1)));
+      first.set(JobSchema.MAX_OCCURRENCES, wide ? 2L : 6L);
+    }
+    List<JobDraft> drafts =
+        new ArrayList<>(List.of(new JobDraft(first, FIRST, null, NamespaceName.DEFAULT)));
+    ids.add(FIRST);
+    for (int i = 1, size = 4 + random.nextInt(6); i < size; i++) {
+      drafts.add(dependent("j" + i, somePredecessors()));
+      ids.add("j" + i);
+    }
+    if (wide) {
+      List<String> leaves = IntStream.range(0, FAN_OUT).mapToObj(i -> "w" + i).toList();
+      leaves.forEach(id -> drafts.add(dependent(id, List.of(FIRST))));
+      drafts.add(dependent("join", leaves));
+    }
+    Collections.shuffle(drafts, random);
+    while (cluster.leader() == null || jobs().isEmpty()) {
+      ask(services -> services.jobs().createAll(drafts, null));
+      cluster.advance(Duration.ofMillis(500));
+    }
+  }
+
+  private List<String> somePredecessors() {
+    return Stream.generate(() -> someJob().name()).limit(1 + random.nextInt(3)).distinct().toList();
+  }
+
+  private JobDraft dependent(String id, List<String> predecessors) {
+    AfterOutcome outcome =
+        random.nextBoolean() ? AfterOutcome.COMPLETED : AfterOutcome.values()[random.nextInt(3)];
+    Duration delay = random.nextInt(4) == 0 ? millis(2_000) : Duration.ZERO;
+    dependencies.put(id, new Schedule.After(predecessors, outcome, delay, null));
+    JobValues job =
+        values(id)
+            .set(JobSchema.AFTER, predecessors)
+            .set(JobSchema.AFTER_OUTCOME, outcome)
+            .set(JobSchema.DELAY, delay);
+    return new JobDraft(job, id, null, NamespaceName.DEFAULT);
+  }
+
+  private JobValues values(String id) {
+    JobValues job =
+        new JobValues().set(JobSchema.ID, id).set(JobSchema.WEBHOOK_URL, "http://" + id + ".test/");
+    Policies.Overlap[] policies = Policies.Overlap.values();
+    job.set(
+        JobSchema.OVERLAP_POLICY,
+        disturbed ? policies[random.nextInt(policies.length)] : Policies.Overlap.ALLOW);
+    job.set(
+        JobSchema.DELIVERY,
+        disturbed && random.nextInt(4) == 0 ? Policies.Guarantee.AT_MOST_ONCE : null);
+    return job.set(JobSchema.CONCURRENCY_KEY, !wide && random.nextInt(5) == 0 ? id : null);
+  }
+
+  private void redeliverFailure(JobId id) {
+    SimulatedNode node = cluster.someNode();
+    if (node.isRunning() && !node.isFrozen()) {
+      LedgerEntry.Filter failures =
+          new LedgerEntry.Filter(Set.of(Outcome.FAILED), id, Map.of(), null, null);
+      node.ask(services -> services.redeliveries().redeliver(failures, null, 2, null));
+    }
+  }
+
+  private void disturb(JobId id) {
+    Precondition any = Precondition.none();
+    int action = random.nextInt(24);
+    trace.note(cluster.now(), "disturb", id, action);
+    switch (action) {
+      case 0, 1 -> ask(services -> services.pauses().pause(id, null, null, null, any));
+      case 2, 3, 4, 5 -> ask(services -> services.pauses().resume(id, null, null, any));
+      case 6, 7, 8 -> trigger(id);
+      case 9 -> ask(services -> services.jobs().cancel(id, null, any));
+      case 10 ->
+          ask(services -> {
+            services.jobs().delete(id, any);
+            return id;
+          });
+      case 11, 12, 13, 14 -> {
+        if (!id.name().equals(FIRST)) {
+          // The server must reject the predecessors that would form a cycle.
+          JobDraft other = dependent(id.name(), somePredecessors());
+          ask(services -> services.jobs().replace(other, any));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void trigger(JobId id) {
+    ask(services -> services.jobs().trigger(id, null, null, "1", null, Precondition.none()));
+  }
+
+  private JobId someJob() {
+    return new JobId(ids.get(random.nextInt(ids.size())));
+  }
+
+  private void ask(Function<Services, Object> request) {
+    SimulatedNode node = cluster.someNode();
+    if (node.isRunning() && !node.isFrozen()) {
+      node.ask(request);
+    }
+  }
+
+  private Duration millis(int below) {
+    return Duration.ofMillis(random.nextInt(below));
+  }
+}

@@ -1,0 +1,137 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.schedule.AfterOutcome;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.JobStore;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// A dependent job runs once for each run of its predecessors, only if their outcomes allow it, and
+/// never waits forever. The expectations come from the receiver's responses and the ledger.
+public final class DependentsFollow extends Promise {
+  /// The responses that the receiver has given, by job and run.
+  private final Map<Run, Set<Boolean>> successes = new HashMap<>();
+
+  /// @param due null for a one-time job
+  private record Run(String job, @Nullable Instant due) {}
+
+  /// Notes how the receiver responds to a call.
+  public void responded(Courier.Delivery call, boolean success) {
+    successes.computeIfAbsent(run(call.job().name(), call), _ -> new HashSet<>()).add(success);
+  }
+
+  private static Run run(String job, Courier.Delivery call) {
+    return new Run(job, call.recurring() ? call.due() : null);
+  }
+
+  /// Checks the call of a job that only its predecessors can have started.
+  public void checkCall(Courier.Delivery call, Schedule.After after) {
+    String described = String.valueOf(call.after());
+    for (String predecessor : after.predecessors()) {
+      String element = "{\"job_id\":\"" + predecessor + "\",\"outcome\":\"";
+      if (after.outcome() == AfterOutcome.COMPLETED) {
+        check(
+            responses(predecessor, call).contains(true),
+            "a job ran before its predecessor completed",
+            call,
+            predecessor);
+        check(
+            described.contains(element + "completed"),
+            "an outcome wasn't passed on",
+            call,
+            predecessor);
+      } else if (after.outcome() == AfterOutcome.ANY) {
+        check(
+            described.contains(element),
+            "a job ran before its predecessor ended",
+            call,
+            predecessor);
+      }
+    }
+    check(
+        after.outcome() != AfterOutcome.FAILED
+            || after.predecessors().stream()
+                .anyMatch(each -> responses(each, call).contains(false)),
+        "a job ran although no predecessor failed",
+        call);
+  }
+
+  private Set<Boolean> responses(String job, Courier.Delivery call) {
+    return successes.getOrDefault(run(job, call), Set.of());
+  }
+
+  /// Checks a job after all work has ended, whatever users have done to the graph.
+  public void checkSettled(Job job, JobStore.Reader store) {
+    check(store.dependencies().firstSignal() == null, "an outcome was never passed on");
+    check(
+        store.dependencies().openRuns(job.number(), 1).isEmpty(),
+        "a job is still waiting",
+        job.id(),
+        store.dependencies().openRuns(job.number(), 3),
+        store.entries(job.number()));
+    check(job.status().isFinal(), "a job outlives its predecessors", job.id(), job.status());
+    for (Execution execution : store.executions(job.number(), null, Integer.MAX_VALUE)) {
+      long completions =
+          execution.attempts().stream().filter(each -> each.result().errorType() == null).count();
+      check(completions <= 1, "a completed execution ran again", job.id(), execution.due());
+      check(
+          execution.outcome() != Outcome.SKIPPED || execution.reason() != null,
+          "a skip has no reason",
+          job.id());
+    }
+  }
+
+  /// Checks the outcomes of a job in a graph where users have only redelivered failures.
+  public void checkOutcomes(Job job, JobStore.Reader store) {
+    Schedule.After after = (Schedule.After) job.spec().schedule();
+    Map<Instant, Outcome> own = outcomes(job, store);
+    List<Map<Instant, Outcome>> predecessors =
+        after.predecessors().stream()
+            .map(name -> outcomes(Objects.requireNonNull(store.job(new JobId(name))), store))
+            .toList();
+    for (Map<Instant, Outcome> predecessor : predecessors) {
+      check(
+          predecessor.keySet().equals(own.keySet()),
+          "a job has other runs than its predecessor",
+          job.id(),
+          own,
+          predecessor);
+    }
+    own.forEach((run, outcome) -> {
+      List<Outcome> before =
+          predecessors.stream().map(each -> Objects.requireNonNull(each.get(run))).toList();
+      boolean mustRun =
+          switch (after.outcome()) {
+            case COMPLETED -> before.stream().allMatch(Outcome.COMPLETED::equals);
+            case FAILED -> before.contains(Outcome.FAILED);
+            case ANY -> true;
+          };
+      check(!mustRun || outcome != Outcome.SKIPPED, "a job stayed skipped", job.id(), run, before);
+    });
+  }
+
+  private Map<Instant, Outcome> outcomes(Job job, JobStore.Reader store) {
+    Map<Instant, Outcome> outcomes = new TreeMap<>();
+    for (Execution execution : store.executions(job.number(), null, Integer.MAX_VALUE)) {
+      Instant run = job.spec().schedule().recurring() ? execution.due() : Instant.EPOCH;
+      check(execution.outcome() != null, "an execution is still open", job.id(), run);
+      check(
+          outcomes.put(run, Objects.requireNonNull(execution.outcome())) == null,
+          "a one-time job was released twice",
+          job.id());
+    }
+    return outcomes;
+  }
+}
