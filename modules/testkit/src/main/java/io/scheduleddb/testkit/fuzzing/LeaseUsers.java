@@ -1,6 +1,8 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -16,6 +18,7 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
@@ -158,7 +161,7 @@ final class LeaseUsers {
   private JobValues lastingFields(Random fixed) {
     JobValues job = new JobValues();
     if (fixed.nextInt(3) == 0) {
-      job.set(JobSchema.CRON_EXPRESSION, "*/" + (3 + fixed.nextInt(8)) + " * * * * *");
+      job.set(JobSchema.INTERVAL, new JobInterval.Exact(seconds(4 + fixed.nextInt(8))));
       job.set(JobSchema.LAST_DATE, lastDate);
       job.set(JobSchema.MISFIRE_POLICY, Policies.Misfire.values()[fixed.nextInt(3)]);
     } else {
@@ -188,7 +191,12 @@ final class LeaseUsers {
   private void ask(Function<Services, Object> request) {
     SimulatedNode node = cluster.someNode();
     if (node.isRunning() && !node.isFrozen()) {
-      node.ask(request);
+      ProblemException refusal = node.ask(request).refusal();
+      // Shortly before the last date, a recurring job would never be due.
+      boolean late = cluster.now().plusSeconds(15).isAfter(lastDate);
+      if (refusal != null && !late) {
+        Invariant.check(refusal.problem().errors().isEmpty(), "requests are valid", refusal);
+      }
     }
   }
 

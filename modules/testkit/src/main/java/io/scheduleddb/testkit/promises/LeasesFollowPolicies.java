@@ -138,20 +138,22 @@ final class LeasesFollowPolicies extends LeasePromise {
         .open()
         .filter(lease -> lease.id.fence() == entry.position().index() && lease.id.isOfWorker())
         .filter(lease -> isScheduled(lease, store))
-        .forEach(lease -> checkSchedule(lease, replies.size() == 1, store));
+        .forEach(lease ->
+            checkSchedule(lease, replies.size() == 1 && entry.position().term() == 1, store));
   }
 
   /// Checks the policies that don't apply to triggered and redelivered executions.
   ///
-  /// @param alone whether the poll is its entry's only command
-  private void checkSchedule(SeenLease lease, boolean alone, JobStore.Reader store) {
+  /// @param strict whether to check pauses. That requires the poll to be its entry's only command,
+  ///   and no failover, after which a pause keeps the executions that may have started
+  private void checkSchedule(SeenLease lease, boolean strict, JobStore.Reader store) {
     Policies policies = lease.spec.policies();
     boolean recurring = lease.spec.schedule().recurring();
     boolean first = lease.id.attempt() == 1;
     boolean isNew = first && !begun.contains(ExecutionKey.of(lease.id));
     JobStatus status = Objects.requireNonNull(store.job(lease.id.job())).status();
     check(
-        !alone || !isNew || !recurring || status != JobStatus.PAUSED,
+        !strict || !isNew || !recurring || status != JobStatus.PAUSED,
         "a paused job was leased",
         lease);
     // Executions that were due during a pause are exempt.

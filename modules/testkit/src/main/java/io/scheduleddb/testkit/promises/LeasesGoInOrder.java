@@ -6,11 +6,11 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
-import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
@@ -23,21 +23,21 @@ import java.util.stream.Collectors;
 /// A poll takes the executions in the order of their due times, where each priority level counts as
 /// ten seconds. The check covers the first leases of executions that wait for nothing else.
 final class LeasesGoInOrder extends LeasePromise {
-  private final Set<ExecutionKey> released = new HashSet<>();
+  /// The executions that were queued for a later time than their due time, as in a backlog.
+  private final Set<ExecutionKey> postponed = new HashSet<>();
 
   LeasesGoInOrder(LeaseModel model) {
     super(model);
   }
 
   @Override
-  void reported(LeaseCommand.Report report, ReportResult result) {
-    if (report.action() instanceof LeaseReport.Release) {
-      released.add(ExecutionKey.of(report.lease()));
-    }
-  }
-
-  @Override
   void afterEntry(LogEntry entry, List<Reply> replies, JobStore.Reader store) {
+    for (Command command : entry.commands()) {
+      if (command instanceof QueueCommand.LineUp(SlotEntry queued, _, _)
+          && !queued.at().equals(queued.due())) {
+        postponed.add(new ExecutionKey(queued.job(), queued.due()));
+      }
+    }
     if (replies.size() != 1
         || !(replies.getFirst() instanceof Reply.LeasesTaken(var taken))
         || !(entry.commands().getFirst().unwrapped() instanceof LeaseCommand.TakeLeases take)) {
@@ -69,7 +69,7 @@ final class LeasesGoInOrder extends LeasePromise {
     }
     return store.entries(job.number()).stream()
         .filter(open -> open.attempt() == 1 && open.cause().origin() == SlotEntry.Origin.SCHEDULED)
-        .filter(open -> !released.contains(new ExecutionKey(open.job(), open.due())))
+        .filter(open -> !postponed.contains(new ExecutionKey(open.job(), open.due())))
         .toList();
   }
 
