@@ -36,7 +36,7 @@ final class S3Server implements AutoCloseable {
                 "-dir=" + folder,
                 "-ip=127.0.0.1",
                 "-ip.bind=127.0.0.1",
-                "-master.telemetry=false",
+                "-master.telemetry=false", "-master.peers=none",
                 "-master.volumeSizeLimitMB=16",
                 "-volume.max=32",
                 "-volume.minFreeSpace=0",
