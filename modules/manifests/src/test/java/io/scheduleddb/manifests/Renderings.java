@@ -22,7 +22,8 @@ final class Renderings {
 
   private Renderings() {}
 
-  /// Returns the names of all renderings. A name is an overlay and its components, joined by `+`.
+  /// Returns the names of all renderings. A name is an overlay and its components, joined by `+`,
+  /// or the directory of an example.
   static Stream<String> all() {
     return Stream.concat(
         OVERLAYS.stream().flatMap(each -> Stream.of(each, with(each, ALL))),
@@ -32,7 +33,9 @@ final class Renderings {
             "hardened",
             "minimal",
             "hardened+backups-s3",
-            "production+backups"));
+            "production+backups",
+            "examples/kubernetes-workers",
+            "examples/kubernetes-job"));
   }
 
   private static String with(String overlay, List<String> components) {
@@ -45,6 +48,9 @@ final class Renderings {
 
   private static Rendering render(String name) {
     List<String> parts = List.of(name.split("\\+"));
+    if (name.startsWith("examples/")) {
+      return Kustomize.render(Kustomize.K8S.resolveSibling(name));
+    }
     if (parts.size() == 1) {
       return Kustomize.render(Kustomize.K8S.resolve("overlays").resolve(name));
     }

@@ -1,0 +1,3 @@
+commands:
+  report:
+    run: echo "Making the report for $(cat)"

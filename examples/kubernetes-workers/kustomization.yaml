@@ -1,0 +1,7 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: default
+resources: [deployment.yaml, hpa.yaml]
+configMapGenerator:
+  - name: report-worker
+    files: [commands.yaml]
