@@ -262,13 +262,12 @@ class OverlapTest {
       simulation.sleep(Duration.ofMillis(150));
       simulation.advance(Duration.ofSeconds(5));
       boolean once = guarantee == Guarantee.AT_MOST_ONCE;
+      // The second occurrence was never claimed, so it is delivered under either guarantee.
       assertEquals(
-          List.of(
-              once ? Outcome.UNKNOWN : Outcome.CANCELLED,
-              once ? Outcome.UNKNOWN : Outcome.COMPLETED),
+          List.of(once ? Outcome.UNKNOWN : Outcome.CANCELLED, Outcome.COMPLETED),
           simulation.outcomes(id).subList(0, 2),
           id);
-      assertEquals(once ? 1 : 2, simulation.arrivals(id).size(), id);
+      assertEquals(2, simulation.arrivals(id).size(), id);
     }
   }
 

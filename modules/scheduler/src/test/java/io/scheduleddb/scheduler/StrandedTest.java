@@ -104,7 +104,7 @@ class StrandedTest {
     simulation.advance(Duration.ofSeconds(30));
     assertEquals(List.of(Outcome.MISSED), simulation.outcomes("skip"));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("last"));
-    assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("once"));
+    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("once"));
     for (String job : List.of("skip", "last", "once")) {
       assertEquals(JobStatus.PAUSED, simulation.job(job).status(), job);
       assertEquals(1, simulation.job(job).occurrences(), job);
