@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
@@ -148,7 +149,9 @@ record LeaseReporter(
           case LeaseReport.Heartbeat _ -> false;
           case LeaseReport.Complete _ -> own != null && own.result().errorType() == null;
           case LeaseReport.Fail _ ->
-              own != null && own.result().errorType() == ErrorType.WORK_FAILED;
+              own != null
+                  && own.result().errorType() == ErrorType.WORK_FAILED
+                  && (entry != null || endedWith(own, id));
           case LeaseReport.Release _ ->
               latest != null && !superseded && latest.phase() == Phase.RELEASED;
         };
@@ -158,6 +161,13 @@ record LeaseReporter(
     Instant next =
         report.action() instanceof LeaseReport.Fail && entry != null ? nextAttemptAt(entry) : null;
     return new ReportResult.Accepted(false, outcome, next);
+  }
+
+  /// Returns whether `attempt` gave its execution the outcome. Otherwise a later lease may have
+  /// been taken and released, which leaves no attempt in the history.
+  private boolean endedWith(Attempt attempt, LeaseId id) {
+    Execution execution = commandClient.reader().execution(id.job(), id.due());
+    return execution != null && attempt.result().endedAt().equals(execution.recordedAt());
   }
 
   private Instant nextAttemptAt(SlotEntry retry) {
