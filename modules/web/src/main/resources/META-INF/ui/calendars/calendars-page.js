@@ -6,6 +6,7 @@ import { confirmAction, toast } from '../components/dialogs.js';
 import { Empty, ErrorNotice, loaded, Page, Panel } from '../components/page.js';
 import { find, get, request } from '../lib/api.js';
 import { dateTime, plural } from '../lib/format.js';
+import { query } from '../lib/links.js';
 import { isAll, linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
 
@@ -17,7 +18,16 @@ const calendarPath = name => `/calendars/${encodeURIComponent(name)}`;
  * @returns {Promise<{calendars: Api.Calendar[], selected?: Api.Calendar}>}
  */
 async function load(name) {
-  const { calendars } = await get('/calendars?limit=100');
+  /** @type {Api.Calendar[]} */
+  const calendars = [];
+  /** @type {string|undefined} */
+  let cursor;
+  do {
+    /** @type {{calendars: Api.Calendar[], next_cursor?: string}} */
+    const page = await get(`/calendars${query({ limit: 100, cursor })}`);
+    calendars.push(...page.calendars);
+    cursor = page.next_cursor;
+  } while (cursor);
   return { calendars, selected: name && !isAll() ? await get(calendarPath(name)) : calendars[0] };
 }
 

@@ -69,6 +69,10 @@ function Dialog({ title, text, action, inputs = [], run, onClosed }) {
     Promise.resolve(run?.(...values)).then(close, failure => {
       setError(failure);
       setBusy(false);
+      // A second press of Escape closes a dialog even while it is busy, which would hide the error.
+      if (dialog.current && !dialog.current.open) {
+        dialog.current.showModal();
+      }
     });
   };
   /** @param {Event} event */

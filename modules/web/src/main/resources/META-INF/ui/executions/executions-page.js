@@ -17,6 +17,8 @@ const ERROR_TYPES = [
   'http_error', 'timeout', 'connection_error', 'dns_error', 'tls_error', 'blocked', 'lease_expired', 'work_failed',
 ];
 const MAX_REASONS = 6;
+/** The API rejects a longer `error` filter. */
+const MAX_ERROR_CHARS = 500;
 
 const STATE_OPTIONS = [
   ['', 'Any state'],
@@ -77,6 +79,7 @@ function TopErrors({ executions, onChange }) {
     <${Panel} title="Most frequent errors on this page">
       <ul class="plain">${[...counts].sort((a, b) => b[1] - a[1]).slice(0, MAX_REASONS).map(([reason, total]) => html`
         <li><span class="tag">${count(total)}</span>
-          <button class="plain text" onClick=${() => onChange({ error: reason })}>${reason}</button></li>`)}</ul>
+          <button class="plain text"
+            onClick=${() => onChange({ error: reason.slice(0, MAX_ERROR_CHARS) })}>${reason}</button></li>`)}</ul>
     <//>`;
 }

@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { loaded, Page } from '../components/page.js';
 import { loadJob } from '../jobs/job-api.js';
 import { loadJobSchema } from '../jobs/job-schema.js';
-import { members } from '../lib/json-text.js';
+import { members, objectText, setMember } from '../lib/json-text.js';
 import { useData } from '../lib/use-data.js';
 import { exampleJob } from '../overview/first-steps.js';
 import { defaultTime, draftOf } from './job-draft.js';
@@ -15,6 +15,11 @@ async function initialDraft(search) {
   if (cloneOf) {
     const { job, settings } = await loadJob(cloneOf);
     settings.delete('id');
+    // With this label, `apply --prune` would delete the clone, because it is in none of the set's files.
+    const labels = members(settings.get('labels') ?? '{}');
+    if (labels.delete('apply-set')) {
+      setMember(settings, 'labels', labels.size > 0 ? objectText(labels) : undefined);
+    }
     // A clone with a time in the past would run immediately, so it gets the form's default time.
     if (job.timestamp && Date.parse(job.timestamp) < Date.now()) {
       settings.set('timestamp', JSON.stringify(defaultTime()));

@@ -27,8 +27,9 @@ function describeMinutes(field) {
     return 'Every minute';
   }
   const step = /^\*\/(\d+)$/.exec(field);
-  if (step) {
-    return `Every ${step[1]} minutes`;
+  // A step starts again at each full hour, so the gaps are equal only if it divides 60.
+  if (step && 60 % Number(step[1]) === 0) {
+    return Number(step[1]) === 1 ? 'Every minute' : `Every ${step[1]} minutes`;
   }
   return NUMBER.test(field) ? `Every hour at minute ${field}` : null;
 }

@@ -47,11 +47,12 @@ export const apiEvents = { onSessionExpired: () => {}, onWarning: () => {} };
  * @throws {ApiError|ConnectionError}
  */
 export async function exchange(method, path, body, headers = {}, timeoutMs = DEFAULT_TIMEOUT_MS) {
+  const fullPath = inCurrentNamespace(path);
   // Browsers resolve dot segments, so the request would reach another resource, such as the namespace itself.
-  if (/\/\.\.?(\/|\?|$)/.test(path)) {
+  if (/\/\.\.?(\/|\?|$)/.test(fullPath)) {
     throw new ApiError(400, { detail: 'Browsers can\'t access a resource named "." or "..". Use the command line.' });
   }
-  const response = await receive(`..${inCurrentNamespace(path)}`, {
+  const response = await receive(`..${fullPath}`, {
     method,
     // X-Requested-With protects against CSRF, because other sites can't set it.
     headers: {

@@ -39,9 +39,8 @@ export function NamespacesPage({ can, onNamespacesChange }) {
   const remove = ({ name, jobs }) => confirmAction({
     title: `Delete the namespace ${name}?`,
     text: `This deletes ${plural(jobs, 'job')} and all queues, calendars, secrets and keys in it.`,
-    inputs: jobs > 0
-      ? [{ label: 'Type its name to confirm', pattern: name.replaceAll('-', '\\-'), title: name, required: true }]
-      : [],
+    // A name needs no escaping. An escaped hyphen would make the pattern invalid, and browsers ignore such a pattern.
+    inputs: jobs > 0 ? [{ label: 'Type its name to confirm', pattern: name, title: name, required: true }] : [],
     action: 'Delete',
     run: async () => {
       await request('DELETE', `${namespacePath(name)}${query({ force: jobs > 0 })}`);
