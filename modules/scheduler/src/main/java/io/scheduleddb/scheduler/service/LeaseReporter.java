@@ -1,8 +1,8 @@
 package io.scheduleddb.scheduler.service;
 
-import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;

@@ -35,6 +35,9 @@ public final class FieldErrors {
 
   /// Returns whether the member `name` has an error.
   public boolean hasError(String name) {
+    if (errors.isEmpty()) {
+      return false;
+    }
     String pointer = pointer("", name);
     return errors.stream().anyMatch(error -> error.pointer().equals(pointer));
   }
