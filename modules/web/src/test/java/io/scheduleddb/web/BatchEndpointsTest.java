@@ -75,8 +75,9 @@ final class BatchEndpointsTest {
             + stored(0, 201, "a")
             + ",{\"index\":1,\"status\":400,\"problem\":{\"type\":\"/problems/invalid-request\","
             + "\"title\":\"The request is not valid\",\"status\":400,\"detail\":\"/1/webhook_url is"
-            + " required for a job in a queue\",\"errors\":[{\"pointer\":\"/1/webhook_url\","
-            + "\"detail\":\"is required for a job in a queue\"}]}},"
+            + " required for a job in a queue, unless it has a handler\","
+            + "\"errors\":[{\"pointer\":\"/1/webhook_url\","
+            + "\"detail\":\"is required for a job in a queue, unless it has a handler\"}]}},"
             + stored(2, 200, "a")
             + ","
             + stored(3, 201, "c")

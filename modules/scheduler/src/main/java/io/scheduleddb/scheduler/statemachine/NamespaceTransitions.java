@@ -6,7 +6,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.CredentialCommand;
-import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.NamespaceCommand;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates, updates and deletes namespaces, and enforces their job quotas.
 ///
 /// A deleted namespace is emptied in steps, like expired history: the leader proposes
-/// [HistoryCommand.PurgeHistory] until nothing is left.
+/// `PurgeHistory` until nothing is left.
 public final class NamespaceTransitions {
   /// The maximum number of namespaces. For finer grouping, use labels.
   static final int MAX_NAMESPACES = 10_000;

@@ -101,7 +101,10 @@ final class LimitsHold extends Promise {
       for (SeenCall busy : counts(other) ? other.calls().busy(call.now()) : List.<SeenCall>of()) {
         QueuePlacement otherPlacement = other.spec().placement();
         boolean same = other == history && busy.due().equals(call.due());
-        boolean sameQueue = !same && otherPlacement.name().equals(placement.name());
+        // Cancelling an execution aborts its call, which the receiver may not notice.
+        boolean aborted =
+            other.wasCancelled(busy.due()) && other.attempts().outcomes().containsKey(busy.due());
+        boolean sameQueue = !same && !aborted && otherPlacement.name().equals(placement.name());
         withKey +=
             sameQueue && placement.key() != null && placement.key().equals(otherPlacement.key())
                 ? 1

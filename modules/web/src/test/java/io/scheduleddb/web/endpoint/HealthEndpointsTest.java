@@ -70,7 +70,8 @@ final class HealthEndpointsTest {
             + "\"http_address\":\"n2:8080\",\"role\":\"follower\",\"match_index\":41,"
             + "\"last_contact\":\"PT0.03S\"}],\"job_count\":1,\"zone_data\":\""
             + ZoneData.VERSION
-            + "\"}",
+            + "\",\"storage\":{\"bytes\":4096,\"wal_bytes\":1024,\"disk_used\":0.25,"
+            + "\"disk_limit\":0.8,\"full\":false},\"certificates\":[]}",
         server.get("/debug/cluster").body());
     assertEquals(
         "{\"status\":\"ok\",\"checks\":{\"store\":true,\"member\":true,\"leader\":true,"
