@@ -87,6 +87,7 @@ final class Observed implements AutoCloseable {
     create(node, "unwanted", "\"delay\":\"1h\"", "/ok");
     node.api().post("/jobs/unwanted/cancel", "{}");
     node.api().send("PUT", "/queues/mail", "{\"concurrency\":1}", Map.of());
+    node.api().post("/jobs", "{\"delay\":\"0s\",\"queue\":\"exports\",\"handler\":\"export\"}");
     node.api().get("/jobs/nowhere");
     node.api().post("/jobs", "{}");
   }
