@@ -48,7 +48,7 @@ class SignInIT {
           new DefaultOAuth2TokenCallback(
               "acme", "anna", "JWT", List.of(CLIENT), claims("/staff/support"), 600));
       browser.open("jobs").click("Sign in with " + URI.create(issuer).getAuthority());
-      browser.sees("There are no jobs yet.").sees(ANNA + " (read only)");
+      browser.sees("There are no jobs yet.").sees(ANNA + " Sign out");
       browser.click("Sign out").sees("API key");
 
       try (ApiClient api = new ApiClient(node.url())) {
