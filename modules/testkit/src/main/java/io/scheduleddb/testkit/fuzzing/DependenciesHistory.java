@@ -147,6 +147,8 @@ final class DependenciesHistory {
     } else {
       first.set(JobSchema.INTERVAL, new JobInterval.Exact(millis(5_000).plusSeconds(1)));
       first.set(JobSchema.MAX_OCCURRENCES, wide ? 2L : 6L);
+      // Missed executions don't count, so under overload only an end date stops the schedule.
+      first.set(JobSchema.LAST_DATE, SimulatedCluster.START.plusSeconds(90));
     }
     List<JobDraft> drafts =
         new ArrayList<>(List.of(new JobDraft(first, FIRST, null, NamespaceName.DEFAULT)));

@@ -101,8 +101,11 @@ public final class LeaseModel {
         jobs.values().removeIf(job -> job.id().equals(id));
       }
       case ManualRunCommand.CancelOccurrence cancel -> {
+        // For a call in flight, the command only requests an abort. The API repeats it until the
+        // execution has ended or its lease is stopping, and acknowledges the cancel only then.
         jobs.values().stream()
-            .filter(job -> job.id().equals(cancel.id()))
+            .filter(
+                job -> job.id().equals(cancel.id()) && !cancel.inFlight().contains(cancel.due()))
             .forEach(job -> cancelled.add(new ExecutionKey(job.number(), cancel.due())));
         leasesOf(cancel.id())
             .filter(lease -> lease.id.due().equals(cancel.due()))

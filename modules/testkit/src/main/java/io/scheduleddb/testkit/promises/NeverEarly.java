@@ -52,8 +52,8 @@ final class NeverEarly extends Promise {
       delay = Duration.ofMillis((long) (delay.toMillis() * policy.multiplier()));
     }
     boolean halved = policy.isLongRunning() && !history.recurring();
-    Duration least = halved ? delay.dividedBy(2) : policy.jitter() ? Duration.ZERO : delay;
-    Duration backoff = shorter(least, policy.maxBackoff());
+    Duration capped = shorter(delay, policy.maxBackoff());
+    Duration backoff = halved ? capped.dividedBy(2) : policy.jitter() ? Duration.ZERO : capped;
     Duration retryAfter = record.attempt().result().retryAfter();
     Duration requested = retryAfter == null ? Duration.ZERO : shorter(retryAfter, MAX_RETRY_AFTER);
     return backoff.compareTo(requested) > 0 ? backoff : requested;
