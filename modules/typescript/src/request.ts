@@ -27,7 +27,9 @@ export interface ApiRequest extends IdempotentOptions, RevisionOptions {
 
 /** Adds a random idempotency key, unless the caller chose one. */
 export function once<T extends IdempotentOptions>(options: T | undefined): Partial<T> & { idempotencyKey: string } {
-  return { ...(options as T), idempotencyKey: options?.idempotencyKey ?? randomUUID() };
+  // The key begins with the time, so that the server appends to its index instead of rewriting it.
+  const idempotencyKey = options?.idempotencyKey ?? `${Date.now().toString(16)}-${randomUUID()}`;
+  return { ...(options as T), idempotencyKey };
 }
 
 /** A template tag that encodes each value as one path segment, so that no ID can address another resource. */

@@ -181,7 +181,12 @@ public final class ApiRequest {
   ApiRequest once() {
     return headers.containsKey("Idempotency-Key")
         ? this
-        : idempotencyKey(UUID.randomUUID().toString());
+        : idempotencyKey(newKey());
+  }
+
+  /** Begins with the time, so that the server appends to its index instead of rewriting it. */
+  private static String newKey() {
+    return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
   }
 
   /** Treats status 404 as a normal response. */
