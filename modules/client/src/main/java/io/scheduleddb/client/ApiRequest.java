@@ -179,9 +179,7 @@ public final class ApiRequest {
 
   /** Generates an idempotency key unless the request has one. */
   ApiRequest once() {
-    return headers.containsKey("Idempotency-Key")
-        ? this
-        : idempotencyKey(newKey());
+    return headers.containsKey("Idempotency-Key") ? this : idempotencyKey(newKey());
   }
 
   /** Begins with the time, so that the server appends to its index instead of rewriting it. */
