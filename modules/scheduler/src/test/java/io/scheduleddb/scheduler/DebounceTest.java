@@ -12,6 +12,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.testkit.fuzzing.Simulate;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,6 +106,13 @@ class DebounceTest {
     simulation.crash();
     requestAt(8, 12);
     assertEquals(List.of("4@13"), calls());
+  }
+
+  /// In this history, a failover ends a round shortly before its execution is due.
+  @Test
+  void maxDelayHoldsAcrossAFailover() {
+    String[] history = {"--only", "relative-times", "--seed", "8"};
+    assertEquals(0, Simulate.run(new TestSchedulers(), history));
   }
 
   @Test

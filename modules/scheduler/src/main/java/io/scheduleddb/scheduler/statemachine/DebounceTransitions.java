@@ -42,6 +42,17 @@ final class DebounceTransitions {
     return request.with(new Schedule.Once(TriggerTransitions.free(job, due, context), debounce));
   }
 
+  /// Returns whether a debounced request must leave an entry alone, because its round has ended. A
+  /// failover can end a round before its occurrence is due, and `max_delay` still applies to it.
+  static boolean isOfEarlierRound(
+      SlotEntry entry, JobCommand.ReplaceJob request, ApplyContext context) {
+    Job job = context.writer().job(entry.job());
+    return request.job().spec().schedule() instanceof Schedule.Once once
+        && once.debounce() != null
+        && job != null
+        && !entry.due().equals(job.nextDue());
+  }
+
   /// Returns whether the job's scheduled occurrence has certainly not started.
   private static boolean isPending(
       Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {

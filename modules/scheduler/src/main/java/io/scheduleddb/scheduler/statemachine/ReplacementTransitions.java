@@ -193,7 +193,8 @@ final class ReplacementTransitions {
     return entry.attempt() > 1
         || entry.cause().origin() != Origin.SCHEDULED
         || !entry.due().isAfter(replace.from())
-        || mayHaveStarted(entry, replace, context);
+        || mayHaveStarted(entry, replace, context)
+        || DebounceTransitions.isOfEarlierRound(entry, replace, context);
   }
 
   static boolean mayHaveStarted(
