@@ -36,6 +36,10 @@ public final class LeaseModel {
   /// The executions that were cancelled individually, and not redelivered since.
   public final Set<ExecutionKey> cancelled = new HashSet<>();
 
+  /// The cancelled executions whose last cancel only requested the abort of a call in flight. The
+  /// API repeats such a cancel, and acknowledges it only when it has taken effect.
+  public final Set<ExecutionKey> aborting = new HashSet<>();
+
   public final Set<ExecutionKey> redelivered = new HashSet<>();
 
   /// The numbers of the jobs that have ever been paused.
@@ -101,12 +105,16 @@ public final class LeaseModel {
         jobs.values().removeIf(job -> job.id().equals(id));
       }
       case ManualRunCommand.CancelOccurrence cancel -> {
-        // For a call in flight, the command only requests an abort. The API repeats it until the
-        // execution has ended or its lease is stopping, and acknowledges the cancel only then.
         jobs.values().stream()
-            .filter(
-                job -> job.id().equals(cancel.id()) && !cancel.inFlight().contains(cancel.due()))
-            .forEach(job -> cancelled.add(new ExecutionKey(job.number(), cancel.due())));
+            .filter(job -> job.id().equals(cancel.id()))
+            .map(job -> new ExecutionKey(job.number(), cancel.due()))
+            .forEach(key -> {
+              cancelled.add(key);
+              aborting.remove(key);
+              if (cancel.inFlight().contains(cancel.due())) {
+                aborting.add(key);
+              }
+            });
         leasesOf(cancel.id())
             .filter(lease -> lease.id.due().equals(cancel.due()))
             .forEach(lease -> lease.cancelled = true);

@@ -86,7 +86,10 @@ final class LeasesFollowPolicies extends LeasePromise {
         lease,
         request);
     check(!model.now.isBefore(lease.id.due()), "a lease began before its due time", lease);
-    check(!model.cancelled.contains(key), "a cancelled execution was leased", lease);
+    check(
+        !model.cancelled.contains(key) || model.aborting.contains(key),
+        "a cancelled execution was leased",
+        lease);
     if (!model.redelivered.contains(key)) {
       JobStatus status = model.job(key.job()).status();
       check(status != JobStatus.CANCELLED, "a cancelled job was leased", lease);
