@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A poll keeps its {@code request_id} until it has been answered, so the leases of a lost
  * response are returned by the repeat. For the same reason, a poll that may have reached a node is
- * not abandoned when the worker closes: the node might lease a job that nobody would run.
+ * not abandoned when the worker closes: the node might lease a job that no handler runs.
  */
 final class LeasePoller {
   /** This is short, because closing a worker may have to wait for the open poll. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class LeaseText {
   private LeaseText() {}
 
-  /// Returns the worker's name, or says that a receiver holds the lease.
+  /// Returns the worker's name, or a placeholder if a receiver holds the lease.
   public static String holder(JsonObject lease) {
     return lease.containsKey("handler") ? JsonFields.text(lease, "worker") : "(callback)";
   }

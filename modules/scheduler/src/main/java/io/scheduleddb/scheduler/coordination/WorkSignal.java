@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Tells this node's pollers when the log has made work available. Thread-safe.
+/// Wakes this node's pollers when the log has made work available. Thread-safe.
 public final class WorkSignal {
   private volatile Consumer<String> listener = _ -> {};
   private volatile Instant latest = Instant.MIN;

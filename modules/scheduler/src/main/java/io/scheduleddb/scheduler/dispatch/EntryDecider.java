@@ -67,7 +67,7 @@ final class EntryDecider {
     deciding.clear();
   }
 
-  /// Called when the log has applied a command that was sent in place of an entry's call.
+  /// Called when the log has applied a command that was sent instead of an entry's call.
   void decided(SlotEntry entry) {
     if (deciding.remove(entry) && entries.isHeld(entry)) {
       entries.unlock();

@@ -123,7 +123,7 @@ record LeaseReporter(
     };
   }
 
-  /// Tells a repetition from a report that came too late.
+  /// Distinguishes a repetition from a report that came too late.
   private ReportResult explain(LeaseCommand.Report report) {
     JobStore.Reader reader = commandClient.reader();
     LeaseId id = report.lease();

@@ -124,7 +124,7 @@ final class DependencyTransitions {
         (due, run) -> raise(job, due, run, cancellation(due.isAfter(context.now())), context));
   }
 
-  /// Gives the dependents of a job that ends without an open execution an outcome that says so.
+  /// Signals a cancellation to the dependents of a job that ends without an open execution.
   private static void abandon(Job job, ApplyContext context) {
     if (hasDependents(job, context)) {
       boolean recurring = job.spec().schedule().recurring();
