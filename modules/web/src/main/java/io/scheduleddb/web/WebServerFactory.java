@@ -11,6 +11,7 @@ import io.helidon.webserver.http.DirectHandlers;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http1.Http1Config;
 import io.scheduleddb.web.connection.ConnectionDrain;
+import io.scheduleddb.web.connection.ConnectionMemory;
 import io.scheduleddb.web.connection.ConnectionSelector;
 import io.scheduleddb.web.connection.StallWatch;
 import io.scheduleddb.web.http.ApiResponse;
@@ -40,6 +41,8 @@ final class WebServerFactory {
   static WebServer server(
       WebOptions options, RequestHandler handler, StallWatch stalls, ConnectionDrain drain) {
     WebOptions.Limits limits = options.limits();
+    ConnectionMemory memory =
+        new ConnectionMemory(Runtime.getRuntime().maxMemory(), options.tls() != null);
     return WebServer.builder()
         .tls(tls(options.tls()))
         .host(options.host())
@@ -47,10 +50,10 @@ final class WebServerFactory {
         .shutdownHook(false)
         .featuresDiscoverServices(false)
         .protocolsDiscoverServices(false)
-        .addConnectionSelector(new ConnectionSelector(http1(limits), stalls, drain))
+        .addConnectionSelector(new ConnectionSelector(http1(limits), stalls, drain, memory))
         .contentEncoding(new UndecodedBodies())
         .maxPayloadSize(Math.max(handler.bodies().batch() + 8L * limits.bodyBytes(), MESSAGE_BYTES))
-        .maxTcpConnections(limits.connections())
+        .maxTcpConnections(Math.min(limits.connections(), memory.maxConnections()))
         // Helidon's stream sockets have no write buffer, which saves 8 KB for every long poll. They
         // aren't used for TLS, because closing an SSLSocket waits for a write that has stalled.
         .useNio(options.tls() != null)

@@ -14,6 +14,7 @@ import java.time.Duration;
 /// behavior that Helidon lacks:
 ///
 /// - A stalled client is disconnected ([StallWatch]).
+/// - The heap that connections take is limited ([ConnectionMemory]).
 /// - HTTP/1.0 is supported ([Http10Request], [Http10Response]). nginx uses it for upstream requests
 ///   by default, as do the health checks of many load balancers.
 /// - Blank lines before a request are skipped (RFC 9112, 2.2).
@@ -28,6 +29,7 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
   private final ConnectionContext socket;
   private final StallWatch stalls;
   private final ConnectionDrain drain;
+  private final ConnectionMemory.Account memory;
   private final RequestSource source;
   private final ResponseSink sink;
   private final DataReader reader;
@@ -38,12 +40,16 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
       ServerConnectionSelector selector,
       Http1Config limits,
       StallWatch stalls,
-      ConnectionDrain drain) {
+      ConnectionDrain drain,
+      ConnectionMemory connectionMemory) {
     this.socket = socket;
     this.stalls = stalls;
     this.drain = drain;
+    memory = connectionMemory.account();
     sink = new ResponseSink(socket.dataWriter(), stalls.pace());
-    source = new RequestSource(socket.dataReader(), stalls.pace(), sink, limits, this::isAtStart);
+    source =
+        new RequestSource(
+            socket.dataReader(), stalls.pace(), sink, limits, this::isAtStart, memory);
     reader = DataReader.create(source);
     http1 = selector.connection(new ConnectionContextWrapper(socket, reader, sink));
   }
@@ -55,12 +61,17 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     return canInterrupt() && reader.available() == 0;
   }
 
-  /// Skips the buffered blank lines that some clients send after a body. Call it after the current
-  /// thread has read the request body and sent the response.
-  public static void responded() {
+  /// Notes that the current thread has sent a response, and skips the buffered blank lines that
+  /// some clients send after a body.
+  ///
+  /// @param bodyRead whether the request's body has been read to its end
+  public static void responded(boolean bodyRead) {
     ClientConnection connection = CURRENT.get();
     if (connection != null) {
-      connection.skipBlankLines();
+      connection.source.handled();
+      if (bodyRead) {
+        connection.skipBlankLines();
+      }
     }
   }
 
@@ -78,6 +89,15 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     ClientConnection connection = CURRENT.get();
     if (connection != null) {
       connection.close(false);
+    }
+  }
+
+  /// Replaces the estimate of the heap that the current thread's request takes beyond that of an
+  /// ordinary one. Call it before a long wait, during which the connection can't be evicted.
+  public static void keeps(long extraBytes) {
+    ClientConnection connection = CURRENT.get();
+    if (connection != null) {
+      connection.memory.setExtra(extraBytes);
     }
   }
 
@@ -109,8 +129,10 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     CURRENT.set(this);
     stalls.add(this);
     try {
+      memory.open();
       http1.handle(limit);
     } finally {
+      memory.close();
       stalls.remove(this);
       drain.closed(this);
       CURRENT.remove();

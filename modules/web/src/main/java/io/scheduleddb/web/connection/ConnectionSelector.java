@@ -14,12 +14,15 @@ public final class ConnectionSelector implements ServerConnectionSelector {
   private final Http1Config config;
   private final StallWatch stalls;
   private final ConnectionDrain drain;
+  private final ConnectionMemory memory;
 
-  public ConnectionSelector(Http1Config config, StallWatch stalls, ConnectionDrain drain) {
+  public ConnectionSelector(
+      Http1Config config, StallWatch stalls, ConnectionDrain drain, ConnectionMemory memory) {
     http1 = Http1ConnectionSelector.builder().config(config).build();
     this.config = config;
     this.stalls = stalls;
     this.drain = drain;
+    this.memory = memory;
   }
 
   @Override
@@ -39,6 +42,6 @@ public final class ConnectionSelector implements ServerConnectionSelector {
 
   @Override
   public ServerConnection connection(ConnectionContext context) {
-    return new ClientConnection(context, http1, config, stalls, drain);
+    return new ClientConnection(context, http1, config, stalls, drain, memory);
   }
 }

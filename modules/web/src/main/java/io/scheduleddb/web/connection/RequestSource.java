@@ -23,6 +23,11 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   private final ResponseSink responses;
   private final Http1Config limits;
   private final BooleanSupplier atStart;
+  private final ConnectionMemory.Account memory;
+  private final RequestHeadSize head;
+
+  /// Whether a request has been handled since the last one whose start this class has seen.
+  private boolean handled;
 
   /// The next bytes, if another thread is already reading them.
   private @Nullable CompletableFuture<byte[]> readAhead;
@@ -34,12 +39,20 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       TransferPace pace,
       ResponseSink responses,
       Http1Config limits,
-      BooleanSupplier atStart) {
+      BooleanSupplier atStart,
+      ConnectionMemory.Account memory) {
     this.socket = socket;
     this.pace = pace;
     this.responses = responses;
     this.limits = limits;
     this.atStart = atStart;
+    this.memory = memory;
+    this.head = new RequestHeadSize(limits.maxHeadersSize());
+  }
+
+  /// Notes that the current request has been handled.
+  void handled() {
+    handled = true;
   }
 
   boolean isStalled(long now) {
@@ -50,11 +63,19 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   @Override
   public byte @Nullable [] get() {
     if (!atStart.getAsBoolean()) {
+      if (handled) {
+        // This may be a pipelined request, which began in bytes that Helidon already had.
+        head.assumeLargest();
+        memory.setExtra(head.extraBytes());
+      }
       return more();
     }
     if (responses.isEnded()) {
       return null;
     }
+    handled = false;
+    head.restart();
+    memory.setExtra(0);
     pace.restart();
     responses.restart(false);
     byte[] bytes = withoutBlankLines();
@@ -98,11 +119,11 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       bytes[line - 1] = '1';
       return bytes;
     }
-    byte[] head = Http10Request.asHttp11(bytes, end);
-    if (head == null) {
+    byte[] translated = Http10Request.asHttp11(bytes, end);
+    if (translated == null) {
       return bytes;
     }
-    return joined(head, Arrays.copyOfRange(bytes, end, bytes.length));
+    return joined(translated, Arrays.copyOfRange(bytes, end, bytes.length));
   }
 
   private byte[] more() {
@@ -127,6 +148,13 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   private byte[] next() {
+    byte[] bytes = memory.awaitClient(this::receive);
+    head.add(bytes);
+    memory.setExtra(head.extraBytes());
+    return bytes;
+  }
+
+  private byte[] receive() {
     CompletableFuture<byte[]> pending = readAhead;
     if (pending == null) {
       return read();

@@ -315,7 +315,7 @@ public record ApiRequest(
     long keptBytes = bodyBytes + 2L * request.query().rawValue().length();
     for (Header header : request.headers()) {
       keptBytes +=
-          128L * header.valueCount() + 2L * (header.name().length() + header.values().length());
+          256L * header.valueCount() + 2L * (header.name().length() + header.values().length());
     }
     boolean signalled = slot.await(signal, timeout, keptBytes);
     confirmKey();

@@ -117,8 +117,8 @@ public record RequestHandler(
       // Closing a socket with unread input sends a reset, which can overtake the response.
       request.content().consume();
       ClientConnection.closeAfterResponse();
-    } else if (request.content().consumed()) {
-      ClientConnection.responded();
+    } else {
+      ClientConnection.responded(request.content().consumed());
     }
   }
 

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.web.connection.ClientConnection;
+import io.scheduleddb.web.connection.ConnectionMemory;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,13 +26,8 @@ public final class RequestSlots {
   /// names. Anyone can send them, so they must use neither the whole node nor a team's share.
   static final String WITHOUT_KEY = "routes that need no API key";
 
-  /// The heap that a long poll takes, in KiB, as a class histogram shows it.
-  private static final int POLL_KIB = 28;
-
-  private static final int TLS_POLL_KIB = 112;
-
-  /// The part of [#POLL_KIB] that is for the request's own headers and values.
-  private static final int INCLUDED_KIB = 2;
+  /// The part of [ConnectionMemory#connectionKib] that is for the request's own headers and values.
+  private static final int INCLUDED_KIB = 3;
 
   private final Limit requests;
   private final Limit polls;
@@ -42,7 +38,7 @@ public final class RequestSlots {
   /// @param heapBytes the maximum heap, two thirds of which long polls may take
   /// @param tls whether connections use TLS
   public RequestSlots(int maxRequests, long heapBytes, boolean tls) {
-    int kib = tls ? TLS_POLL_KIB : POLL_KIB;
+    int kib = ConnectionMemory.connectionKib(tls);
     int maxPolls = (int) Math.min(2L * maxRequests, heapBytes / 1024 * 2 / 3 / kib);
     requests = new Limit("requests", 1, maxRequests, maxRequests / 2);
     polls = new Limit("long polls", kib, maxPolls, Math.min(maxRequests, maxPolls * 7 / 8));
@@ -164,6 +160,7 @@ public final class RequestSlots {
       if (stopping) {
         throw unavailable("this node is stopping");
       }
+      ClientConnection.keeps((cost - polls.cost) * 1024L);
       ClientConnection.onDisconnect(() -> {
         disconnected = true;
         ended.complete(null);
