@@ -94,6 +94,11 @@
               <goal>verify</goal>
             </goals>
             <configuration>
+              <!-- These tests spend much of their time waiting for elections and membership changes. -->
+              <forkCount>2</forkCount>
+              <environmentVariables>
+                <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
+              </environmentVariables>
               <systemPropertyVariables>
                 <scheduled-db.image>${image.directory}</scheduled-db.image>
               </systemPropertyVariables>

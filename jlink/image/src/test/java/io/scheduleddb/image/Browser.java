@@ -53,6 +53,7 @@ final class Browser implements AutoCloseable {
     options.setBinary(ExternalProgram.CHROMIUM.find().orElseThrow().toFile());
     options.addArguments(
         "--headless=new",
+        "--disable-gpu",
         "--disable-quic",
         "--no-first-run",
         "--disable-background-networking",

@@ -35,6 +35,9 @@ class CatchUpIT {
   /// one job.
   private static final long LOG_BYTES = 100_000_000;
 
+  /// How many large jobs are created between two checks for a truncation.
+  private static final int ROUND = 100;
+
   private static final int FEW = 2;
   private static final int MANY = 32;
 
@@ -47,13 +50,15 @@ class CatchUpIT {
     Duration timeout = WAIT_TIMEOUT.multipliedBy(5);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
-      fill(cluster, "small", Clusters.soak("jobs", 2_000), MANY, "");
+      fill(cluster, "small", Clusters.soak("jobs", 500), MANY, "");
       ServerProcess away = cluster.others(leader).getFirst();
       long knows = Objects.requireNonNull(NodeStatus.of(away.api())).appliedIndex();
       away.kill();
       String payload = ",\"payload\":\"" + "x".repeat(PAYLOAD) + '"';
-      fill(cluster, "large", (int) (LOG_BYTES / PAYLOAD), FEW, payload);
-      assertTrue(firstInLog(leader) > knows + 1, "the log wasn't cut: " + firstInLog(leader));
+      for (long jobs = 0; firstInLogs(cluster) <= knows + 1; jobs += ROUND) {
+        assertTrue(jobs * PAYLOAD < LOG_BYTES, "the log wasn't cut: " + firstInLogs(cluster));
+        fill(cluster, "large" + jobs + "-", ROUND, FEW, payload);
+      }
 
       away.start();
       cluster.awaitMembers(timeout, cluster.nodes());
@@ -98,16 +103,37 @@ class CatchUpIT {
     assertTrue(response.isOk() || mayExist && response.status() == 409, response.body());
   }
 
+  /// Returns the first index that any running node has in its log.
+  private static long firstInLogs(ServerCluster cluster) throws IOException {
+    long first = Long.MAX_VALUE;
+    for (ServerProcess node : cluster.running()) {
+      first = Math.min(first, firstInLog(node));
+    }
+    return first;
+  }
+
   /// Returns the first index in a node's log, from the segment names `log_<first>-<last>` and
   /// `log_inprogress_<first>`.
   private static long firstInLog(ServerProcess node) throws IOException {
-    try (Stream<Path> files = Files.walk(node.data().resolve("raft"))) {
+    // Only names are read, because the node may delete or rename a segment meanwhile.
+    try (Stream<Path> files = Files.list(segments(node))) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.matches("log_(inprogress_)?\\d+(-\\d+)?"))
           .map(name -> name.replaceFirst("log_(inprogress_)?", "").replaceFirst("-.*", ""))
           .mapToLong(Long::parseLong)
           .min()
+          .orElseThrow();
+    }
+  }
+
+  /// Returns the directory of a node's log segments, `raft/<group>/current`.
+  private static Path segments(ServerProcess node) throws IOException {
+    try (Stream<Path> groups = Files.list(node.data().resolve("raft"))) {
+      return groups
+          .map(group -> group.resolve("current"))
+          .filter(Files::isDirectory)
+          .findFirst()
           .orElseThrow();
     }
   }

@@ -27,7 +27,14 @@ final class Clusters {
   /// The fields of a job that is due in an hour, and so doesn't change during a test.
   static final String LATER = "\"delay\":\"1h\",\"webhook_url\":\"http://127.0.0.1:9/\"";
 
-  private static final int PER_SECOND = 60;
+  /// The JVM options of a cluster's nodes. They run for less than a minute, so they use only the C1
+  /// compiler, and use it early, which saves a fifth of their CPU time under load.
+  static final String JVM_OPTIONS =
+      "-Xmx96m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.15";
+
+  /// The clients' request rate. A regular run shares the CPUs between two clusters, and at the rate
+  /// of a soak run a restarted node takes several times as long to catch up.
+  private static final int PER_SECOND = isStrict() ? 60 : 30;
 
   private Clusters() {}
 
@@ -52,7 +59,9 @@ final class Clusters {
   }
 
   static ServerCluster.Options options(Path folder, Map<String, String> settings) {
-    return new ServerCluster.Options(NodeUnderTest.IMAGE.toAbsolutePath(), folder, settings);
+    Map<String, String> all = new HashMap<>(settings);
+    all.putIfAbsent("SCHEDULED_DB_JVM_OPTIONS", JVM_OPTIONS);
+    return new ServerCluster.Options(NodeUnderTest.IMAGE.toAbsolutePath(), folder, all);
   }
 
   /// Creates a loopback cluster that keeps its leader on a busy machine, without starting it. Use

@@ -40,7 +40,7 @@ final class Movers implements AutoCloseable {
             "CLUSTER_TOKEN",
             ServerCluster.TOKEN,
             "SCHEDULED_DB_JVM_OPTIONS",
-            "-Xmx96m -XX:TieredStopAtLevel=1 " + names.option());
+            Clusters.JVM_OPTIONS + " " + names.option());
     cluster = Clusters.inNamespaces(folder, size, settings);
     network = (NamespaceNetwork) cluster.network();
     for (ServerProcess node : cluster.nodes()) {

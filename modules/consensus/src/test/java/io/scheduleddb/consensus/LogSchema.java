@@ -33,6 +33,9 @@ public final class LogSchema {
           "double", FieldDescriptorProto.Type.TYPE_DOUBLE,
           "bool", FieldDescriptorProto.Type.TYPE_BOOL);
 
+  private static final FileDescriptor LOG = parse("log.proto");
+  private static final FileDescriptor LINK = parse("log.proto", "link.proto");
+
   private final Matcher lines;
 
   private LogSchema(String text) {
@@ -41,23 +44,22 @@ public final class LogSchema {
 
   /// Returns the message `Entry`.
   public static Descriptor entry() {
-    return message("Entry", "log.proto");
+    return LOG.findMessageTypeByName("Entry");
   }
 
   /// Returns a message of `link.proto`, which depends on `log.proto`.
   public static Descriptor link(String name) {
-    return message(name, "log.proto", "link.proto");
+    return LINK.findMessageTypeByName(name);
   }
 
-  private static Descriptor message(String name, String... files) {
+  private static FileDescriptor parse(String... files) {
     try {
       StringBuilder text = new StringBuilder();
       for (String file : files) {
         text.append(Files.readString(Path.of("src/main/proto", file)));
       }
       LogSchema schema = new LogSchema(text.toString().replaceAll("//.*", ""));
-      return FileDescriptor.buildFrom(schema.file(), new FileDescriptor[0])
-          .findMessageTypeByName(name);
+      return FileDescriptor.buildFrom(schema.file(), new FileDescriptor[0]);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (DescriptorValidationException e) {

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,6 +166,10 @@ final class RedeliveryEndpointsTest {
         new Backfill(from, server.scheduler.now(), null, false, null),
         lastArguments("plan").get(1));
     server.create("{\"id\":\"b\",\"cron_expression\":\"* * * * *\"}");
+    // Otherwise the test would wait for 10,000 calls.
+    var pause = server.request("/deliveries/pause").POST(BodyPublishers.noBody());
+    pause.header("Authorization", "Bearer " + RunningServer.TOKEN);
+    assertEquals(200, server.send(pause).statusCode());
     var taken =
         server.post(
             "/jobs/b/backfill",

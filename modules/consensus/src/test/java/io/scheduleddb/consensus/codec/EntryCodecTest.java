@@ -81,7 +81,7 @@ class EntryCodecTest {
       List<Command> some = commands.some();
       Instant time = commands.time();
       byte[] bytes = write(time, some);
-      DynamicMessage message = DynamicMessage.parseFrom(LogSchemaHolder.ENTRY, bytes);
+      DynamicMessage message = DynamicMessage.parseFrom(LogSchema.entry(), bytes);
       assertArrayEquals(bytes, message.toByteArray(), "seed " + seed);
       assertEquals(
           new EntryCodec.Content(time, some, 0, List.of(), 1),
@@ -98,7 +98,7 @@ class EntryCodecTest {
     ProtoWriter out = EntryCodec.begin(LogSamples.TIME, 2);
     commands.forEach(command -> EntryCodec.append(out, command));
     EntryCodec.end(out, 12, origins, 345);
-    DynamicMessage message = DynamicMessage.parseFrom(LogSchemaHolder.ENTRY, out.toBytes());
+    DynamicMessage message = DynamicMessage.parseFrom(LogSchema.entry(), out.toBytes());
     assertArrayEquals(out.toBytes(), message.toByteArray());
     assertTrue(message.getUnknownFields().asMap().isEmpty());
     EntryCodec.Content content = new EntryCodec.Content(LogSamples.TIME, commands, 12, origins, 2);
@@ -198,11 +198,6 @@ class EntryCodecTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> write(LogSamples.TIME, List.of(new SlotCommand.GrantSlot(1, 1, List.of("\uD83D")))));
-  }
-
-  private static final class LogSchemaHolder {
-    static final org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.Descriptor ENTRY =
-        LogSchema.entry();
   }
 
   private static Stream<Class<?>> kinds(Class<?> type) {
