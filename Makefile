@@ -11,7 +11,7 @@ NAMESPACE ?= default
 PODS = --namespace $(NAMESPACE) --selector app=scheduled-db,environment=$(OVERLAY)
 
 .DEFAULT_GOAL := help
-.PHONY: help build test check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
+.PHONY: help build test test-quick check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
 
 help: ## Lists the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  \1\t\2/p' Makefile | expand -t 18
@@ -22,6 +22,9 @@ build: ## Builds the linked image: target/scheduled-db
 
 test: ## Runs all tests
 	scripts/test
+
+test-quick: ## Runs the fast unit tests
+	scripts/test --quick
 
 check: ## Runs the static checks: formatting, lint, Error Prone, NullAway, dependencies, architecture
 	scripts/check

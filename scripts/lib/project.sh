@@ -27,7 +27,11 @@ find_jdk25() {
       return
     fi
   done
-  echo "No JDK 25 found. Install one (such as Eclipse Temurin 25) or set JAVA_HOME to it." >&2
+  cat >&2 <<EOF
+No JDK 25 found. Set JAVA_HOME to one, or install one:
+  Debian 13 or Ubuntu  sudo apt-get install openjdk-25-jdk-headless
+  other systems        https://adoptium.net/installation/
+EOF
   exit 1
 }
 
@@ -40,7 +44,17 @@ simulation_path() {
 
 # Runs the Maven wrapper, or the installed Maven if the wrapper can't download it.
 maven() {
-  if ./mvnw --version >/dev/null 2>&1; then mvn=./mvnw; else mvn=mvn; fi
+  if problem=$(./mvnw --version 2>&1); then
+    mvn=./mvnw
+  elif command -v mvn >/dev/null; then
+    mvn=mvn
+  else
+    cat >&2 <<EOF
+[ERROR] The Maven wrapper could not download or start Maven: $problem
+[ERROR] Check the network connection, or install Maven. On Debian or Ubuntu: sudo apt-get install maven
+EOF
+    return 1
+  fi
   MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
     "$mvn" --batch-mode --no-transfer-progress "$@"
 }

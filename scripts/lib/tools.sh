@@ -19,12 +19,22 @@ missing_tools() {
 
 # Prints the Debian packages of the missing tools in the given lists on one line.
 missing_packages() {
-  missing_tools "$@" | awk '$2 != "-" && !seen[$2]++ { printf "%s%s", separator, $2; separator = " " }'
+  missing_tools "$@" | awk '$2 != "-" && $2 !~ /^conda:/ && !seen[$2]++ { printf "%s%s", separator, $2; separator = " " }'
 }
 
-# Describes the missing tools in the given lists, and the command that installs them.
+# Prints the conda-forge packages of the missing tools in the given lists on one line.
+missing_conda_packages() {
+  missing_tools "$@" | awk 'sub(/^conda:/, "", $2) { printf "%s%s", separator, $2; separator = " " }'
+}
+
+# Describes the missing tools in the given lists, and the commands that install them.
 describe_missing_tools() {
   missing_tools "$@" | while read -r program _ purpose; do printf '  %-15s for %s\n' "$program" "$purpose"; done
   packages=$(missing_packages "$@")
   if [ -n "$packages" ]; then echo "To install them on Debian or Ubuntu: sudo apt-get install $packages"; fi
+  packages=$(missing_conda_packages "$@")
+  if [ -n "$packages" ]; then
+    echo "To install those that Debian lacks: micromamba create -p ~/test-tools -c conda-forge $packages"
+    echo "Then add ~/test-tools/bin to PATH."
+  fi
 }
