@@ -22,7 +22,7 @@ export interface Envelope {
   data: unknown;
   /** With `completion: callback`, the last checkpoint of an earlier attempt */
   checkpoint?: unknown;
-  /** For a job with `after`, the predecessors that had ended when it was released */
+  /** For a job with `after`, the predecessors that had ended when it was unblocked */
   after?: Predecessor[];
 }
 

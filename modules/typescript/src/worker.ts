@@ -20,7 +20,7 @@ const GRACE_MS = 5000;
 export interface WorkerOptions extends HandlerOptions {
   /** The maximum number of handlers that run at once. Default: 10. */
   concurrency?: number | undefined;
-  /** The name that lists show. Default: the host name and the process ID. */
+  /** The worker's name in lists of workers and leases. Default: the host name and the process ID. */
   name?: string | undefined;
   /** How long `stop` waits before it aborts the running handlers. Default: 20,000. */
   shutdownTimeoutMs?: number | undefined;

@@ -3485,7 +3485,7 @@ components:
         attempt: {type: integer, format: int32, description: 'The attempt number, starting at 1'}
         data: {description: 'The job''s payload, or null'}
         checkpoint: {description: 'With `completion: callback`, the last checkpoint of an earlier attempt'}
-        after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'For a job with `after`, the predecessors that had ended when it was released'}
+        after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'For a job with `after`, the predecessors that had ended when it was unblocked'}
     Predecessor:
       type: object
       additionalProperties: true

@@ -170,7 +170,7 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
-    /** Sets the name that lists show. The default is the host's name and the process ID. */
+    /** Sets the worker's name. The default is the host name and the process ID. */
     public Builder name(String name) {
       if (name.isBlank() || name.length() > MAX_NAME_LENGTH) {
         throw new IllegalArgumentException(

@@ -1,4 +1,4 @@
-// Creates a namespace or edits its limits.
+// Creates a namespace or edits its quotas.
 import { html } from '../standalone.module.js';
 import { toast } from '../components/dialogs.js';
 import { loaded, Page } from '../components/page.js';
@@ -16,7 +16,7 @@ import { useData } from '../lib/use-data.js';
 const NAME = { name: 'name', type: 'name', required: true, wide: true, placeholder: 'a-z, 0-9 and hyphens' };
 
 /** @type {Field[]} */
-const LIMITS = [
+const QUOTAS = [
   { name: 'max_jobs', type: 'integer', label: 'Jobs', placeholder: 'No limit' },
   { name: 'max_bytes', type: 'integer', label: 'Storage (bytes)', placeholder: 'No limit' },
   { name: 'concurrency', type: 'integer', label: 'Concurrent calls', placeholder: 'No limit' },
@@ -41,7 +41,7 @@ export function NamespaceFormPage({ route: { rest: [name] }, onNamespacesChange 
   const save = async (original, edited, fields) => {
     if (name) {
       await saveSettings(namespacePath(name), fields, original, edited);
-      toast(`The limits of ${name} were saved.`);
+      toast(`The quotas of ${name} were saved.`);
     } else {
       await create(edited);
     }
@@ -49,9 +49,9 @@ export function NamespaceFormPage({ route: { rest: [name] }, onNamespacesChange 
     location.hash = '#/namespaces';
   };
   return html`
-    <${Page} title=${name ? `Limits of ${name}` : 'New namespace'} parent=${['Namespaces', '#/namespaces']}>
+    <${Page} title=${name ? `Quotas of ${name}` : 'New namespace'} parent=${['Namespaces', '#/namespaces']}>
       ${source.data ? html`
-        <${SettingsForm} fields=${name ? LIMITS : [NAME, ...LIMITS]} sections=${[['Notifications', NOTICE_FIELDS]]}
+        <${SettingsForm} fields=${name ? QUOTAS : [NAME, ...QUOTAS]} sections=${[['Notifications', NOTICE_FIELDS]]}
           initial=${source.data} action=${name ? 'Save' : 'Create'} cancelHref="#/namespaces" save=${save} />`
         : loaded(source, () => null)}
     <//>`;

@@ -1,4 +1,4 @@
-// The Namespaces page: job counts, storage use and limits.
+// The Namespaces page: job counts, storage use and quotas.
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { muted, Progress, table } from '../components/data.js';
@@ -11,15 +11,15 @@ import { namespacePath, query } from '../lib/links.js';
 import { currentNamespace, DEFAULT, link } from '../lib/namespace.js';
 
 /** @type {(namespace: Api.Namespace) => View} */
-function limitsOf({ max_jobs: jobs, max_bytes: bytes, concurrency, create_rate: createRate, call_rate: callRate }) {
-  const limits = [
+function quotasOf({ max_jobs: jobs, max_bytes: bytes, concurrency, create_rate: createRate, call_rate: callRate }) {
+  const quotas = [
     jobs && plural(jobs, 'job'),
     bytes && `${byteSize(bytes)} of storage`,
     concurrency && plural(concurrency, 'concurrent call'),
     createRate && describeRate(createRate, 'new job'),
     callRate && describeRate(callRate, 'call'),
   ].filter(Boolean);
-  return limits.length > 0 ? limits.map(text => html`<div>${text}</div>`) : muted('None');
+  return quotas.length > 0 ? quotas.map(text => html`<div>${text}</div>`) : muted('None');
 }
 
 /** @type {(namespace: Api.Namespace) => View} */
@@ -64,12 +64,12 @@ export function NamespacesPage({ can, onNamespacesChange }) {
     },
     { label: 'Jobs', class: 'number', cell: each => count(each.jobs) },
     { label: 'Storage', class: 'text', cell: storageOf },
-    { label: 'Limits', cell: limitsOf },
+    { label: 'Quotas', cell: quotasOf },
     can.manage && {
       label: 'Actions',
       class: 'actions',
       cell: each => !each.deleting && html`
-        <a class="plain" href="#${namespacePath(each.name)}">Edit limits</a>
+        <a class="plain" href="#${namespacePath(each.name)}">Edit quotas</a>
         ${each.name !== DEFAULT && html`<${ActionButton} class="plain" run=${() => remove(each)}>Delete<//>`}`,
     },
   ], each => each.name);

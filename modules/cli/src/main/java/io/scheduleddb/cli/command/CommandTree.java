@@ -25,7 +25,7 @@ public final class CommandTree {
     all.put("jobs", CommandTree::jobs);
     group("failures", "List and redeliver failed executions.", FailureCommands::all, all);
     group("queues", "Limit, pause and resume queues.", QueueCommands::all, all);
-    group("leases", "List the work of workers and callback receivers.", LeaseCommands::all, all);
+    group("leases", "List the leases of workers and callback receivers.", LeaseCommands::all, all);
     group("notifications", "Test notification rules.", NotificationCommands::all, all);
     group("calendars", "Manage calendars of excluded dates.", CalendarCommands::all, all);
     all.put("simulate", SimulateCommand::command);

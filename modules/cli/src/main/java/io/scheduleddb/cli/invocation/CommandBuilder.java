@@ -129,7 +129,7 @@ public final class CommandBuilder {
     hiddenOption(
         "--ca-file",
         "FILE",
-        "PEM file with the CA certificates to trust (default: those of the JDK)");
+        "PEM file with the CA certificates to trust (default: those of the system)");
     boolean taken = options.stream().anyMatch(each -> List.of(each.names()).contains("-n"));
     String names = (taken ? "" : "-n, ") + Invocation.NAMESPACE;
     hiddenOption(names, "NAME", "namespace to use (default: the context's namespace, or default)");

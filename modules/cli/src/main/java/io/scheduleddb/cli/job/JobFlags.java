@@ -62,12 +62,11 @@ final class JobFlags {
             "TIME",
             "run once at this time; without an offset, it is in --zone or your time zone")
         .option("--in", "DURATION", "run once after this delay")
-        .options(
-            "--after", "ID", "run when this job has ended, after the delay --in if set; repeatable")
+        .options("--after", "ID", "run after this job has ended; --in adds a delay; repeatable")
         .option(
             "--after-outcome",
             "OUTCOME",
-            "what --after requires: completed (default), failed or any")
+            "required outcome of the --after jobs: completed (default), failed or any")
         .flag("--manual", "run only when triggered")
         .option("--zone", "ZONE", "time zone of the schedule, such as Europe/Berlin")
         .option("--url", "URL", "URL to call")
@@ -85,7 +84,10 @@ final class JobFlags {
         .option("--queue", "NAME", "queue whose limits apply to the job")
         .option("--timeout", "DURATION", "timeout for each attempt")
         .option("--handler", "NAME", "handler that a worker of --queue runs, instead of --url")
-        .option("--completion", "MODE", "response (default), or callback if 202 opens a lease")
+        .option(
+            "--completion",
+            "MODE",
+            "how the receiver reports the result: response (default) or callback")
         .option("--work-timeout", "DURATION", "maximum duration of a lease (default: 1h)")
         .option(
             "--heartbeat-timeout",

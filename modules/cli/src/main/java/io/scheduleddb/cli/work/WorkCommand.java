@@ -31,7 +31,7 @@ public final class WorkCommand {
         .option("--config", "FILE", "YAML or JSON file that maps handlers to commands; required")
         .option("--concurrency", "N", "maximum number of concurrent commands (default: 10)")
         .options("--failover", "URL", "another node of the same cluster; repeatable")
-        .option("--name", "TEXT", "name that lists show (default: host name and process ID)")
+        .option("--name", "TEXT", "worker name (default: host name and process ID)")
         .option(
             "--shutdown-timeout",
             "DURATION",
