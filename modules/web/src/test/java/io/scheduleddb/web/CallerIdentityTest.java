@@ -192,4 +192,42 @@ final class CallerIdentityTest {
     labelled.expect(200, "PATCH", JOBS + "/j", "{'delay':'2h'}");
     labelled.expect(403, "PATCH", JOBS + "/j", "{'payload':{'amount':9999}}");
   }
+
+  /// A job can get a raw body while the trigger's execution is open, so every job is checked.
+  @ParameterizedTest
+  @ValueSource(strings = {",'webhook_body':'raw'", ",'payload_base64':'AA=='", ""})
+  void aTriggersPayloadCannotNameAnotherTeam(String body) {
+    String trigger = JOBS + "/j/trigger";
+    alpha.expect(201, "POST", JOBS, job(body).replace("'delay':'1h'", "'manual':true"));
+    alpha.expect(400, "POST", trigger, "{'payload':{'namespace':'bravo'}}", "would pass for");
+    alpha.expect(400, "POST", trigger, "{'payload':'{`namespace`:`bravo`}'}", "would pass for");
+    alpha.expect(202, "POST", trigger, "{'payload':{'for':{'namespace':'bravo'}}}");
+    alpha.expect(202, "POST", trigger, "{'payload':{'namespace':'kube-system'}}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'signing_secret':'payq'}",
+        "{'oauth2':{'token_url':'https://id.test/t','client_id':'c','client_secret':'{secret:s}','origin':'https://own.test'}}"
+      })
+  void onlyAKeyThatListsAQueueChoosesWhatItsCredentialsVouchFor(String settings) {
+    admin.expect(201, "PUT", "/namespaces/alpha/queues/payments", settings);
+    String restricted =
+        "'scopes':['read','write','trigger'],'namespaces':['alpha'],'labels':{'team':'a'}";
+    KeyedClient labelled = admin.issue(restricted);
+    KeyedClient listing = admin.issue(restricted + ",'queues':['payments']");
+    String job = job(",'labels':{'team':'a'},'queue':'payments'");
+    String payload = "{'payload':{'amount':9999}}";
+    admin.expect(201, "POST", JOBS, job);
+    labelled.expect(403, "POST", JOBS + "/j/trigger", payload, "payments");
+    labelled.expect(403, "PATCH", JOBS + "/j", "{'delay':null,'manual':true}", "payments");
+    labelled.expect(201, "POST", JOBS, "{'id':'own','delay':'1h','labels':{'team':'a'}}");
+    labelled.expect(403, "PATCH", JOBS + "/j", "{'after':['own']}", "payments");
+    listing.expect(202, "POST", JOBS + "/j/trigger", payload);
+
+    admin.expect(200, "PUT", JOBS + "/j", job.replace("'delay':'1h'", "'manual':true"));
+    labelled.expect(202, "POST", JOBS + "/j/trigger", payload);
+    labelled.expect(200, "PATCH", JOBS + "/j", "{'name':'Refund'}");
+  }
 }

@@ -46,9 +46,12 @@ record BodyClaim(Set<NamespaceName> namespaces, boolean imitatesEnvelope) {
       return parse(Base64.getDecoder().decode(binary));
     }
     String payload = draft.get(JobSchema.PAYLOAD);
-    if (payload == null || draft.get(JobSchema.WEBHOOK_BODY) != Target.Body.RAW) {
-      return NONE;
-    }
+    boolean isRaw = draft.get(JobSchema.WEBHOOK_BODY) == Target.Body.RAW;
+    return payload != null && isRaw ? ofRaw(payload) : NONE;
+  }
+
+  /// Returns the claim of a JSON payload that is sent as a raw body.
+  static BodyClaim ofRaw(String payload) {
     // With a content type other than JSON, a string is sent without its quotes.
     String text = payload.startsWith("\"") ? unquoted(payload) : payload;
     return parse(text.getBytes(StandardCharsets.UTF_8));

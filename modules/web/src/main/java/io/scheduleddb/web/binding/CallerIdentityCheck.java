@@ -7,8 +7,10 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.TokenAudiences;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// @param rights the caller's rights
 public record CallerIdentityCheck(
     Services services, AccessRights rights, TokenAudiences audiences) {
+  private static final String SIGNS = "signs its calls with a secret";
+  private static final String SENDS_TOKEN = "sends an OAuth token with its calls";
+
   /// Throws a [ProblemException] unless the caller may store the job.
   public void require(JobDraft draft) {
     requireOwnNamespace(draft);
@@ -37,38 +42,75 @@ public record CallerIdentityCheck(
       requireAudience(draft, audience);
     }
     String queue = draft.get(JobSchema.QUEUE);
-    if (queue != null && rights.binding().isBound()) {
+    if (queue != null && isUnlisted()) {
+      // Triggers and predecessors supply parts of the body, so `manual` and `after` must stay too.
       requireQueueSignature(draft, queue);
       requireQueueToken(draft, queue);
     }
   }
 
-  /// Throws if the body would appear to come from another namespace. A `namespace` member that
-  /// means something else, such as a Kubernetes namespace, is allowed.
+  /// Throws a [ProblemException] unless the caller may trigger the job with this payload.
+  public void requireForTrigger(JobSpec spec, String payload) {
+    NamespaceName own = spec.id().namespace();
+    // The job can get a raw body before the execution starts or is redelivered, so the payload is
+    // checked whatever the job sends now.
+    NamespaceName claimed = foreignNamespace(BodyClaim.ofRaw(payload), own);
+    if (claimed != null) {
+      throw impersonation("/payload", claimed, own, "nest the payload in an object");
+    }
+    String queue = spec.placement().queue();
+    // Whoever was allowed to store a manual job has left its payload to those who may trigger it.
+    if (queue != null && isUnlisted() && !(spec.schedule() instanceof Schedule.Manual)) {
+      Queue settings = services.queues().settings(queue);
+      if (settings.signingSecret() != null) {
+        throw mustList(queue, SIGNS);
+      }
+      if (settings.oauth() != null) {
+        throw mustList(queue, SENDS_TOKEN);
+      }
+    }
+  }
+
+  /// Throws if the body would appear to come from another namespace.
   private void requireOwnNamespace(JobDraft draft) {
-    BodyClaim claim = BodyClaim.of(draft);
-    NamespaceName own = draft.namespace();
+    NamespaceName claimed = foreignNamespace(BodyClaim.of(draft), draft.namespace());
+    if (claimed != null
+        && !keeps(
+            draft,
+            JobSchema.WEBHOOK_URL,
+            JobSchema.WEBHOOK_BODY,
+            JobSchema.PAYLOAD,
+            JobSchema.PAYLOAD_BASE64)) {
+      throw impersonation(
+          draft.get(JobSchema.PAYLOAD) == null ? "/payload_base64" : "/payload",
+          claimed,
+          draft.namespace(),
+          "nest the payload in an object, or send it in the envelope");
+    }
+  }
+
+  /// Returns a namespace that a body claims but the caller may not speak for, or null. A
+  /// `namespace` member that means something else, such as a Kubernetes namespace, is allowed.
+  private @Nullable NamespaceName foreignNamespace(BodyClaim claim, NamespaceName own) {
     for (NamespaceName claimed : claim.namespaces()) {
       // Access to the claimed namespace isn't enough, because a pipeline may apply a team's files
       // with a key for all namespaces. The job must also be in the default namespace, which makes
       // it an operator's job.
       boolean allowed = claimed.equals(own) || (own.isDefault() && rights.mayEnter(claimed));
-      if (!allowed
-          && (claim.imitatesEnvelope() || (!claimed.isDefault() && exists(claimed)))
-          && !keeps(
-              draft,
-              JobSchema.WEBHOOK_URL,
-              JobSchema.WEBHOOK_BODY,
-              JobSchema.PAYLOAD,
-              JobSchema.PAYLOAD_BASE64)) {
-        throw new ProblemException(
-            Problem.field(
-                draft.get(JobSchema.PAYLOAD) == null ? "/payload_base64" : "/payload",
-                ("would pass for a call from namespace \"%s\", but the job is in \"%s\": nest the"
-                        + " payload in an object, or send it in the envelope")
-                    .formatted(claimed, own)));
+      if (!allowed && (claim.imitatesEnvelope() || (!claimed.isDefault() && exists(claimed)))) {
+        return claimed;
       }
     }
+    return null;
+  }
+
+  private static ProblemException impersonation(
+      String pointer, NamespaceName claimed, NamespaceName own, String advice) {
+    return new ProblemException(
+        Problem.field(
+            pointer,
+            "would pass for a call from namespace \"%s\", but the job is in \"%s\": %s"
+                .formatted(claimed, own, advice)));
   }
 
   private boolean exists(NamespaceName name) {
@@ -115,42 +157,51 @@ public record CallerIdentityCheck(
     }
   }
 
+  /// Returns whether the key is restricted to some jobs, but not by a list of queues.
+  private boolean isUnlisted() {
+    return rights.binding().isBound() && rights.binding().queues().isEmpty();
+  }
+
   /// Throws if the queue signs its calls and the key doesn't list the queue. Listing the queue in a
   /// key deliberately allows the key's jobs to be signed with the queue's secret.
   private void requireQueueSignature(JobDraft draft, String queue) {
-    if (rights.binding().queues().isEmpty()
-        && services.queues().settings(queue).signingSecret() != null
+    if (services.queues().settings(queue).signingSecret() != null
         && !keeps(
             draft,
             JobSchema.QUEUE,
+            JobSchema.MANUAL,
+            JobSchema.AFTER,
             JobSchema.WEBHOOK_URL,
             JobSchema.WEBHOOK_BODY,
             JobSchema.PAYLOAD,
             JobSchema.PAYLOAD_BASE64)) {
-      throw BoundJobs.forbidden(
-          "queue \"%s\" signs its calls with a secret, so the key must list it in queues"
-              .formatted(NamespaceName.local(queue)));
+      throw mustList(queue, SIGNS);
     }
   }
 
   /// Throws if the queue sends an OAuth token and the key doesn't list the queue. Listing the queue
   /// in a key deliberately allows the key's jobs to use the queue's token.
   private void requireQueueToken(JobDraft draft, String queue) {
-    if (rights.binding().queues().isEmpty()
-        && services.queues().settings(queue).oauth() != null
+    if (services.queues().settings(queue).oauth() != null
         && !keeps(
             draft,
             JobSchema.QUEUE,
+            JobSchema.MANUAL,
+            JobSchema.AFTER,
             JobSchema.WEBHOOK_URL,
             JobSchema.WEBHOOK_METHOD,
             JobSchema.WEBHOOK_HEADERS,
             JobSchema.WEBHOOK_BODY,
             JobSchema.PAYLOAD,
             JobSchema.PAYLOAD_BASE64)) {
-      throw BoundJobs.forbidden(
-          "queue \"%s\" sends an OAuth token with its calls, so the key must list it in queues"
-              .formatted(NamespaceName.local(queue)));
+      throw mustList(queue, SENDS_TOKEN);
     }
+  }
+
+  private static ProblemException mustList(String queue, String reason) {
+    return BoundJobs.forbidden(
+        "queue \"%s\" %s, so the key must list it in queues"
+            .formatted(NamespaceName.local(queue), reason));
   }
 
   /// Returns whether the draft replaces a job that has the same values in `fields`.
@@ -175,6 +226,9 @@ public record CallerIdentityCheck(
     }
     if (field == JobSchema.WEBHOOK_HEADERS) {
       return draft.get(JobSchema.WEBHOOK_HEADERS, List.of());
+    }
+    if (field == JobSchema.MANUAL) {
+      return draft.get(JobSchema.MANUAL, false) ? true : null;
     }
     if (field != JobSchema.WEBHOOK_BODY) {
       return draft.get(field);

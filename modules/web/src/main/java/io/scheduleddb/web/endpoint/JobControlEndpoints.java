@@ -5,6 +5,7 @@ import static java.time.temporal.ChronoUnit.MILLIS;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
@@ -25,11 +26,14 @@ public final class JobControlEndpoints {
     String body = exchange.content().text();
     ControlForm form = ControlForm.read(body, "overlap_policy", "payload", "reason");
     JobService scheduling = exchange.parts().scheduling();
-    if (form.payload != null
-        && !(scheduling.job(exchange.id(), Consistency.LEADER).spec().schedule()
-            instanceof Schedule.Manual)) {
-      // Only the receiver of a manual job expects its payload to come from whoever may trigger it.
-      exchange.rights().require(Permission.WRITE);
+    if (form.payload != null) {
+      JobSpec spec = scheduling.job(exchange.id(), Consistency.LEADER).spec();
+      if (!(spec.schedule() instanceof Schedule.Manual)) {
+        // Only the receiver of a manual job expects its payload to come from whoever may trigger
+        // it.
+        exchange.rights().require(Permission.WRITE);
+      }
+      exchange.identityCheck().requireForTrigger(spec, form.payload);
     }
     Reply.Placed placed =
         scheduling.trigger(
