@@ -14,6 +14,9 @@ import java.util.Set;
 /// Sends requests with one API key. Bodies use `'` for `"`, and `` ` `` for an escaped `"`.
 record KeyedClient(RunningServer server, String key) implements AutoCloseable {
   private static final String ADMIN = "the-key-of-the-administrator";
+  private static final WebOptions.Access ACCESS =
+      new WebOptions.Access(
+          RunningServer.TOKEN, Set.of(), AccessMode.REQUIRED, false, () -> List.of(ADMIN), null);
 
   /// Starts a server that requires keys, and returns its administrator.
   static KeyedClient administrator() {
@@ -21,10 +24,12 @@ record KeyedClient(RunningServer server, String key) implements AutoCloseable {
   }
 
   static KeyedClient administrator(CallSettings calls) {
-    var access =
-        new WebOptions.Access(
-            RunningServer.TOKEN, Set.of(), AccessMode.REQUIRED, false, () -> List.of(ADMIN), null);
-    return new KeyedClient(RunningServer.guarded(access, calls), ADMIN);
+    return new KeyedClient(RunningServer.guarded(ACCESS, calls), ADMIN);
+  }
+
+  /// Starts a server that allows this many client requests in flight.
+  static KeyedClient administrator(int requests) {
+    return new KeyedClient(RunningServer.guarded(ACCESS, requests), ADMIN);
   }
 
   /// Creates a key with the given fields besides its name.

@@ -317,4 +317,24 @@ final class LeaseEndpointsTest {
       assertEquals(leases, body.split("\"token\"", -1).length - 1);
     }
   }
+
+  @Test
+  void aSupersededTokenCannotAffectTheNextLease() {
+    create("a", "");
+    String released = lease();
+    report(200, released, "release", "");
+    server.scheduler.advance(Duration.ofSeconds(1));
+    String expired = lease();
+    server.scheduler.advance(Duration.ofMinutes(3));
+    String current = lease();
+    for (String token : List.of(released, expired)) {
+      for (String action : List.of("heartbeat", "complete", "fail", "release")) {
+        String body = action.equals("complete") ? "" : "{'checkpoint':'stale'}";
+        assertHas("continues with another one", report(409, token, action, body));
+      }
+    }
+    report(200, current, "release", "");
+    server.scheduler.advance(Duration.ofSeconds(1));
+    admin.expect(200, "POST", POLL, NOW, "'checkpoint':null");
+  }
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -52,5 +53,24 @@ final class RequestShareTest {
                 .header("Authorization", "Bearer " + RunningServer.TOKEN)
                 .PUT(BodyPublishers.ofString("{}")));
     assertEquals(201, created.statusCode(), created.body());
+  }
+
+  @Test
+  void reportsWithAKeyDoNotCompeteWithThoseThatAnyoneCanSend() throws Exception {
+    try (KeyedClient admin = KeyedClient.administrator(4);
+        Socket first = Wire.connect(admin.server().rest.port());
+        Socket second = Wire.connect(admin.server().rest.port())) {
+      KeyedClient worker = admin.issue("'scopes':['work']");
+      for (Socket socket : List.of(first, second)) {
+        Wire.send(
+            socket,
+            "POST /leases/batch HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\n"
+                + "Content-Length: 2\r\nExpect: 100-continue\r\n\r\n");
+        assertTrue(Wire.head(socket).startsWith("HTTP/1.1 100"));
+      }
+      String heartbeat = "/leases/unknown/heartbeat";
+      new KeyedClient(admin.server(), worker.key() + "x").expect(503, "POST", heartbeat, "");
+      worker.expect(404, "POST", heartbeat, "");
+    }
   }
 }

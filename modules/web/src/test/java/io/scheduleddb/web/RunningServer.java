@@ -122,6 +122,12 @@ public final class RunningServer implements AutoCloseable {
     return server.serve();
   }
 
+  /// Returns a serving server with the given authentication settings and limit on requests.
+  static RunningServer guarded(WebOptions.Access access, int requests) {
+    WebOptions.Limits limits = limits(requests, WebOptions.Limits.DEFAULT.readTimeout());
+    return new RunningServer(access, limits, Tracing.NONE).serve();
+  }
+
   /// Returns a serving server that traces its requests.
   public static RunningServer withTracing(Tracing tracing) {
     WebOptions.Access open = WebOptions.Access.open(TOKEN);
@@ -149,18 +155,20 @@ public final class RunningServer implements AutoCloseable {
   }
 
   private static RunningServer limited(int requests, Duration readTimeout) {
+    return new RunningServer(limits(requests, readTimeout)).serve();
+  }
+
+  private static WebOptions.Limits limits(int requests, Duration readTimeout) {
     WebOptions.Limits usual = WebOptions.Limits.DEFAULT;
-    return new RunningServer(
-            new WebOptions.Limits(
-                usual.bodyBytes(),
-                usual.headerBytes(),
-                usual.connections(),
-                requests,
-                readTimeout,
-                usual.idleTimeout(),
-                usual.stopTimeout(),
-                usual.readyLag()))
-        .serve();
+    return new WebOptions.Limits(
+        usual.bodyBytes(),
+        usual.headerBytes(),
+        usual.connections(),
+        requests,
+        readTimeout,
+        usual.idleTimeout(),
+        usual.stopTimeout(),
+        usual.readyLag());
   }
 
   /// Advances the node to the stage in which it is looking for its cluster.

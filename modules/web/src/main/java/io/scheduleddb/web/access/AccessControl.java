@@ -72,6 +72,16 @@ public final class AccessControl {
     return known == null && mode != AccessMode.REQUIRED ? AccessRights.ANYONE : known;
   }
 
+  /// Returns the rights of the API key that came with a request that needs none, or null if there
+  /// is no valid one. It decides only whose share of the node the request uses, so that anonymous
+  /// requests can't crowd out the heartbeats of workers.
+  public @Nullable AccessRights keyHolder(ServerRequest request) {
+    String sent = mode == AccessMode.OFF ? null : sent(request);
+    return sent != null && authenticator.isOurs(sent) && authenticator.node().parts() != null
+        ? authenticator.rights(sent)
+        : null;
+  }
+
   /// Returns whether the caller has the permission `needed`, without checking access to any
   /// particular namespace.
   public boolean allows(AccessRights rights, Permission needed) {

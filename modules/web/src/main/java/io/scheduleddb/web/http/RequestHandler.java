@@ -153,7 +153,9 @@ public record RequestHandler(
           control.admit(request, action, subject, endpoint.permission(), match.namespace());
       boolean isOpenToAll =
           endpoint.permission() == Permission.NONE && endpoint.access() == Endpoint.Access.CLIENT;
-      String tenant = isOpenToAll ? RequestSlots.WITHOUT_KEY : rights.tenant(match.namespace());
+      AccessRights charged = isOpenToAll ? control.keyHolder(request) : rights;
+      String tenant =
+          charged == null ? RequestSlots.WITHOUT_KEY : charged.tenant(match.namespace());
       part.chargeTo(tenant);
       sending.chargeTo(tenant);
       if (endpoint.access() == Endpoint.Access.CLIENT) {

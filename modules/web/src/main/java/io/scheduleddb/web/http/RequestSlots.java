@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// request keeps its connection's buffers and its stack. Each tenant gets only a share of either
 /// limit.
 public final class RequestSlots {
-  /// The tenant of all requests to routes that need no API key, whichever namespace their path
-  /// names. Anyone can send them, so they must use neither the whole node nor a team's share.
+  /// The tenant of the requests that neither need nor have an API key, whichever namespace their
+  /// path names. Anyone can send them, so they must use neither the whole node nor a team's share.
   static final String WITHOUT_KEY = "routes that need no API key";
 
   /// The part of [ConnectionMemory#connectionKib] that is for the request's own headers and values.
