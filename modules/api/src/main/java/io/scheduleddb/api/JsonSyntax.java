@@ -1,9 +1,13 @@
 package io.scheduleddb.api;
 
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Checks whether a text is one JSON value according to RFC 8259.
+/// Checks whether a text is one JSON value according to RFC 8259, without duplicate names in an
+/// object. Parsers disagree on what duplicates mean, and strict ones reject the whole document.
 public final class JsonSyntax {
   /// Deeper values are rejected, because common parsers reject them too.
   private static final int MAX_DEPTH = 32;
@@ -43,13 +47,40 @@ public final class JsonSyntax {
     if (take(end)) {
       return true;
     }
+    Set<String> names = new HashSet<>();
     do {
-      boolean hasName = end == ']' || (take('"') && restOfString() && take(':'));
+      boolean hasName = end == ']' || (newName(names) && take(':'));
       if (!hasName || !value(depth)) {
         return false;
       }
     } while (take(','));
     return take(end);
+  }
+
+  /// Reads a member's name, and returns whether it is valid and not yet among `names`.
+  private boolean newName(Set<String> names) {
+    if (!take('"')) {
+      return false;
+    }
+    int start = position;
+    return restOfString() && names.add(unescaped(start, position - 1));
+  }
+
+  private String unescaped(int start, int end) {
+    StringBuilder name = new StringBuilder();
+    int at = start;
+    while (at < end) {
+      char next = text.charAt(at++);
+      if (next != '\\') {
+        name.append(next);
+      } else if (text.charAt(at) == 'u') {
+        name.append((char) HexFormat.fromHexDigits(text, at + 1, at + 5));
+        at += 5;
+      } else {
+        name.append("\"\\/\b\f\n\r\t".charAt("\"\\/bfnrt".indexOf(text.charAt(at++))));
+      }
+    }
+    return name.toString();
   }
 
   private boolean restOfString() {

@@ -56,4 +56,11 @@ class JsonSyntaxTest {
   private static String text(Random random) {
     return new JsonBuffer().text(new String(random.ints(4, 0, 200).toArray(), 0, 4)).toString();
   }
+
+  @Test
+  void rejectsDuplicateNamesInOneObjectHoweverTheyAreEscaped() {
+    assertFalse(JsonSyntax.isValid("[{\"a\":1,\"b\":2, \"a\":3}]"));
+    assertFalse(JsonSyntax.isValid("{\"a/\\n\":1,\"\\u0061\\/\\u000A\":2}"));
+    assertTrue(JsonSyntax.isValid("[{\"a\":{\"a\":1},\"n\":1,\"\\n\":2},{\"a\":2}]"));
+  }
 }

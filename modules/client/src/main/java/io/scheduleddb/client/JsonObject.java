@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
+import io.scheduleddb.client.json.OversizedNumber;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +69,7 @@ public final class JsonObject {
 
   /** Returns a numeric field with full precision. */
   public Optional<BigDecimal> number(String name) {
-    return field(name, Number.class).map(number -> new BigDecimal(number.toString()));
+    return field(name, Number.class).map(OversizedNumber::toDecimal);
   }
 
   /** Returns a boolean field. */
@@ -124,7 +125,7 @@ public final class JsonObject {
 
   private static long exact(String name, Number number) {
     try {
-      return new BigDecimal(number.toString()).longValueExact();
+      return OversizedNumber.toDecimal(number).longValueExact();
     } catch (ArithmeticException e) {
       throw new IllegalStateException("the field \"" + name + "\" is " + number, e);
     }

@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
+import io.scheduleddb.client.json.OversizedNumber;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -23,12 +24,12 @@ enum PlainCodec implements PayloadCodec {
       Object value = JsonReader.read(json);
       if (value == null || wanted.isInstance(value)) {
         return value;
-      } else if (value instanceof Number && wanted == Integer.class) {
-        return new BigDecimal(value.toString()).intValueExact();
+      } else if (value instanceof Number number && wanted == Integer.class) {
+        return OversizedNumber.toDecimal(number).intValueExact();
       } else if (value instanceof Number number && wanted == Double.class) {
         return number.doubleValue();
-      } else if (value instanceof Number && wanted == BigDecimal.class) {
-        return new BigDecimal(value.toString());
+      } else if (value instanceof Number number && wanted == BigDecimal.class) {
+        return OversizedNumber.toDecimal(number);
       }
     }
     throw new IllegalArgumentException(

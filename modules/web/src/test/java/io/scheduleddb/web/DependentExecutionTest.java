@@ -111,4 +111,14 @@ final class DependentExecutionTest {
     jobs.scheduler.advance(Duration.ofSeconds(2));
     assertEquals(List.of("report"), jobs.called());
   }
+
+  /// Strict parsers reject duplicate names, and would then reject all leases of a response.
+  @Test
+  void aResultWithDuplicateNamesIsPassedAsAString() {
+    jobs.create("export", HOURLY);
+    jobs.create("report", after("export"));
+    receiver.respondTo("export", 200, "{\"a\":1,\"a\":2}");
+    jobs.advanceHours(1);
+    assertHas("'result':'{", jobs.body("report"));
+  }
 }

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * A strict RFC 8259 parser, which rejects comments, trailing commas and duplicate names.
  *
  * <p>Objects become ordered maps and arrays become lists. Integers become {@link Long} or {@link
- * BigInteger} and other numbers {@link BigDecimal}, so no precision is lost.
+ * BigInteger} and other numbers {@link BigDecimal}, so no precision is lost. A number beyond their
+ * limits becomes an {@link OversizedNumber}.
  */
 public final class JsonReader {
   /** The nesting limit. No response reaches it, because the server limits payloads to 32 levels. */
   static final int MAX_DEPTH = 100;
 
-  /** The maximum length of a number, because parsing takes superlinear time. */
+  /** The maximum length of a number that is converted, because parsing takes superlinear time. */
   static final int MAX_NUMBER = 1000;
 
   private static final int LONG_DIGITS = 18;
@@ -147,7 +148,7 @@ public final class JsonReader {
 
   private Number number(String digits, boolean isWhole) {
     if (digits.length() > MAX_NUMBER) {
-      throw syntaxError("a number has more than " + MAX_NUMBER + " digits");
+      return new OversizedNumber(digits);
     }
     if (isWhole && digits.length() <= LONG_DIGITS) {
       return Long.valueOf(digits);
@@ -157,7 +158,7 @@ public final class JsonReader {
         return new BigDecimal(digits);
       }
     } catch (NumberFormatException e) {
-      throw syntaxError("a number has too large an exponent");
+      return new OversizedNumber(digits);
     }
     BigInteger whole = new BigInteger(digits);
     return whole.bitLength() < Long.SIZE ? (Number) whole.longValue() : whole;

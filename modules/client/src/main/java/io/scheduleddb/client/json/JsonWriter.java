@@ -79,7 +79,7 @@ public final class JsonWriter {
 
   private void number(Number number) {
     try {
-      text.append(new BigDecimal(number.toString()));
+      text.append(number instanceof OversizedNumber ? number : new BigDecimal(number.toString()));
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException("JSON cannot represent the number " + number, e);
     }

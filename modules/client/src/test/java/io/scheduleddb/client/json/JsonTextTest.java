@@ -121,7 +121,6 @@ class JsonTextTest {
         "1 2",
         "// a\n1",
         "{\"a\":1,\"a\":2}",
-        "1e99999999999",
         "\uFEFF1"
       })
   void rejectsInvalidJson(String text) {
@@ -136,14 +135,25 @@ class JsonTextTest {
   }
 
   @Test
-  void refusesWhatIsTooDeepOrTooLong() {
+  void refusesWhatIsTooDeep() {
     int most = JsonReader.MAX_DEPTH;
     assertTrue(JsonReader.read("[".repeat(most) + "]".repeat(most)) instanceof List);
     String deep = "[".repeat(100_000);
     assertThrows(IllegalArgumentException.class, () -> JsonReader.read(deep));
+  }
+
+  /** The server stores such numbers, and one of them must not make a whole response unreadable. */
+  @Test
+  void keepsOversizedNumbersAsTextWithoutConvertingThem() {
     String digits = "9".repeat(JsonReader.MAX_NUMBER);
     assertEquals(new BigInteger(digits), JsonReader.read(digits));
-    assertThrows(IllegalArgumentException.class, () -> JsonReader.read(digits + "9"));
+    for (String text : List.of(digits + "9", "1e99999999999")) {
+      Number number = (Number) JsonReader.read(text);
+      assertEquals(text, JsonWriter.write(number));
+      assertEquals(JsonReader.read(text), number);
+      assertEquals(Double.POSITIVE_INFINITY, number.doubleValue());
+      assertThrows(IllegalArgumentException.class, number::longValue);
+    }
   }
 
   @Test
