@@ -9,6 +9,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.ResourceTransactionManager;
 
 /**
  * Configures the outbox on the application's primary data source. It deliberately has no other
@@ -37,7 +39,10 @@ final class OutboxConfiguration {
   }
 
   @Bean
-  TransactionalOutbox scheduledDbTransactionalOutbox(Outbox outbox, DataSource dataSource) {
-    return new TransactionalOutbox(outbox, dataSource);
+  TransactionalOutbox scheduledDbTransactionalOutbox(
+      Outbox outbox, DataSource dataSource, ObjectProvider<PlatformTransactionManager> managers) {
+    boolean hasGlobalTransactions =
+        managers.stream().anyMatch(each -> !(each instanceof ResourceTransactionManager));
+    return new TransactionalOutbox(outbox, dataSource, hasGlobalTransactions);
   }
 }

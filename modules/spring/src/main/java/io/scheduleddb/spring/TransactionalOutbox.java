@@ -4,11 +4,16 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -16,6 +21,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class TransactionalOutbox implements SmartInitializingSingleton {
   private final Outbox outbox;
   private final JdbcTemplate jdbc;
+  private final DataSourceTransactionManager localTransactions;
+  private final boolean hasGlobalTransactions;
 
   /** One instance, so that a transaction registers it only once. */
   private final TransactionSynchronization wakeAfterCommit =
@@ -26,7 +33,17 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
         }
       };
 
-  TransactionalOutbox(Outbox outbox, DataSource dataSource) {
+  /**
+   * Creates the wrapper.
+   *
+   * @param hasGlobalTransactions whether a transaction manager, such as that of JTA, may enlist
+   *     connections without Spring's knowledge
+   */
+  TransactionalOutbox(Outbox outbox, DataSource dataSource, boolean hasGlobalTransactions) {
+    this.hasGlobalTransactions = hasGlobalTransactions;
+    this.localTransactions = new DataSourceTransactionManager(dataSource);
+    localTransactions.setTransactionSynchronization(
+        DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
     this.outbox = outbox;
     this.jdbc = new JdbcTemplate(dataSource);
   }
@@ -57,7 +74,7 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
 
   private String joined(Connection connection, ConnectionCallback<String> insert)
       throws SQLException {
-    if (connection.getAutoCommit()) {
+    if (connection.getAutoCommit() || !isManaged()) {
       throw new IllegalTransactionStateException(
           "the current transaction does not include the outbox's DataSource, so a rollback would"
               + " not remove the job");
@@ -68,6 +85,30 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     }
     TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
     return String.valueOf(insert.doInConnection(connection));
+  }
+
+  /**
+   * Returns whether the current transaction will commit the outbox's connection. Spring also binds
+   * a connection to the transaction of another data source, but then only closes it.
+   */
+  private boolean isManaged() {
+    if (hasGlobalTransactions) {
+      return true;
+    }
+    DataSource target = Objects.requireNonNull(localTransactions.getDataSource());
+    if (TransactionSynchronizationManager.getResource(target) instanceof ConnectionHolder holder
+        && !holder.isSynchronizedWithTransaction()) {
+      // A manager such as that of JPA has exposed the connection of its own transaction.
+      return true;
+    }
+    try {
+      // This only looks for the transaction, and its status needs no completion.
+      localTransactions.getTransaction(
+          new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_MANDATORY));
+      return true;
+    } catch (IllegalTransactionStateException none) {
+      return false;
+    }
   }
 
   private String committed(Connection connection, ConnectionCallback<String> insert)
