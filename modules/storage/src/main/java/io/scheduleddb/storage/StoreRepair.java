@@ -110,6 +110,7 @@ public final class StoreRepair {
     entries.forEach(this::deleteOwner);
     session.sql(HALF_JOBS).all(Row::number).forEach(this::deleteJob);
     session.run(RECOUNT);
+    new DependentsRepair(session).signal(deleted);
     return changes;
   }
 

@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -22,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -250,5 +255,33 @@ class IntegrityTest {
     byte[] changed = bytes.getBytes(StandardCharsets.ISO_8859_1);
     changed[found + time.length()] = (byte) job;
     Files.write(file, changed);
+  }
+
+  @Test
+  void theDependentsOfADiscardedJobAreToldThatItWasCancelled() throws IOException {
+    Path file = store();
+    Instant run = Instant.parse("2030-01-01T00:00:00Z");
+    try (SqliteJobStore store = open(file)) {
+      store.write(writer -> {
+        writer.dependencies().put(new Dependency(3, "damaged", 2, false));
+        writer.dependencies().put(waiting(3, DependentRun.ONCE, 3));
+        writer.dependencies().put(waiting(1, run, 7));
+        return true;
+      });
+    }
+    flipTheAmount(file);
+    StoreRepair.discardDamaged(StorageOptions.of(file));
+    try (SqliteJobStore store = open(file)) {
+      OutcomeSignal signal = Objects.requireNonNull(store.reader().dependencies().firstSignal());
+      assertEquals(2, signal.job());
+      assertEquals(Outcome.CANCELLED, Objects.requireNonNull(signal.ending()).outcome());
+      boolean runIsChecked = store.write(writer -> writer.dependencies().hasSignals(7, run));
+      assertTrue(runIsChecked);
+    }
+  }
+
+  private static DependentRun waiting(long job, Instant due, long graph) {
+    return new DependentRun(
+        job, due, DependentRun.State.WAITING, graph, 1, 1, null, DependentRun.Tally.NONE);
   }
 }
