@@ -323,6 +323,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
+    return slots.entries(job, from, limit);
+  }
+
+  @Override
   public boolean hasEntries(long slot) {
     return slots.hasEntries(slot);
   }

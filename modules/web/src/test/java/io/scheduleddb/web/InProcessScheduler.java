@@ -58,6 +58,7 @@ public final class InProcessScheduler implements AutoCloseable {
       };
 
   public final ScriptedReceiver receiver = new ScriptedReceiver();
+  final RowCounter rows = new RowCounter();
 
   private final ExecutorService dispatcher = Executors.newSingleThreadExecutor();
   private final Path directory = temporaryDirectory();
@@ -82,7 +83,7 @@ public final class InProcessScheduler implements AutoCloseable {
         new SteppedScheduler(
             new SteppedScheduler.Parts(
                 OPTIONS,
-                store,
+                rows.counted(store),
                 telemetry,
                 receiver,
                 new SimulatedCipher(),

@@ -64,8 +64,15 @@ final class RequestShareTest {
       for (Socket socket : List.of(first, second)) {
         Wire.send(
             socket,
-            "POST /leases/batch HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\n"
-                + "Content-Length: 2\r\nExpect: 100-continue\r\n\r\n");
+            String.join(
+                "\r\n",
+                "POST /leases/batch HTTP/1.1",
+                "Host: h",
+                "Content-Type: application/json",
+                "Content-Length: 2",
+                "Expect: 100-continue",
+                "",
+                ""));
         assertTrue(Wire.head(socket).startsWith("HTTP/1.1 100"));
       }
       String heartbeat = "/leases/unknown/heartbeat";

@@ -129,6 +129,11 @@ public interface JobStore extends AutoCloseable {
     /// Returns all pending attempts of a job, ordered by scheduled time.
     List<SlotEntry> entries(long job);
 
+    /// Returns the first `limit` of a job's pending attempts that are scheduled at or after `from`.
+    ///
+    /// @param from null to start with the oldest
+    List<SlotEntry> entries(long job, @Nullable Instant from, int limit);
+
     boolean hasEntries(long slot);
 
     @Nullable Grant grant(long slot);

@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.delivery.SlotEntry;
-// on
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Wakes the requests that wait for an execution to end. Every node applies the log, so this works
-/// any node. Thread-safe.
+/// on any node. Thread-safe.
 public final class ExecutionWaiters {
   private record Key(long job, Instant due) {}
 
@@ -29,7 +28,7 @@ public final class ExecutionWaiters {
           all.add(change);
           return all;
         });
-    var _ = change.whenComplete((_, _) -> forgetDone(key));
+    var _ = change.whenComplete((_, _) -> forget(key, change));
     return change;
   }
 
@@ -54,11 +53,12 @@ public final class ExecutionWaiters {
     waiting.getOrDefault(key, Set.of()).forEach(change -> change.complete(null));
   }
 
-  private void forgetDone(Key key) {
+  @SuppressWarnings("UndefinedEquals") // A future is meant to equal only itself.
+  private void forget(Key key, CompletableFuture<Void> change) {
     waiting.computeIfPresent(
         key,
         (_, all) -> {
-          all.removeIf(CompletableFuture::isDone);
+          all.remove(change);
           return all.isEmpty() ? null : all;
         });
   }

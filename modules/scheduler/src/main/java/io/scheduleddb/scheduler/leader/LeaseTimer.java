@@ -148,11 +148,7 @@ public final class LeaseTimer implements LeaderTask {
       return new LeaseCommand.ExtendLease(lease.id(), graceEnd);
     }
     Job job = reader.job(lease.job());
-    SlotEntry entry =
-        reader.entries(lease.job()).stream()
-            .filter(each -> each.due().equals(lease.due()))
-            .findFirst()
-            .orElse(null);
+    SlotEntry entry = reader.openExecutions().entry(lease.job(), lease.due());
     return job == null || entry == null
         ? null
         : new LeaseCommand.ExpireLease(

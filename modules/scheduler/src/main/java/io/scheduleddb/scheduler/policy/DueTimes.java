@@ -129,7 +129,7 @@ public final class DueTimes {
 
   private static boolean isTaken(Job job, Instant due, JobStore.Reader reader) {
     return reader.outcome(job.number(), due) != null
-        || reader.entries(job.number()).stream().anyMatch(entry -> entry.due().equals(due));
+        || reader.openExecutions().entry(job.number(), due) != null;
   }
 
   /// Returns whether this node has a calendar with this name.

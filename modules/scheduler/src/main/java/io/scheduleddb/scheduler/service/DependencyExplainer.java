@@ -76,7 +76,7 @@ record DependencyExplainer(JobStore.Reader reader) {
         && Boolean.TRUE.equals(UnknownZones.known(() -> dueTimes.isDue(root.spec(), at)))) {
       return true;
     }
-    return reader.entries(root.number()).stream().anyMatch(entry -> entry.due().equals(at))
+    return reader.openExecutions().entry(root.number(), at) != null
         || reader.dependencies().firstRun(root.number(), at, DependentRun.State.RELEASED) != null;
   }
 

@@ -74,7 +74,12 @@ final class GraphReader {
     Set<Long> seen = new HashSet<>(Set.of(start.number()));
     Deque<Long> unread = new ArrayDeque<>(seen);
     int edges = 0;
-    while (!unread.isEmpty() && found.size() < MAX_JOBS && edges < MAX_EDGES) {
+    // Each dependency is read from both of its ends, including those of jobs that aren't shown.
+    int ends = 0;
+    while (!unread.isEmpty()
+        && found.size() < MAX_JOBS
+        && edges < MAX_EDGES
+        && ends <= 2 * MAX_EDGES) {
       long number = unread.remove();
       Job job = reader.job(number);
       GraphNode node = reader.dependencies().node(number);
@@ -88,6 +93,7 @@ final class GraphReader {
                         .map(Dependency::job))
                 .toList();
         edges += job.spec().schedule().predecessors().size();
+        ends += neighbors.size();
         neighbors.stream().filter(seen::add).forEach(unread::add);
       }
     }
@@ -126,10 +132,12 @@ final class GraphReader {
     if (run != null && run.state() == DependentRun.State.WAITING) {
       return waiting(job, key, due);
     }
-    for (SlotEntry entry : reader.entries(job.number())) {
-      if (!recurring || entry.due().equals(due)) {
-        return open(entry);
-      }
+    SlotEntry entry =
+        recurring
+            ? reader.openExecutions().entry(job.number(), key)
+            : reader.entries(job.number()).stream().findFirst().orElse(null);
+    if (entry != null) {
+      return open(entry);
     }
     Execution execution = recurring ? reader.execution(job.number(), key) : lastEnded(job);
     if (execution != null && execution.outcome() != null) {

@@ -177,9 +177,6 @@ record LeaseReporter(
   }
 
   private @Nullable SlotEntry entry(LeaseId id) {
-    return commandClient.reader().entries(id.job()).stream()
-        .filter(entry -> entry.due().equals(id.due()))
-        .findFirst()
-        .orElse(null);
+    return commandClient.reader().openExecutions().entry(id.job(), id.due());
   }
 }

@@ -58,6 +58,11 @@ record ApplyContext(
     return writer.entries(job.number());
   }
 
+  /// Returns whether a job has an open occurrence, without reading all of them.
+  boolean hasOpen(long job) {
+    return !writer.entries(job, null, 1).isEmpty();
+  }
+
   /// Returns the entry of the job's occurrence at `due`, or null if that isn't open.
   @Nullable SlotEntry entry(Job job, @Nullable Instant due) {
     return due == null ? null : writer.entry(job.number(), due);

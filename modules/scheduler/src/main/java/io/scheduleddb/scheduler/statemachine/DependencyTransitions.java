@@ -81,7 +81,7 @@ final class DependencyTransitions {
       return;
     }
     List<DependentRun> runs = openRuns(job, context);
-    if (runs.isEmpty() && job.nextDue() == null && context.entries(job).isEmpty()) {
+    if (runs.isEmpty() && job.nextDue() == null && !context.hasOpen(job.number())) {
       abandon(job, context);
     }
     for (DependentRun run : runs) {
@@ -200,7 +200,7 @@ final class DependencyTransitions {
     boolean over =
         !context.dependencies().hasOpenPredecessor(job.number())
             && context.dependencies().openRuns(job.number(), 1).isEmpty()
-            && (completed || context.entries(job).isEmpty());
+            && (completed || !context.hasOpen(job.number()));
     if (over == completed) {
       return job;
     }
@@ -236,7 +236,7 @@ final class DependencyTransitions {
   }
 
   static boolean hasFinished(Job job, ApplyContext context) {
-    return job.status().isFinal() && context.entries(job).isEmpty();
+    return job.status().isFinal() && !context.hasOpen(job.number());
   }
 
   private static long root(Job job, ApplyContext context) {

@@ -132,7 +132,7 @@ final class DependentRunTransitions {
 
   /// Updates a result for a finished execution. The attempts of an open one all get the same.
   private void keepForRedelivery(Instant due, PredecessorResult result) {
-    if (after.recurring() ? outcome(due) != null : context.entries(job).isEmpty()) {
+    if (after.recurring() ? outcome(due) != null : !context.hasOpen(job.number())) {
       store.put(job.number(), due, result);
     }
   }
@@ -241,7 +241,7 @@ final class DependentRunTransitions {
     store.put(run.skipped(due));
     context.occurrences().pass(job.number(), due, Outcome.SKIPPED, reason);
     if (!after.recurring()) {
-      if (!context.entries(job).isEmpty()) {
+      if (context.hasOpen(job.number())) {
         return; // The job ends with the execution of its earlier schedule.
       }
       update(job.moved(JobStatus.FAILED, null, context.now()).because(reason));

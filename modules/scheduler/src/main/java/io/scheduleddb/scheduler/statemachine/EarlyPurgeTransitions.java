@@ -57,7 +57,7 @@ public final class EarlyPurgeTransitions {
     }
     if (job.status() == JobStatus.COMPLETED
         && !job.spec().schedule().recurring()
-        && context.entries(job).isEmpty()) {
+        && !context.hasOpen(job.number())) {
       store.removeIfWithoutHistory(job);
     }
   }

@@ -99,7 +99,7 @@ final class JobTransitions {
       return notFound(cancel.id());
     }
     if (job.status() == JobStatus.CANCELLED) {
-      return new Reply.Cancelled(job, !context.entries(job).isEmpty());
+      return new Reply.Cancelled(job, context.hasOpen(job.number()));
     }
     if (job.status().isFinal()) {
       return refused(

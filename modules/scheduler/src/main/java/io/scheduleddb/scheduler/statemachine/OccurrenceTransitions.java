@@ -222,7 +222,8 @@ final class OccurrenceTransitions {
     if (!job.spec().schedule().recurring()) {
       endOnce(job, entry.due(), outcome, reason, context);
     } else {
-      endRecurring(FixedDelayTransitions.scheduleNext(job, context), context);
+      boolean scheduled = entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
+      endRecurring(scheduled ? FixedDelayTransitions.scheduleNext(job, context) : job, context);
     }
     OneTimeOverlapTransitions.startNext(job, context);
     context.events().publish(context);
@@ -232,7 +233,7 @@ final class OccurrenceTransitions {
     if (job.spec().schedule().hasInstants()
         && !job.status().isFinal()
         && job.nextDue() == null
-        && context.entries(job).isEmpty()) {
+        && !context.hasOpen(job.number())) {
       context.writer().update(job, job.moved(JobStatus.COMPLETED, null, context.now()));
     } else {
       OverlapTransitions.startParked(job.number(), context);
@@ -244,7 +245,7 @@ final class OccurrenceTransitions {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
       return;
     }
-    boolean last = context.entries(job).isEmpty() && !DependencyTransitions.isWaiting(job, context);
+    boolean last = !context.hasOpen(job.number()) && !DependencyTransitions.isWaiting(job, context);
     Job after = job.moved(last ? status(job, outcome) : job.status(), null, context.now());
     context.writer().update(job, last && reason != null ? after.because(reason) : after);
   }

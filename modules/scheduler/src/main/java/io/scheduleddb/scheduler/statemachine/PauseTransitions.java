@@ -95,7 +95,7 @@ final class PauseTransitions {
     // If the job's last occurrence was waiting when the pause began, the pause skipped that
     // occurrence, so the job is now finished.
     boolean over =
-        next == null && job.spec().schedule().hasInstants() && context.entries(job).isEmpty();
+        next == null && job.spec().schedule().hasInstants() && !context.hasOpen(job.number());
     Job after =
         job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())
             .because(end.reason())
@@ -150,7 +150,7 @@ final class PauseTransitions {
         next == null
             && context.has(LogFeature.PAUSE_OUTCOMES)
             && job.spec().schedule().hasInstants()
-            && context.entries(job).isEmpty();
+            && !context.hasOpen(job.number());
     JobStatus status = over ? JobStatus.COMPLETED : JobStatus.PENDING;
     Job after = job.moved(status, next, context.now()).because(null).with(null);
     context.writer().update(job, after);

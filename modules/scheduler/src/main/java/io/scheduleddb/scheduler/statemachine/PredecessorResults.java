@@ -54,7 +54,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
           node.status() == JobStatus.CANCELLED && context.writer().entry(node.job(), due) == null;
       return recorded != null ? recorded : known == null && neverRuns ? cancelled : known;
     }
-    if (!node.status().isFinal() || !context.writer().entries(node.job()).isEmpty()) {
+    if (!node.status().isFinal() || context.hasOpen(node.job())) {
       return null;
     }
     Instant last = context.dependencies().lastEnded(node.job());

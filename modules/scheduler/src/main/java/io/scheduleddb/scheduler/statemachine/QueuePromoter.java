@@ -135,7 +135,7 @@ public final class QueuePromoter {
   }
 
   private boolean isOldestDue(QueueTicket ticket) {
-    List<SlotEntry> open = context.writer().entries(ticket.job());
+    List<SlotEntry> open = context.writer().entries(ticket.job(), null, 1);
     return !open.isEmpty()
         && open.getFirst().due().equals(ticket.due())
         && !open.getFirst().at().isAfter(context.now());

@@ -110,7 +110,7 @@ final class ReschedulingTransitions {
     }
     long occurrences = job.occurrences() + (next == null ? 0 : 1) - (before == null ? 0 : 1);
     Job after = job.replaced(job.spec(), next, occurrences, context.now());
-    if (next == null && context.entries(job).isEmpty()) {
+    if (next == null && !context.hasOpen(job.number())) {
       after = after.as(JobStatus.COMPLETED);
     } else if (job.status() == JobStatus.COMPLETED) {
       after = after.as(revived(job, context));

@@ -129,7 +129,7 @@ final class TriggerTransitions {
   /// Otherwise the trigger would count as the earlier occurrence, and an occurrence that a deposed
   /// leader has delivered would be recorded as skipped.
   private static Instant afterStarted(Job job, Instant at, ApplyContext context) {
-    return context.entries(job).stream()
+    return context.writer().entries(job.number(), at, Integer.MAX_VALUE).stream()
         .filter(entry ->
             !entry.due().isAfter(context.now()) || GrantTransitions.mayHaveStarted(entry, context))
         .map(entry -> entry.due().plusMillis(1))

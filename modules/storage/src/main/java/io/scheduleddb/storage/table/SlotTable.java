@@ -33,6 +33,8 @@ public final class SlotTable {
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due = ?";
   private static final String BY_JOB =
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? ORDER BY due";
+  private static final String BY_JOB_FROM =
+      "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due >= ? ORDER BY due LIMIT ?";
   private static final String NEXT_RETRY =
       "SELECT "
           + COLUMNS
@@ -111,6 +113,11 @@ public final class SlotTable {
 
   public List<SlotEntry> entries(long job) {
     return session.sql(BY_JOB).number(job).all(SlotTable::read);
+  }
+
+  public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
+    long first = from == null ? Long.MIN_VALUE : from.toEpochMilli();
+    return session.sql(BY_JOB_FROM).number(job).number(first).number(limit).all(SlotTable::read);
   }
 
   public @Nullable SlotEntry nextRetry(long job) {

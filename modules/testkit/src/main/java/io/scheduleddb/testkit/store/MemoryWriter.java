@@ -239,6 +239,14 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
+    return Tables.of(job, tables().pending).values().stream()
+        .filter(entry -> from == null || entry.due().toEpochMilli() >= from.toEpochMilli())
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
   public boolean hasEntries(long slot) {
     return !tables().slots(slot, slot).isEmpty();
   }
