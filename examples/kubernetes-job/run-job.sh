@@ -8,7 +8,8 @@ job=$(printf %.50s "$template")-$(printf %s "$WEBHOOK_ID" | sha256sum | cut -c 1
 
 # Prints the Job's name and its true conditions, or nothing if there is no such Job.
 state() {
-  kubectl get job "$job" --ignore-not-found --request-timeout 30s \
+  # With --request-timeout, kubectl would ignore the pod's service account.
+  timeout 30 kubectl get job "$job" --ignore-not-found \
     --output 'jsonpath={.metadata.name}{range .status.conditions[?(@.status=="True")]} {.type}:{.reason}{end}'
 }
 
