@@ -4,15 +4,8 @@ kind: Component
 resources:
   - deployment.yaml
   - volume.yaml
-configMapGenerator:
-  - name: scheduled-db-backup
-    files: [backups.sh]
-    options:
-      labels:
-        app: scheduled-db-backup
-        app.kubernetes.io/name: scheduled-db
-        app.kubernetes.io/component: backup
-        app.kubernetes.io/part-of: scheduled-db
+  # The ConfigMap with backups.sh, which the chart shares.
+  - ../../helm/scheduled-db/backups
 # Uses the nodes' image, even if the overlay below has already changed it.
 replacements:
   - source: {kind: StatefulSet, fieldPath: spec.template.spec.containers.0.image}

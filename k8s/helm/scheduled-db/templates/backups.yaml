@@ -7,7 +7,7 @@ kind: ConfigMap
 {{ include "scheduled-db.backupMetadata" (list . "backup") }}
 data:
   backups.sh: |
-    {{- .Files.Get "backups.sh" | trim | nindent 4 }}
+    {{- .Files.Get "backups/backups.sh" | trim | nindent 4 }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -30,7 +30,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "9102"
         prometheus.io/path: /metrics.txt
-        scheduled-db/settings-hash: {{ .Files.Get "backups.sh" | sha256sum | quote }}
+        scheduled-db/settings-hash: {{ .Files.Get "backups/backups.sh" | sha256sum | quote }}
     spec:
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets: {{ toJson . }}

@@ -35,7 +35,7 @@ class ScheduledBackupsIT {
   private static final Path IMAGE =
       Path.of(System.getProperty(ServerProcess.IMAGE)).toAbsolutePath();
   private static final String SCRIPT =
-      Kustomize.K8S.resolve("components/backups/backups.sh").toString();
+      Kustomize.K8S.resolve("helm/scheduled-db/backups/backups.sh").toString();
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String TOKEN = "t".repeat(32);
   private static final String LAST_SUCCESS =
