@@ -56,8 +56,9 @@ spec:
           - path: /signing-keys
             pathType: Prefix
             backend: *api
+          # ingress-nginx 1.12 rejects a dot in a path of another type.
           - path: /.well-known/openid-configuration
-            pathType: Exact
+            pathType: ImplementationSpecific
             backend: *api
           - path: /calendars
             pathType: Prefix
@@ -78,7 +79,7 @@ spec:
             pathType: Prefix
             backend: *api
           - path: /openapi.yaml
-            pathType: Exact
+            pathType: ImplementationSpecific
             backend: *api
           # The dashboard, and the cluster status that it displays.
           - path: /

@@ -1,5 +1,5 @@
 # The paths that the Ingress exposes, as in components/tls. Cluster administration, backups, probes and metrics stay
-# internal.
+# internal. ingress-nginx 1.12 rejects a dot in a path of another type than ImplementationSpecific.
 /jobs: Prefix
 /job-schema: Exact
 /executions: Prefix
@@ -11,14 +11,14 @@
 /secrets: Prefix
 /audit: Prefix
 /signing-keys: Prefix
-/.well-known/openid-configuration: Exact
+/.well-known/openid-configuration: ImplementationSpecific
 /calendars: Prefix
 /slots: Prefix
 /simulate: Prefix
 /timeline: Prefix
 /activity: Prefix
 /session: Prefix
-/openapi.yaml: Exact
+/openapi.yaml: ImplementationSpecific
 /: Exact
 /ui: Prefix
 /health: Exact

@@ -41,6 +41,18 @@ class IngressTest {
     assertEquals(outside, new TreeSet<>(routed));
   }
 
+  /// ingress-nginx 1.12 rejects the whole Ingress otherwise.
+  @Test
+  void onlyImplementationSpecificPathsContainADot() {
+    Manifest ingress = Renderings.of("hardened").all("Ingress").findFirst().orElseThrow();
+    List<String> paths = ingress.texts("spec.rules.*.http.paths.*.path");
+    List<String> types = ingress.texts("spec.rules.*.http.paths.*.pathType");
+    for (int i = 0; i < paths.size(); i++) {
+      String path = paths.get(i);
+      assertEquals(path.contains("."), types.get(i).equals("ImplementationSpecific"), path);
+    }
+  }
+
   private static Set<String> firstSegments() throws IOException {
     Map<String, Object> contract =
         new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(CONTRACT));
