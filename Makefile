@@ -8,7 +8,9 @@ REFERENCE = $(if $(findstring :,$(notdir $(IMAGE))),$(IMAGE),$(IMAGE):$(TAG))
 OVERLAY ?= production
 NAMESPACE ?= default
 
-PODS = --namespace $(NAMESPACE) --selector app=scheduled-db,environment=$(OVERLAY)
+# An overlay on top of another one, such as hardened, keeps the label of that one.
+ENVIRONMENT = $(or $(shell kubectl kustomize k8s/overlays/$(OVERLAY) 2>/dev/null | sed -n '/^    environment: /{s///p;q;}'),$(OVERLAY))
+PODS = --namespace $(NAMESPACE) --selector app=scheduled-db,environment=$(ENVIRONMENT)
 
 .DEFAULT_GOAL := help
 .PHONY: help build test test-quick check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
