@@ -4,6 +4,7 @@
 # WORK holds the tools and cached images, which outlive a cluster. STATE holds one cluster.
 WORK=$(realpath -m "${K8S_TEST_DIR:-target/k8s-test}")
 STATE=$WORK/cluster
+PREVIOUS=$(realpath -m "${K8S_TEST_PREVIOUS:-$WORK/previous}")
 NODE_ADDRESS=10.200.0.1
 CONTROLLERS='cpu cpuacct cpuset memory devices freezer blkio pids systemd'
 CONDA_PACKAGES='kubernetes-server=1.34 kubernetes-node=1.34 kubernetes-client=1.34 kubernetes-helm etcd coredns
@@ -32,13 +33,12 @@ $missing"
   fi
 }
 
-# Runs the command $3... until it succeeds. Fails after $1 attempts, a second apart, and names $2 as the reason.
+# Runs the command $3... until it succeeds. Fails after $1 seconds, and names $2 as the reason.
 await() {
-  attempts=$1 description=$2
+  deadline=$(($(date +%s) + $1)) description=$2
   shift 2
   until "$@" >/dev/null 2>&1; do
-    attempts=$((attempts - 1))
-    [ $attempts -gt 0 ] || fail "timed out waiting for $description"
-    sleep 1
+    [ "$(date +%s)" -lt $deadline ] || fail "timed out waiting for $description"
+    sleep 2
   done
 }

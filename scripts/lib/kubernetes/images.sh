@@ -56,11 +56,39 @@ load_product_image() {
   } | load_image "$@"
 }
 
-# Loads the pod sandbox image, and Prometheus under the name that the manifests use.
+# Calls load_product_image, unless this cluster already has the current content of directory $1 under the name $2.
+load_if_changed() {
+  content="$2 $(find "$1" Dockerfile -type f -printf '%p %s %T@\n' | cksum)"
+  [ "$(grep -s "^$2 " "$STATE/loaded" | tail -n 1)" != "$content" ] || return 0
+  load_product_image "$@"
+  # The example's Dockerfile would download kubectl from a registry.
+  if [ "$1" = "$IMAGE" ]; then
+    build_tool tag localhost/k8s-test localhost/scheduled-db
+    sed 's/^ARG IMAGE=.*/ARG IMAGE=localhost\/scheduled-db/; s/--from=[^ ]* \/bin\///' examples/kubernetes-job/Dockerfile |
+      load_image "$WORK/tools/bin" "$(image_in examples/kubernetes-job/deployment.yaml)"
+  fi
+  echo "$content" >>"$STATE/loaded"
+}
+
+# Loads the project's image under all names that the overlays, the examples and the manual use.
+load_tested_images() {
+  load_if_changed "$IMAGE" "$(image_in examples/kubernetes-workers/deployment.yaml)" scheduled-db:staging-latest \
+    scheduled-db:dev-latest "scheduled-db:$(project_version)" "registry.example.com/scheduled-db:$(project_version)"
+}
+
+# Prints the first image that manifest $1 names.
+image_in() {
+  sed -n '/^ *image: /{s///p;q;}' "$1"
+}
+
+# Loads the pod sandbox image, and stand-ins for the public images that the manifests use.
 load_support_images() {
   require_base_image
   printf 'FROM %s\nUSER 65535\nENTRYPOINT ["sh", "-c", "trap exit TERM; sleep infinity & wait"]\n' $BASE_IMAGE |
     load_image "$STATE/cni" localhost/pause:1
   printf 'FROM %s\nCOPY prometheus /bin/\nENTRYPOINT ["/bin/prometheus"]\n' $BASE_IMAGE |
-    load_image "$WORK/tools/bin" "$(sed -n 's/^ *image: //p' k8s/base/monitoring/prometheus/prometheus-deployment.yaml)"
+    load_image "$WORK/tools/bin" "$(image_in k8s/base/monitoring/prometheus/prometheus-deployment.yaml)"
+  printf 'FROM %s\nCOPY rclone /usr/local/bin/\n' $BASE_IMAGE |
+    load_image "$WORK/tools/bin" "$(image_in k8s/components/backups/deployment.yaml)" \
+      "$(image_in examples/kubernetes-job/template.yaml)"
 }

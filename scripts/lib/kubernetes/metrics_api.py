@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
-"""Serves the resource metrics API for the test cluster, in place of metrics-server: metrics_api.py PKI_DIR ADDRESS.
+"""Serves the metrics APIs for the test cluster: metrics_api.py PKI_DIR ADDRESS ADAPTER_RULES.
 
-The figures are the kubelet's own measurements. The autoscaler and `kubectl top pods` read them.
+In place of metrics-server, it serves the kubelet's own measurements. In place of the Prometheus adapter, it sends the
+query in the file ADAPTER_RULES to the production overlay's Prometheus.
 """
 
 import datetime
 import http.server
 import json
+import pathlib
 import re
 import ssl
 import sys
@@ -17,12 +19,14 @@ import urllib.request
 from typing import Any, NamedTuple
 
 GROUP_VERSION = "metrics.k8s.io/v1beta1"
+EXTERNAL = "external.metrics.k8s.io/v1beta1"
 PORT = 4443
 INTERVAL_SECONDS = 15
 SAMPLE = re.compile(r'^container_(\w+)\{container="(.*?)",namespace="(.*?)",pod="(.*?)"\} (\S+) (\d+)$', re.MULTILINE)
 PODS_PATH = re.compile(rf"/apis/{GROUP_VERSION}(/namespaces/[^/]+)?/pods")
+EXTERNAL_PATH = re.compile(rf"/apis/{EXTERNAL}/namespaces/([^/]+)/(\w+)")
 
-pki, address = sys.argv[1:]
+pki, address, adapter_rules = sys.argv[1:]
 client_tls = ssl.create_default_context()
 # The kubelet's certificate is self-signed, and both peers are inside the node's private network namespace.
 client_tls.check_hostname = False
@@ -78,9 +82,27 @@ def measure_forever() -> None:
         previous = current
 
 
+def now_as_text() -> str:
+    return datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+
+
+def list_external_metrics(namespace: str, name: str, query: str) -> dict[str, Any]:
+    rule = re.search(rf"as: {name}\s+metricsQuery: \|(.*)", pathlib.Path(adapter_rules).read_text(), re.DOTALL)
+    items = []
+    if rule:
+        labels = f"{urllib.parse.parse_qs(query)['labelSelector'][0]},namespace={namespace}"
+        promql = rule[1].replace("<<.LabelMatchers>>", re.sub(r"=([^,]+)", r'="\1"', labels))
+        service = json.loads(get(6443, f"/api/v1/namespaces/{namespace}/services/prod-prometheus"))
+        url = f"http://{service['spec']['clusterIP']}:9090/api/v1/query?{urllib.parse.urlencode({'query': promql})}"
+        with urllib.request.urlopen(url, timeout=10) as response:
+            series = json.load(response)["data"]["result"]
+        items = [{"metricName": name, "timestamp": now_as_text(), "value": each["value"][1]} for each in series]
+    return {"kind": "ExternalMetricValueList", "apiVersion": EXTERNAL, "metadata": {}, "items": items}
+
+
 def list_pod_metrics(namespace_path: str, query: str) -> dict[str, Any]:
     selector = urllib.parse.urlencode({"labelSelector": urllib.parse.parse_qs(query).get("labelSelector", [""])[0]})
-    timestamp = datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+    timestamp = now_as_text()
     items = []
     for pod in json.loads(get(6443, f"/api/v1{namespace_path}/pods?{selector}"))["items"]:
         metadata = {key: pod["metadata"].get(key) for key in ("namespace", "name", "labels")}
@@ -101,6 +123,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
             body = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": GROUP_VERSION, "resources": [pods]}
         elif match := PODS_PATH.fullmatch(url.path):
             body = list_pod_metrics(match[1] or "", url.query)
+        elif url.path == f"/apis/{EXTERNAL}":
+            kind = "ExternalMetricValueList"
+            values = {"name": "metrics", "singularName": "", "namespaced": True, "kind": kind, "verbs": ["get"]}
+            body = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": EXTERNAL, "resources": [values]}
+        elif match := EXTERNAL_PATH.fullmatch(url.path):
+            body = list_external_metrics(match[1], match[2], url.query)
         else:
             self.send_error(404)
             return

@@ -5,20 +5,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The testable parts of the Kubernetes manual: `k8s/README.md` and the pages beside it.
-record Readme(String text) {
+record Readme(Map<String, String> pages) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)(?: (\\w+))?\\n(.*?)^```$");
 
   /// A code block.
   ///
+  /// @param page the name of its file
   /// @param language its language, or empty if it has none
   /// @param where `here` or `cluster`, or null if unspecified
-  record Block(String language, @Nullable String where, String text) {
+  record Block(String page, String language, @Nullable String where, String text) {
     @Override
     public String toString() {
       return text.lines().findFirst().orElse("") + " ...";
@@ -27,19 +30,27 @@ record Readme(String text) {
 
   static Readme read() {
     try (Stream<Path> files = Files.list(Kustomize.K8S)) {
-      StringBuilder text = new StringBuilder();
-      for (Path page : files.filter(each -> each.toString().endsWith(".md")).sorted().toList()) {
-        text.append(Files.readString(page));
+      Map<String, String> pages = new TreeMap<>();
+      for (Path page : files.filter(each -> each.toString().endsWith(".md")).toList()) {
+        pages.put(page.getFileName().toString(), Files.readString(page));
       }
-      return new Readme(text.toString());
+      return new Readme(pages);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
+  String text() {
+    return String.join("", pages.values());
+  }
+
   List<Block> blocks() {
-    Matcher matcher = BLOCK.matcher(text);
-    return matcher.results().map(m -> new Block(m.group(1), m.group(2), m.group(3))).toList();
+    return pages.keySet().stream().flatMap(this::blocksOf).toList();
+  }
+
+  private Stream<Block> blocksOf(String page) {
+    Matcher matcher = BLOCK.matcher(pages.get(page));
+    return matcher.results().map(m -> new Block(page, m.group(1), m.group(2), m.group(3)));
   }
 
   Stream<Block> shell(String where) {
@@ -48,7 +59,7 @@ record Readme(String text) {
 
   /// Returns the cells of all table rows that start with a variable in backticks.
   List<List<String>> rows() {
-    return text.lines()
+    return text().lines()
         .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
         .map(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).toList())
         .toList();
@@ -56,7 +67,7 @@ record Readme(String text) {
 
   /// Returns the cells of the row that starts with `title`.
   List<String> row(String title) {
-    return text.lines()
+    return text().lines()
         .filter(line -> line.startsWith("| " + title + " |"))
         .flatMap(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).skip(1))
         .toList();

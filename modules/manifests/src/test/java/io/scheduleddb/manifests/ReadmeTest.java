@@ -120,6 +120,27 @@ class ReadmeTest {
         .forEach(each -> assertTrue(TARGETS.contains(each), each));
   }
 
+  /// A scenario of `scripts/k8s-test` selects a block by a part of its text.
+  @ParameterizedTest
+  @MethodSource("cluster")
+  void aScenarioRunsTheCommandsThatNeedACluster(Readme.Block block) throws IOException {
+    Path scenarios = Kustomize.K8S.resolveSibling("scripts/lib/kubernetes/scenarios");
+    StringBuilder scripts = new StringBuilder();
+    try (Stream<Path> files = Files.list(scenarios)) {
+      for (Path file : files.toList()) {
+        scripts.append(Files.readString(file));
+      }
+    }
+    assertTrue(
+        Pattern.compile("(?m)^documented (\\S+) '([^']+)'$")
+            .matcher(scripts)
+            .results()
+            .anyMatch(
+                each ->
+                    each.group(1).equals(block.page()) && block.text().contains(each.group(2))),
+        "no scenario runs " + block);
+  }
+
   private static boolean exists(@Nullable String kind, String name) {
     return Stream.concat(Renderings.OVERLAYS.stream(), Stream.of("hardened"))
         .map(Renderings::of)

@@ -32,6 +32,11 @@ public final class ApiClient implements AutoCloseable {
     this(base, timeout, null, null);
   }
 
+  /// Creates a client that sends the API key `key`, unless it is null.
+  public ApiClient(String base, Duration timeout, @Nullable String key) {
+    this(base, timeout, key, null);
+  }
+
   /// Creates a client.
   ///
   /// @param key the API key for requests without an `Authorization` header, or null

@@ -47,7 +47,12 @@ public final class ClusterClient implements AutoCloseable {
 
   /// Adds a node to the targets.
   public void open(ServerProcess node) {
-    targets.add(new Target(node.node(), new ApiClient(node.url(), options.timeout())));
+    open(node.node(), new ApiClient(node.url(), options.timeout()));
+  }
+
+  /// Adds a target, such as a load balancer. Closing this client closes `api`.
+  public void open(String name, ApiClient api) {
+    targets.add(new Target(name, api));
   }
 
   /// Removes a node from the targets.

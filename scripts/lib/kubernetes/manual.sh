@@ -1,0 +1,19 @@
+# Sourced by run-scenario: runs the commands of the manual as they are written.
+# shellcheck shell=sh
+
+# Runs the shell block of page k8s/$1 that contains the text $2. ReadmeTest checks that the scenarios cover all blocks.
+documented() {
+  block=$(awk -v text="$2" '
+    /^```(bash|sh)/ { inside = 1; block = ""; next }
+    /^```/ { if (inside && index(block, text)) { printf "%s", block; found++ }; inside = 0 }
+    inside { block = block $0 "\n" }
+    END { exit found != 1 }' "$SCRATCH/k8s/$1") || fail "k8s/$1 must have exactly one block with \"$2\""
+  as_user "$block"
+}
+
+# Runs the commands $1 in Bash, with the stand-ins of user.sh.
+as_user() {
+  bash -eu -o pipefail -c ". '$ROOT/scripts/lib/kubernetes/user.sh'; set -v
+$1
+set +v" || fail "a command of the manual failed, in the block that starts with: $(echo "$1" | head -n 1)"
+}

@@ -1,0 +1,26 @@
+# The production overlay's autoscaler adds a node under overload, but not at ten jobs per second.
+# shellcheck shell=sh
+utilization() {
+  field "hpa/$SET-hpa" '.status.currentMetrics[0].resource.current.averageUtilization'
+}
+
+# At production's CPU limit, an overload would need three free cores. These values are staging's, in the same ratio.
+sed -i 's/cpu: 200m/cpu: 100m/; s/cpu: 1000m/cpu: 500m/' k8s/overlays/production/kustomization.yaml
+deploy minimal
+start_load
+# The autoscaler reacts after a minute.
+for _ in $(seq 12); do
+  sleep 15
+  printf '%s\n' "$(utilization)" >>utilization.log
+  expect "the number of replicas under light load" "$(replicas)" 3
+done
+result "under light load, the CPU utilization was at most $(sort -n utilization.log | tail -n 1)% of the request"
+check_load
+
+seq 10000 | sed "s|.*|{\"interval\":\"1s\",\"webhook_url\":\"$(api_url)/health/live\"}|" >overload.jsonl
+expect "the number of created jobs" \
+  "$(api /jobs/batch --header 'Content-Type: application/x-ndjson' --data-binary @overload.jsonl | json 'it["created"]')" 10000
+started=$(date +%s)
+await 300 "the autoscaler to add a node" prints 4 replicas
+result "under overload, a node was added after $(($(date +%s) - started)) s, at $(utilization)% of the request"
+await_members 4

@@ -1,0 +1,58 @@
+# API keys, node TLS, the Ingress, backups and Prometheus work together in the hardened overlay.
+# shellcheck shell=sh
+# The cluster accepts the network policy, but its network plugin doesn't enforce it.
+
+# Issues tls.crt and tls.key for the subject alternative names $1.
+issue_certificate() {
+  openssl req -x509 -CA ca.crt -CAkey ca.key -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=scheduled-db \
+    -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=serverAuth,clientAuth -addext "subjectAltName=$1" 2>/dev/null
+}
+
+# Prints the HTTP status of path $1 through the Ingress. Further arguments are options of curl.
+ingress_status() {
+  path=$1
+  shift
+  curl --silent --max-time 20 --output /dev/null --write-out '%{http_code}' --connect-to "::$NODE_ADDRESS:" "$@" \
+    "https://scheduled-db.example.com$path"
+}
+
+openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -subj /CN=test-ca 2>/dev/null
+issue_certificate DNS:scheduled-db.example.com
+documented security.md 'create secret tls'
+issue_certificate "DNS:*.$SET.$NAMESPACE.svc,DNS:*.$SET.$NAMESPACE.svc.cluster.local,DNS:$SET-api.$NAMESPACE.svc"
+documented security.md 'create secret generic scheduled-db-certificates'
+documented security.md 'create secret generic scheduled-db-secrets'
+kubectl create namespace ingress-nginx --dry-run=client --output yaml | kubectl apply --filename -
+documented security.md 'kubectl label namespace'
+documented security.md 'OVERLAY=hardened'
+make k8s-status OVERLAY=hardened | grep "pod/$SET-0" || fail "make k8s-status doesn't show the pods"
+
+# shellcheck disable=SC2034 # used by steps.sh and load.sh
+SCHEME=https TRUST_STORE=$SCRATCH/trust.jks
+"$JAVA_HOME/bin/keytool" -importcert -noprompt -file ca.crt -storetype JKS -keystore "$TRUST_STORE" -storepass unused
+export CURL_CA_BUNDLE="$SCRATCH/ca.crt"
+expect "the status without a key" "$(status_of /jobs)" 401
+SCHEDULED_DB_KEY=$(field secret/scheduled-db-secrets .data.ADMIN_KEY | base64 -d)
+export SCHEDULED_DB_KEY
+start_load
+
+in_pod health
+in_pod cluster status
+in_pod health --server "https://$SET-1.$SET.$NAMESPACE.svc:8080"
+documented backups.md 'restore --check'
+
+await 60 "the Ingress" prints 200 ingress_status /jobs --oauth2-bearer "$SCHEDULED_DB_KEY"
+expect "the status of a new job" "$(ingress_status /jobs --oauth2-bearer "$SCHEDULED_DB_KEY" --json '{"delay":"1h"}')" 201
+expect "the status without a key" "$(ingress_status /jobs)" 401
+expect "the status of the dashboard" "$(ingress_status /ui/ --location)" 200
+expect "the status of the metrics" "$(ingress_status /metrics --oauth2-bearer "$SCHEDULED_DB_KEY")" 404
+
+await 120 "Prometheus to scrape all nodes" prints 3 prometheus "sum(up{job=\"$SET\"})"
+await 90 "the first scheduled backup" prints 1 prometheus 'scheduled_db_backup_last_success_timestamp_seconds > bool 0'
+documented backups.md 'backups.sh now'
+in_pod restore --check - <backup-20260101.db
+
+kubectl rollout restart "statefulset/$SET"
+await_rollout
+check_load
+expect_no_restarts

@@ -1,0 +1,25 @@
+# The commands of the manual that no other scenario runs work as they are written.
+# shellcheck shell=sh
+documented README.md 'make docker-build'
+start_load
+documented README.md 'kubectl apply -k k8s/overlays/production'
+documented README.md 'kind create cluster'
+documented README.md 'minikube start'
+documented customizing.md 'kubectl diff'
+documented operating.md 'kubectl edit hpa'
+documented operating.md 'helm install prometheus-adapter'
+documented operating.md 'kubectl get all'
+await 120 "the pods' metrics" kubectl top pods --selector app=scheduled-db
+documented operating.md 'kubectl describe pod'
+documented operating.md 'nslookup'
+documented operating.md 'kubectl get storageclass'
+
+# The right column of the table of replacements.
+# shellcheck disable=SC2016 # the backticks are Markdown
+as_user "$(sed -n '/^| Instead of/,/^$/{s/^|[^|]*| `\([^`]*\)`.*/\1/;T;s/\\|/|/g;p;}' k8s/README.md)"
+in_pod restore --check - <backup.db
+check_load
+expect_no_restarts
+
+make delete
+expect "the number of volume claims" "$(kubectl get pvc "data-$SET-0" "data-$SET-1" "data-$SET-2" --output name | wc -l)" 3
