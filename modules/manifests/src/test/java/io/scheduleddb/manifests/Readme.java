@@ -59,7 +59,8 @@ record Readme(Map<String, String> pages) {
 
   /// Returns the cells of all table rows that start with a variable in backticks.
   List<List<String>> rows() {
-    return text().lines()
+    return text()
+        .lines()
         .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
         .map(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).toList())
         .toList();
@@ -67,7 +68,8 @@ record Readme(Map<String, String> pages) {
 
   /// Returns the cells of the row that starts with `title`.
   List<String> row(String title) {
-    return text().lines()
+    return text()
+        .lines()
         .filter(line -> line.startsWith("| " + title + " |"))
         .flatMap(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).skip(1))
         .toList();

@@ -136,8 +136,7 @@ class ReadmeTest {
             .matcher(scripts)
             .results()
             .anyMatch(
-                each ->
-                    each.group(1).equals(block.page()) && block.text().contains(each.group(2))),
+                each -> each.group(1).equals(block.page()) && block.text().contains(each.group(2))),
         "no scenario runs " + block);
   }
 

@@ -30,7 +30,8 @@ import java.util.concurrent.Future;
 /// guarantees. `scripts/k8s-test` injects the faults.
 ///
 /// The arguments are the URL, the receiver's address, the file, and the longest wait that a client
-/// may have, such as `PT2S`. `SCHEDULED_DB_KEY` may hold an API key. Exits with 1 after a violation, a failed request or a longer wait.
+/// may have, such as `PT2S`. `SCHEDULED_DB_KEY` may hold an API key. Exits with 1 after a
+/// violation, a failed request or a longer wait.
 public final class ServiceTrial {
   /// The pause of each client, which results in ten writes per second.
   private static final Duration PAUSE = Duration.ofMillis(100);
