@@ -22,7 +22,7 @@ final class WholeMillisCheck {
         protected List<Method> computeValue(Class<?> type) {
           return Stream.of(type.getRecordComponents())
               .filter(component -> mayHoldTime(component.getType()))
-              .map(RecordComponent::getAccessor)
+              .map(WholeMillisCheck::accessor)
               .toList();
         }
       };
@@ -37,6 +37,13 @@ final class WholeMillisCheck {
       case Record whole -> PARTS.get(whole.getClass()).forEach(each -> check(part(whole, each)));
       case null, default -> {}
     }
+  }
+
+  /// Returns the accessor without access checks, which cost more than the call itself.
+  private static Method accessor(RecordComponent component) {
+    Method accessor = component.getAccessor();
+    var _ = accessor.trySetAccessible();
+    return accessor;
   }
 
   private static boolean mayHoldTime(Class<?> type) {
