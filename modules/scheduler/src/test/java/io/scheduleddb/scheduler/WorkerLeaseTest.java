@@ -239,6 +239,15 @@ class WorkerLeaseTest {
   }
 
   @Test
+  void aSuspensionRightAfterTheOnlyLeaseWasLoggedExtendsIt() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.poll(1).getFirst();
+    simulation.sleep(Duration.ofMinutes(5));
+    workers.advance(55);
+    assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
+  }
+
+  @Test
   void aSuspensionThatEndsJustBeforeTheDeadlineExtendsTheLease() {
     workers.enqueue("a");
     GrantedLease lease = workers.poll(1).getFirst();

@@ -102,7 +102,9 @@ public final class Inbox {
         implements Message {}
 
     /// A lease, or an occurrence's wait for a worker, ends at `at`.
-    record LeaseDeadline(Instant at) implements ForTasks {}
+    ///
+    /// @param loggedAt the time of the log entry that set the deadline
+    record LeaseDeadline(Instant at, Instant loggedAt) implements ForTasks {}
 
     /// A job was paused and resumes automatically at `until`.
     record Paused(Instant until) implements ForTasks {}

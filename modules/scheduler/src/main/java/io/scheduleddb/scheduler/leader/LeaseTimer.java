@@ -84,8 +84,12 @@ public final class LeaseTimer implements LeaderTask {
 
   @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
-    if (message instanceof Inbox.Message.LeaseDeadline(Instant at) && at.isBefore(next)) {
-      next = at;
+    if (message instanceof Inbox.Message.LeaseDeadline(Instant at, Instant loggedAt)) {
+      next = at.isBefore(next) ? at : next;
+      // Without an earlier deadline, the timer expected no step that could have been late.
+      if (expectedStep == null && now.isAfter(loggedAt.plus(STALL))) {
+        availableSince = now;
+      }
     }
   }
 

@@ -88,7 +88,7 @@ final class OccurrenceEvents {
       WorkerTransitions.announce(offered, context);
     }
     if (!earliestDeadline.equals(Instant.MAX)) {
-      context.effects().add(new Inbox.Message.LeaseDeadline(earliestDeadline));
+      context.effects().add(new Inbox.Message.LeaseDeadline(earliestDeadline, context.now()));
     }
   }
 }
