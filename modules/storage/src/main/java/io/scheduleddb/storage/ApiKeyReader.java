@@ -12,7 +12,7 @@ record ApiKeyReader(SqliteJobStore store) implements ApiKeyStore.Reader {
   @Override
   public @Nullable ApiKey key(String id) {
     return store.<@Nullable ApiKey>read(
-        open -> open.readers().<@Nullable ApiKey>ask(session -> new ApiKeyTable(session).key(id)));
+        open -> open.setting(ApiKey.class, id, session -> new ApiKeyTable(session).key(id)));
   }
 
   @Override

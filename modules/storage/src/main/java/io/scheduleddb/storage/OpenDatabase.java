@@ -28,6 +28,7 @@ final class OpenDatabase {
   private final Session session;
   private final SqliteWriter writer;
   private final ReaderPool readers;
+  private final SettingsCache settings = new SettingsCache();
   private final LongReads longReads;
   private final WalCheckpointer checkpointer;
   private final long maxLogBytes;
@@ -82,7 +83,8 @@ final class OpenDatabase {
     session.enter();
     try {
       R result = work.apply(writer);
-      applied = writer.commit();
+      applied =
+          session.hasChangedSettings() ? settings.replacedBy(writer::commit) : writer.commit();
       if (!longReads.running()) {
         checkpointer.committed(session);
       }
@@ -105,6 +107,12 @@ final class OpenDatabase {
 
   ReaderPool readers() {
     return readers;
+  }
+
+  /// Returns an API key, a secret or a queue, which `query` reads with a single statement.
+  <T> @Nullable T setting(Class<T> type, String name, Function<Session, @Nullable T> query) {
+    readers.requireOpen();
+    return settings.get(type, name, () -> readers.<@Nullable T>ask(query));
   }
 
   Map<JobStatus, Long> counts() {

@@ -31,7 +31,8 @@ final class QueueReader implements QueueStore.Reader {
 
   @Override
   public @Nullable Queue queue(String name) {
-    return this.<@Nullable Queue>read(session -> new QueueTable(session).queue(name));
+    return store.<@Nullable Queue>read(
+        open -> open.setting(Queue.class, name, session -> new QueueTable(session).queue(name)));
   }
 
   @Override

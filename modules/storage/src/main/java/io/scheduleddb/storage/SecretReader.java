@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 record SecretReader(SqliteJobStore store) implements SecretStore.Reader {
   @Override
   public @Nullable Secret secret(String name) {
-    return store.<@Nullable Secret>read(open ->
-        open.readers().<@Nullable Secret>ask(session -> new SecretTable(session).secret(name)));
+    return store.<@Nullable Secret>read(
+        open -> open.setting(Secret.class, name, session -> new SecretTable(session).secret(name)));
   }
 
   @Override

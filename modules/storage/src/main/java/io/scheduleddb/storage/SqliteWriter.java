@@ -43,6 +43,7 @@ import io.scheduleddb.storage.table.LedgerTable;
 import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.NamespaceTable;
 import io.scheduleddb.storage.table.NoticeTable;
+import io.scheduleddb.storage.table.OccurrenceCache;
 import io.scheduleddb.storage.table.PastSpecTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.RollupTable;
@@ -68,6 +69,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final JobTable jobs;
   private final JobCache recent = new JobCache();
   private final SlotTable slots;
+  private final OccurrenceCache<SlotEntry> recentEntries = new OccurrenceCache<>();
   private final GrantTable grants;
   private final LedgerTable ledger;
   private final RedeliveryTable redeliveries;
@@ -156,6 +158,9 @@ final class SqliteWriter implements JobStore.Writer {
     notices.forget();
     meta.forget();
     recent.forgetAll();
+    recentEntries.forgetAll();
+    leases.forget();
+    audit.forget();
     grants.forget();
     session.rollback();
   }
@@ -292,6 +297,7 @@ final class SqliteWriter implements JobStore.Writer {
   /// Removes a job but keeps its history.
   void forget(Job job) {
     recent.forget(job.number());
+    recentEntries.forget(job.number());
     slots.removeAll(job.number());
     queues.removeAll(job.number());
     pastSpecs.removeAll(job.number());
@@ -305,16 +311,21 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public void put(SlotEntry entry) {
     slots.put(entry);
+    if (SlotTable.isStoredUnchanged(entry)) {
+      recentEntries.put(entry.job(), entry.due(), entry);
+    }
   }
 
   @Override
   public boolean remove(SlotEntry entry) {
+    recentEntries.forget(entry.job());
     return slots.remove(entry);
   }
 
   @Override
   public @Nullable SlotEntry entry(long job, Instant due) {
-    return slots.entry(job, due);
+    SlotEntry known = recentEntries.get(job, due);
+    return known != null ? known : slots.entry(job, due);
   }
 
   @Override

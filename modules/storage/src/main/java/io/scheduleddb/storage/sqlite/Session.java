@@ -39,6 +39,7 @@ public final class Session implements AutoCloseable {
   private final String begin;
   private boolean transactional;
   private boolean inTransaction;
+  private boolean changedSettings;
   private final Map<String, SqlStatement> statements = new HashMap<>();
   private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
 
@@ -189,7 +190,20 @@ public final class Session implements AutoCloseable {
     if (inTransaction) {
       prepared(how).run();
       inTransaction = false;
+      changedSettings = false;
     }
+  }
+
+  /// Like [#sql], for a statement that changes an API key, a secret or a queue's settings. Readers
+  /// cache those.
+  public SqlStatement settingsChange(String text) {
+    changedSettings = true;
+    return sql(text);
+  }
+
+  /// Returns whether the open transaction has used [#settingsChange].
+  public boolean hasChangedSettings() {
+    return changedSettings;
   }
 
   /// Checkpoints the write-ahead log as far as readers allow. Blocks neither readers nor the

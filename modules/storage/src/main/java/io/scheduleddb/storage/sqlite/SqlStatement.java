@@ -25,6 +25,12 @@ public final class SqlStatement {
   private final Path file;
   private final CoreStatement statement;
   private final DB database;
+
+  /// The address of the native statement. It is valid only while [#checkOpen] passes and the
+  /// monitor of `database` is held. The driver's own guard needs a lambda for each call, which
+  /// costs more than reading a column unless the C2 compiler removes it.
+  private final long address;
+
   private final @Nullable Object[] values;
   private int bound;
 
@@ -42,6 +48,7 @@ public final class SqlStatement {
     this.file = file;
     this.statement = (CoreStatement) statement;
     this.database = this.statement.getDatabase();
+    this.address = this.statement.pointer.safeRunLong((_, pointer) -> pointer);
     this.values = new Object[statement.getParameterMetaData().getParameterCount()];
   }
 
@@ -97,6 +104,16 @@ public final class SqlStatement {
       return (int) database.executeUpdate(statement, values);
     } catch (SQLException e) {
       throw failure(e);
+    }
+  }
+
+  /// Runs this `INSERT OR IGNORE`, and if the row exists, runs `replace` with the same values. A
+  /// `REPLACE` alone is slower for new rows, because SQLite first copies each page that the
+  /// statement changes to a statement journal.
+  public void runOrElse(SqlStatement replace) {
+    if (run() == 0) {
+      System.arraycopy(values, 0, replace.values, 0, values.length);
+      replace.run();
     }
   }
 
@@ -166,7 +183,10 @@ public final class SqlStatement {
 
   long readNumber(int column) {
     try {
-      return statement.pointer.safeRunLong((db, row) -> db.column_long(row, column));
+      synchronized (database) {
+        checkOpen();
+        return database.column_long(address, column);
+      }
     } catch (SQLException e) {
       throw failure(e);
     }
@@ -215,11 +235,25 @@ public final class SqlStatement {
   }
 
   @Nullable String readText(int column) {
-    return read((db, row) -> db.column_text(row, column));
+    try {
+      synchronized (database) {
+        checkOpen();
+        return database.column_text(address, column);
+      }
+    } catch (SQLException e) {
+      throw failure(e);
+    }
   }
 
   byte @Nullable [] readBytes(int column) {
-    return read((db, row) -> db.column_blob(row, column));
+    try {
+      synchronized (database) {
+        checkOpen();
+        return database.column_blob(address, column);
+      }
+    } catch (SQLException e) {
+      throw failure(e);
+    }
   }
 
   private <T> @Nullable T read(SafeStmtPtr.SafePtrFunction<T, SQLException> value) {
@@ -231,7 +265,20 @@ public final class SqlStatement {
   }
 
   private boolean isNull(int column) {
-    return ask((db, row) -> db.column_type(row, column)) == Codes.SQLITE_NULL;
+    try {
+      synchronized (database) {
+        checkOpen();
+        return database.column_type(address, column) == Codes.SQLITE_NULL;
+      }
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  private void checkOpen() throws SQLException {
+    if (statement.pointer.isClosed()) {
+      throw new SQLException("the statement is closed");
+    }
   }
 
   private SqliteStorageException failure(SQLException cause) {

@@ -65,7 +65,7 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
     NamespaceName owner = key.binding().owner();
     UsageTable.resized(session, owner, Usage.Kind.KEYS, 0, StoredSize.of(key));
     session
-        .sql(PUT)
+        .settingsChange(PUT)
         .text(key.id())
         .bytes(ApiKeyCodec.toBytes(key))
         .text(owner.value())
@@ -78,7 +78,7 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
     ApiKey key = key(id);
     if (key != null) {
       UsageTable.resized(session, key.binding().owner(), Usage.Kind.KEYS, StoredSize.of(key), 0);
-      session.sql(REMOVE).text(id).run();
+      session.settingsChange(REMOVE).text(id).run();
     }
   }
 }

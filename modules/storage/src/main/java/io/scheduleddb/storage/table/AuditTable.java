@@ -37,6 +37,9 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
 
   private final Session session;
 
+  /// The record that the writer added last; null before its first, and after a rollback.
+  private @Nullable AuditRecord added;
+
   public AuditTable(Session session) {
     this.session = session;
   }
@@ -100,7 +103,8 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
 
   @Override
   public void add(Instant at, AuditEntry entry) {
-    @Nullable AuditRecord newest = session.sql(NEWEST).first(AuditTable::read);
+    @Nullable AuditRecord newest =
+        added != null ? added : session.sql(NEWEST).first(AuditTable::read);
     AuditRecord line = AuditRecord.after(newest, at, entry);
     AuditedRequest request = entry.request();
     session
@@ -116,6 +120,12 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
         .number(entry.count())
         .bytes(HexFormat.of().parseHex(line.hash()))
         .run();
+    added = line;
+  }
+
+  /// Called after a rollback.
+  public void forget() {
+    added = null;
   }
 
   @Override

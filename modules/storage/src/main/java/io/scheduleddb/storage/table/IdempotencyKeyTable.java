@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Idempotency keys.
 public final class IdempotencyKeyTable {
   private static final String BY_KEY = CheckedTables.IDEMPOTENCY_KEY.select() + "WHERE key = ?";
-  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.IDEMPOTENCY_KEY.into();
+  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.IDEMPOTENCY_KEY.into();
+  private static final String REPLACE = "REPLACE " + CheckedTables.IDEMPOTENCY_KEY.into();
   private static final String PURGE =
       """
       DELETE FROM idempotency_key WHERE key IN (
@@ -33,14 +34,14 @@ public final class IdempotencyKeyTable {
 
   public void put(String key, KeyUse use, Instant usedAt) {
     session
-        .sql(PUT)
+        .sql(INSERT)
         .text(key)
         .number(use.job())
         .instant(use.due())
         .text(use.fingerprint())
         .instant(usedAt)
         .checksum(CheckedTables.IDEMPOTENCY_KEY)
-        .run();
+        .runOrElse(session.sql(REPLACE));
   }
 
   public int purge(Instant before, int limit) {

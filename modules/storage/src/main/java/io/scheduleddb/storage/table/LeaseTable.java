@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String SELECT = CheckedTables.LEASE.select();
   private static final String BY_OCCURRENCE = SELECT + "WHERE job = ? AND due = ?";
-  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.LEASE.into();
+  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.LEASE.into();
+  private static final String REPLACE = "REPLACE " + CheckedTables.LEASE.into();
   private static final String REMOVE = "DELETE FROM lease WHERE job = ? AND due = ?";
   private static final String REMOVE_JOB = "DELETE FROM lease WHERE job = ?";
   private static final String ANY = "SELECT 1 FROM lease LIMIT 1";
@@ -61,8 +62,14 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
       "INSERT OR REPLACE " + CheckedTables.LEASE_RATE.into();
   private static final String REMOVE_NEXT_START = "DELETE FROM lease_rate WHERE namespace = ?";
 
+  private static final StoredLease.Progress NO_PROGRESS =
+      new StoredLease.Progress(null, null, null);
+
   private final Session session;
   private final QueueTicketTable tickets;
+
+  /// The writer's recent leases without progress, which are small; null for a reader.
+  private @Nullable OccurrenceCache<StoredLease> recent;
 
   /// Whether any lease may exist. If not, the end of an occurrence needs no statement here.
   private boolean mayHaveLeases = true;
@@ -76,21 +83,23 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   public static LeaseTable forWriter(Session session) {
     LeaseTable table = new LeaseTable(session);
     table.mayHaveLeases = session.sql(ANY).first(Row::number) != null;
+    table.recent = new OccurrenceCache<>();
     return table;
   }
 
   @Override
   public @Nullable StoredLease lease(long job, Instant due) {
-    return mayHaveLeases
+    StoredLease known = recent == null ? null : recent.get(job, due);
+    return known == null && mayHaveLeases
         ? session.sql(BY_OCCURRENCE).number(job).instant(due).first(LeaseTable::read)
-        : null;
+        : known;
   }
 
   @Override
   public void put(StoredLease lease) {
     mayHaveLeases = true;
     session
-        .sql(PUT)
+        .sql(INSERT)
         .number(lease.job())
         .instant(lease.due())
         .bytes(LeaseCodec.write(lease))
@@ -99,18 +108,43 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
         .flag(lease.isOfWorker())
         .instant(lease.phase().isOpen() ? lease.timing().expiresAt() : null)
         .checksum(CheckedTables.LEASE)
-        .run();
+        .runOrElse(session.sql(REPLACE));
+    evict(lease.job());
+    if (recent != null && isCacheable(lease)) {
+      recent.put(lease.job(), lease.due(), lease);
+    }
+  }
+
+  private static boolean isCacheable(StoredLease lease) {
+    return lease.phase() == StoredLease.Phase.OPEN
+        && lease.progress().equals(NO_PROGRESS)
+        && lease.due().getNano() % 1_000_000 == 0;
+  }
+
+  private void evict(long job) {
+    if (recent != null) {
+      recent.forget(job);
+    }
+  }
+
+  /// Clears the cache after a rollback.
+  public void forget() {
+    if (recent != null) {
+      recent.forgetAll();
+    }
   }
 
   @Override
   public void remove(long job, Instant due) {
     if (mayHaveLeases) {
+      evict(job);
       session.sql(REMOVE).number(job).instant(due).run();
     }
   }
 
   public void removeAll(long job) {
     if (mayHaveLeases) {
+      evict(job);
       session.sql(REMOVE_JOB).number(job).run();
     }
   }

@@ -83,7 +83,7 @@ public final class QueueTable {
 
   public void put(Queue queue) {
     resize(queue.name(), StoredSize.of(queue));
-    SqlStatement put = session.sql(PUT).text(queue.name());
+    SqlStatement put = session.settingsChange(PUT).text(queue.name());
     Queue.Rate rate = queue.rate();
     if (rate == null) {
       put.nothing().nothing();
@@ -104,7 +104,7 @@ public final class QueueTable {
 
   public boolean remove(String name) {
     resize(name, 0);
-    return session.sql(REMOVE).text(name).run() > 0;
+    return session.settingsChange(REMOVE).text(name).run() > 0;
   }
 
   public int count() {

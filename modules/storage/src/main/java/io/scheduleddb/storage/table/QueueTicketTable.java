@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueueTicketTable {
   private static final String SELECT = CheckedTables.TURN.select() + "WHERE ";
   private static final String BY_OCCURRENCE = SELECT + "job = ? AND due = ?";
-  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.TURN.into();
+  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.TURN.into();
+  private static final String REPLACE = "REPLACE " + CheckedTables.TURN.into();
   private static final String REMOVE = "DELETE FROM turn WHERE job = ? AND due = ?";
   private static final String IN_QUEUE =
       SELECT + "queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
@@ -65,7 +66,7 @@ public final class QueueTicketTable {
   public void put(QueueTicket ticket) {
     QueueTicket.Work work = ticket.work();
     session
-        .sql(PUT)
+        .sql(INSERT)
         .number(ticket.job())
         .instant(ticket.due())
         .text(ticket.placement().name())
@@ -79,7 +80,7 @@ public final class QueueTicketTable {
         .text(work == null ? null : work.handler())
         .instant(ticket.deadline())
         .checksum(CheckedTables.TURN)
-        .run();
+        .runOrElse(session.sql(REPLACE));
   }
 
   public void remove(QueueTicket ticket) {

@@ -55,7 +55,7 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
   public void put(Secret secret) {
     resize(secret.name(), StoredSize.of(secret));
     session
-        .sql(PUT)
+        .settingsChange(PUT)
         .text(secret.name())
         .bytes(SecretCodec.toBytes(secret))
         .checksum(CheckedTables.SECRET)
@@ -65,7 +65,7 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
   @Override
   public void remove(String name) {
     resize(name, 0);
-    session.sql(REMOVE).text(name).run();
+    session.settingsChange(REMOVE).text(name).run();
   }
 
   /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set

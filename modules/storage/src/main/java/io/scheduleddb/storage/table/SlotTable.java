@@ -99,6 +99,11 @@ public final class SlotTable {
         .run();
   }
 
+  /// Returns whether reading `entry` back is certain to give an equal entry.
+  public static boolean isStoredUnchanged(SlotEntry entry) {
+    return entry.cause().equals(Cause.SCHEDULE) && entry.due().getNano() % 1_000_000 == 0;
+  }
+
   public boolean remove(SlotEntry entry) {
     return bind(session.sql(REMOVE), entry).run() > 0;
   }
