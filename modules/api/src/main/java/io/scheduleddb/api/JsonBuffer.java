@@ -169,6 +169,12 @@ public final class JsonBuffer {
     return this;
   }
 
+  /// Returns what [#instant] writes, without the quotes. It is much cheaper than a formatter.
+  public static String format(Instant value) {
+    JsonBuffer out = new JsonBuffer(32).instant(value);
+    return new String(out.bytes, 1, out.length - 2, StandardCharsets.ISO_8859_1);
+  }
+
   public int length() {
     return length;
   }

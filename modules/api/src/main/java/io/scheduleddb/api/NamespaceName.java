@@ -27,7 +27,17 @@ public record NamespaceName(String value) {
         && text.length() <= MAX_LENGTH
         && text.charAt(0) != '-'
         && text.charAt(text.length() - 1) != '-'
-        && text.chars().allMatch(c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
+        && hasOnlyAllowedCharacters(text);
+  }
+
+  private static boolean hasOnlyAllowedCharacters(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if ((c < 'a' || c > 'z') && (c < '0' || c > '9') && c != '-') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Returns the namespace of a qualified name.
@@ -42,7 +52,7 @@ public record NamespaceName(String value) {
   }
 
   public boolean isDefault() {
-    return equals(DEFAULT);
+    return value.equals(DEFAULT.value);
   }
 
   /// Returns the qualified name of `local` in this namespace.

@@ -66,8 +66,15 @@ final class CallContext implements AutoCloseable {
   }
 
   /// Returns a connection for exclusive use, reusing an idle one if possible.
+  @SuppressWarnings("ThreadPriorityCheck") // Only the cost depends on the order of threads.
   OriginConnection connect(Origin origin) throws IOException, InterruptedException {
     @Nullable OriginConnection idle = pool.take(origin, System.nanoTime());
+    if (idle == null) {
+      // In a burst, new calls can be queued ahead of those whose responses have arrived. Letting
+      // those finish first is cheaper than opening a connection, above all with TLS.
+      Thread.yield();
+      idle = pool.take(origin, System.nanoTime());
+    }
     return idle == null ? dialer.open(origin) : idle;
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.api.delivery;
 
-import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.LenientJsonScanner;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier.Delivery;
@@ -65,7 +65,7 @@ public final class RequestBody {
             + "\",\"timestamp\":"
             + now.getEpochSecond()
             + ",\"scheduled_at\":\""
-            + JsonText.MILLIS.format(delivery.due())
+            + JsonBuffer.format(delivery.due())
             + "\",\"attempt\":"
             + delivery.attempt()
             + (delivery.after() == null ? "" : ",\"after\":" + delivery.after())

@@ -1,6 +1,6 @@
 package io.scheduleddb.api.delivery;
 
-import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
@@ -68,7 +68,7 @@ public final class RequestHeaders {
     if (delivery.trace() != null) {
       headers.add(new Header("traceparent", delivery.trace().traceparent()));
     }
-    headers.add(new Header("Scheduled-Time", JsonText.MILLIS.format(delivery.due())));
+    headers.add(new Header("Scheduled-Time", JsonBuffer.format(delivery.due())));
     headers.add(new Header("Scheduled-Attempt", Integer.toString(delivery.attempt())));
     headers.add(new Header("Scheduled-Fence", Long.toString(delivery.fence())));
     Courier.Callback callback = delivery.callback();
@@ -107,9 +107,12 @@ public final class RequestHeaders {
   }
 
   private static void addIfAbsent(List<Header> headers, String name, String value) {
-    if (headers.stream().noneMatch(header -> header.name().equalsIgnoreCase(name))) {
-      headers.add(new Header(name, value));
+    for (Header header : headers) {
+      if (header.name().equalsIgnoreCase(name)) {
+        return;
+      }
     }
+    headers.add(new Header(name, value));
   }
 
   private static boolean isReserved(String name) {

@@ -114,9 +114,12 @@ public record SecretCourier(
   }
 
   private static boolean hasSecrets(Target.Http target) {
-    return target.proof().oauth() != null
-        || SecretText.hasSecret(target.url())
-        || target.headers().stream().anyMatch(header -> SecretText.hasSecret(header.value()));
+    for (Target.Header header : target.headers()) {
+      if (SecretText.hasSecret(header.value())) {
+        return true;
+      }
+    }
+    return target.proof().oauth() != null || SecretText.hasSecret(target.url());
   }
 
   private static Target.Http filled(Target.Http target, UnaryOperator<String> secrets) {
