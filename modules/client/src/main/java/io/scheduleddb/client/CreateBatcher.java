@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Combines concurrent creates into batches.
  *
- * <p>A call is sent at once while few requests are in flight. Otherwise it waits until one of them
- * ends, and is then sent together with the other calls that have arrived. A timer bounds the wait,
+ * <p>A call is sent at once while few calls are in flight. Otherwise it waits until a request ends
+ * or enough other calls have arrived, and is then sent together with them. A timer bounds the wait,
  * so that one slow request does not delay unrelated calls.
  *
  * <p>Each call keeps its idempotency key within a batch. A call that the batch does not answer with
@@ -41,6 +41,7 @@ final class CreateBatcher {
   private final Requests requests;
   private final Deque<PendingCreate> waiting = new ArrayDeque<>();
   private int inFlight;
+  private int callsInFlight;
   private boolean isTimerSet;
   private volatile long suspendedUntil = System.nanoTime();
 
@@ -63,9 +64,11 @@ final class CreateBatcher {
   private void sendWaiting(boolean isOverdue) {
     for (List<PendingCreate> calls = take(isOverdue); !calls.isEmpty(); calls = take(isOverdue)) {
       CompletableFuture<?> sent = calls.size() == 1 ? calls.get(0).send(requests) : send(calls);
+      int count = calls.size();
       sent.whenComplete((done, thrown) -> {
         synchronized (this) {
           inFlight--;
+          callsInFlight -= count;
         }
         sendWaiting(false);
       });
@@ -74,7 +77,9 @@ final class CreateBatcher {
 
   /** Returns the calls for the next request, or an empty list if no request should start now. */
   private synchronized List<PendingCreate> take(boolean isOverdue) {
-    if (inFlight >= MAX_IN_FLIGHT && !isOverdue && waiting.size() < MAX_BATCH_JOBS) {
+    // A request that is much smaller than the one in flight would mostly add overhead.
+    boolean shouldWait = inFlight >= MAX_IN_FLIGHT || waiting.size() * 3 < callsInFlight * 2;
+    if (shouldWait && !isOverdue && waiting.size() < MAX_BATCH_JOBS) {
       setTimer();
       return List.of();
     }
@@ -88,6 +93,7 @@ final class CreateBatcher {
       }
     }
     inFlight += calls.isEmpty() ? 0 : 1;
+    callsInFlight += calls.size();
     return calls;
   }
 
