@@ -5,14 +5,17 @@ import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -20,8 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The node or cluster under test, started from the linked image with no data. The data is left in
-/// a temporary directory after the benchmark.
+/// The node or cluster under test, started from the linked image with no data.
 final class BenchCluster implements AutoCloseable {
   private static final int BATCH = 2_000;
 
@@ -33,27 +35,43 @@ final class BenchCluster implements AutoCloseable {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(120);
 
   private final ServerCluster cluster;
+  private final Path directory;
   private final ServerProcess leader;
   private final ApiClient client;
-  private final int percent;
+  private final @Nullable CpuQuota quota;
 
   /// The API key, or empty if none is required.
   private final String key;
 
-  private @Nullable CpuQuota quota;
-
-  private BenchCluster(ServerCluster cluster, ServerProcess leader, int percent, String key) {
+  private BenchCluster(
+      ServerCluster cluster,
+      Path directory,
+      ServerProcess leader,
+      @Nullable CpuQuota quota,
+      String key) {
     this.cluster = cluster;
+    this.directory = directory;
     this.leader = leader;
     this.client = new ApiClient(leader.url(), REQUEST_TIMEOUT);
-    this.percent = percent;
+    this.quota = quota;
     this.key = key;
   }
 
   /// Starts the nodes. The options are `--image`, `--nodes`, `--quota` (percent of a CPU per node)
-  /// and `--secured` (API keys, an audit log and signed calls).
+  /// or `--memory` (MiB per node), and `--secured` (API keys, an audit log and signed calls). The
+  /// quota is lifted from here until [#limited], unless `--cold` is set.
   static BenchCluster start(BenchOptions options)
       throws IOException, InterruptedException, TimeoutException {
+    return start(
+        options, options.number("nodes", 1) == 1 ? Map.of("DISCOVERY_STRATEGY", "none") : Map.of());
+  }
+
+  /// Starts the nodes with additional settings. Other nodes can join them later.
+  static BenchCluster start(BenchOptions options, Map<String, String> more)
+      throws IOException, InterruptedException, TimeoutException {
+    if (options.has("quota") && options.has("memory")) {
+      throw new IllegalArgumentException("--quota and --memory can't be combined");
+    }
     boolean secured = options.has("secured");
     int nodes = options.number("nodes", 1);
     Path image = Path.of(options.text("image", "target/scheduled-db"));
@@ -73,17 +91,24 @@ final class BenchCluster implements AutoCloseable {
     // Pass on the user's JVM options, for example for a flight recording.
     settings.put(
         "SCHEDULED_DB_JVM_OPTIONS", System.getenv().getOrDefault("SCHEDULED_DB_JVM_OPTIONS", ""));
-    if (nodes == 1) {
-      settings.put("DISCOVERY_STRATEGY", "none");
-    }
+    settings.putAll(more);
+    CpuQuota quota =
+        options.number("quota", 0) == 0 ? null : new CpuQuota(options.number("quota", 0));
+    LimitedNetwork.Limit limit =
+        quota == null && options.has("memory")
+            ? new MemoryLimit(options.number("memory", 0))
+            : quota;
     ServerCluster cluster =
         new ServerCluster(
             new ServerCluster.Options(image.toRealPath(), directory, settings),
-            Network.loopback(),
+            limit == null ? Network.loopback() : new LimitedNetwork(limit),
             nodes);
     ServerProcess leader = cluster.form(START);
     String key = secured ? key(leader.api()) : "";
-    return new BenchCluster(cluster, leader, options.number("quota", 0), key);
+    if (quota != null) {
+      quota.enforce(options.has("cold"));
+    }
+    return new BenchCluster(cluster, directory, leader, quota, key);
   }
 
   /// Creates a signing secret and an API key, and returns the key.
@@ -101,8 +126,9 @@ final class BenchCluster implements AutoCloseable {
 
   /// Starts enforcing `--quota` on each node.
   void limited() throws IOException {
-    List<List<Long>> machines = cluster.nodes().stream().map(node -> List.of(node.pid())).toList();
-    quota = percent == 0 ? null : CpuQuota.of(machines, percent);
+    if (quota != null) {
+      quota.enforce(true);
+    }
   }
 
   /// Returns the HTTP port of each node.
@@ -179,12 +205,31 @@ final class BenchCluster implements AutoCloseable {
         .formatted(name, interval, anchor, url);
   }
 
+  long completedJobs() throws IOException, InterruptedException {
+    Object total = send("GET", "/jobs?status=completed&limit=1", "").json().get("total");
+    return ((Number) Objects.requireNonNull(total)).longValue();
+  }
+
+  ServerCluster cluster() {
+    return cluster;
+  }
+
+  ServerProcess leader() {
+    return leader;
+  }
+
+  private static void deleteAll(Path directory) {
+    try (Stream<Path> files = Files.walk(directory)) {
+      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   @Override
   public void close() {
     client.close();
     cluster.close();
-    if (quota != null) {
-      quota.close();
-    }
+    deleteAll(directory);
   }
 }

@@ -23,6 +23,10 @@ public final class BenchMain {
     System.out.printf(
         "scripts/bench %s on %d cores, Java %s%n",
         String.join(" ", args), Runtime.getRuntime().availableProcessors(), Runtime.version());
+    if (what.equals("growth")) {
+      new GrowthScenario(options).measure(System.out::println);
+      return;
+    }
     for (String scenario : what.equals("all") ? NODE : List.of(what)) {
       System.out.print(measure(scenario, options));
     }
@@ -42,6 +46,8 @@ public final class BenchMain {
       case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
       case "lateness" -> scenarios.lateness().toString();
+      case "light" ->
+          "light       CPU server %.1f s%n".formatted(LightLoadScenario.cpuSeconds(options.cold()));
       case "recurring" -> scenarios.recurring();
       case "fairness" -> new FairnessScenario(options).measure();
       case "compare" -> new ComparisonScenario(options).measure();

@@ -25,6 +25,11 @@ record BenchOptions(List<String> words) {
     return has(name) ? this : with(name, value);
   }
 
+  /// Returns a copy for nodes whose CPU quota is never lifted. The quota defaults to 0.3 CPU.
+  BenchOptions cold() {
+    return with("cold", true).or("quota", 30);
+  }
+
   int number(String name, int otherwise) {
     int index = words.indexOf("--" + name);
     return index < 0 ? otherwise : Integer.parseInt(words.get(index + 1));

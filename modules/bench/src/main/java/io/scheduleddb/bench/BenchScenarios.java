@@ -1,7 +1,9 @@
 package io.scheduleddb.bench;
 
 import io.scheduleddb.bench.chart.Median;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -82,6 +84,26 @@ final class BenchScenarios {
       double cpu = server.seconds();
       double ofLeader = leader.seconds();
       return new BurstResult(new Arrivals(sink, jobs, i -> due), jobs, cpu, ofLeader);
+    }
+  }
+
+  /// Returns the size of the database per finished one-time job with a generated ID and a payload
+  /// of 100 bytes. Option: `--jobs`.
+  double bytesPerJob() throws IOException, InterruptedException, TimeoutException {
+    int jobs = options.number("jobs", 50_000);
+    try (BenchCluster nodes = BenchCluster.start(options);
+        SinkServer sink = new SinkServer(0).idle()) {
+      String json =
+          "{\"delay\":\"1s\",\"payload\":\"%s\",\"webhook_url\":\"%s\"}"
+              .formatted("x".repeat(98), sink.url());
+      nodes.create(jobs, _ -> json);
+      Await.<IOException>until(
+          Duration.ofMinutes(10),
+          () -> nodes.completedJobs() == jobs,
+          () -> "jobs are still pending");
+      // A shutdown moves the write-ahead log into the database.
+      nodes.leader().terminate(Duration.ofMinutes(1));
+      return (double) Files.size(nodes.leader().data().resolve("state/scheduled.db")) / jobs;
     }
   }
 

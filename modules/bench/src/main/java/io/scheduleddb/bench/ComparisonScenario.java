@@ -35,8 +35,11 @@ final class ComparisonScenario {
     ALL.put("batches", ComparisonScenario::batches);
     ALL.put("deliveries", ComparisonScenario::deliveries);
     ALL.put("lateness", ComparisonScenario::lateness);
+    ALL.put("cold", ComparisonScenario::cold);
+    ALL.put("light", ComparisonScenario::light);
     ALL.put("start", ComparisonScenario::start);
     ALL.put("idle", ComparisonScenario::idle);
+    ALL.put("disk", ComparisonScenario::disk);
     ALL.put("size", ComparisonScenario::size);
   }
 
@@ -131,6 +134,24 @@ final class ComparisonScenario {
         result.memory() / MEBIBYTE);
   }
 
+  private static Map<String, Double> cold(BenchOptions options)
+      throws IOException, InterruptedException, TimeoutException {
+    BurstResult result =
+        new BenchScenarios(options.cold().or("jobs", 3_000).or("ahead", 15)).deliveries();
+    return figures(
+        "deliveries per second after a start",
+        result.perSecond(),
+        "CPU of a delivery after a start, µs",
+        result.serverCpu() / result.jobs() * MICROS);
+  }
+
+  private static Map<String, Double> light(BenchOptions options)
+      throws IOException, InterruptedException, TimeoutException {
+    return Map.of(
+        "CPU under light load after a start, s",
+        LightLoadScenario.cpuSeconds(options.cold().or("nodes", 3)));
+  }
+
   private static Map<String, Double> start(BenchOptions options)
       throws IOException, InterruptedException, TimeoutException {
     List<Double> seconds = new ArrayList<>();
@@ -156,6 +177,11 @@ final class ComparisonScenario {
           "memory of an idle node, MiB",
           nodes.leaderMemory() / MEBIBYTE);
     }
+  }
+
+  private static Map<String, Double> disk(BenchOptions options)
+      throws IOException, InterruptedException, TimeoutException {
+    return Map.of("disk per finished job, bytes", new BenchScenarios(options).bytesPerJob());
   }
 
   private static Map<String, Double> size(BenchOptions options) throws IOException {

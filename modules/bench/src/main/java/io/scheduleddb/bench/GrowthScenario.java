@@ -1,0 +1,159 @@
+package io.scheduleddb.bench;
+
+import io.scheduleddb.bench.chart.Median;
+import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ServerCluster;
+import io.scheduleddb.testkit.cluster.ServerProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/// Measures how the common operations of a node slow down with the number of stored jobs. Run it
+/// with two values of `--jobs`, and compare the results.
+final class GrowthScenario {
+  private static final Duration TIMEOUT = Duration.ofHours(1);
+  private static final int RATE = 200;
+  private static final int TIMED_JOBS = 10 * RATE;
+  private static final int PURGED_JOBS = 20_000;
+  private static final int REPEATS = 5;
+  private static final List<String> QUERIES =
+      List.of(
+          "/jobs",
+          "/jobs?status=completed",
+          "/jobs?label=rare:yes",
+          "/jobs?sort=next_due",
+          "/jobs?q=absent",
+          "/executions",
+          "/activity",
+          "/timeline");
+
+  private final BenchOptions options;
+
+  @FunctionalInterface
+  private interface Step {
+    void run() throws IOException, InterruptedException, TimeoutException;
+  }
+
+  /// Accepts `--jobs` and `--memory`.
+  GrowthScenario(BenchOptions options) {
+    this.options = options.or("memory", 256).or("ahead", 5);
+  }
+
+  /// Passes each result to `report` as soon as it is known.
+  void measure(Consumer<String> report) throws IOException, InterruptedException, TimeoutException {
+    Map<String, String> settings =
+        Map.of("QUEUE_JOB_LIMIT", "1000000000", "EXECUTION_HISTORY_RETENTION", "1m");
+    try (BenchCluster nodes = BenchCluster.start(options, settings)) {
+      report.accept(seconds("create", () -> fill(nodes)));
+      new BenchScenarios(options).warmUp(nodes, PURGED_JOBS);
+      report.accept("lateness    " + lateness(nodes));
+      for (String query : QUERIES) {
+        report.accept(query(nodes, query));
+      }
+      report.accept(purge(nodes));
+      ServerProcess node = nodes.leader();
+      report.accept(seconds("restart", () -> restart(node)));
+      report.accept(seconds("backup", () -> backUp(node)));
+      report.accept(seconds("join", () -> join(nodes.cluster())));
+    }
+  }
+
+  /// Creates jobs that are due over the course of a day, starting tomorrow.
+  private void fill(BenchCluster nodes) throws IOException, InterruptedException {
+    int jobs = options.number("jobs", 1_000_000);
+    Instant later = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
+    nodes.create(
+        jobs,
+        i ->
+            "{\"timestamp\":\""
+                + later.plusSeconds(i * 86_400L / jobs)
+                + (i % (jobs / 100) == 0 ? "\",\"labels\":{\"rare\":\"yes\"}" : "\"")
+                + ",\"webhook_url\":\"http://127.0.0.1:9/\"}");
+  }
+
+  private static String lateness(BenchCluster nodes) throws IOException, InterruptedException {
+    try (SinkServer sink = new SinkServer(TIMED_JOBS)) {
+      Instant start = BenchScenarios.ahead(5);
+      IntFunction<Instant> due = i -> start.plusMillis(i * 1000L / RATE);
+      nodes.create(TIMED_JOBS, i -> BenchCluster.job("b" + i, due.apply(i), sink.url()));
+      sink.await(TIMED_JOBS, due.apply(TIMED_JOBS));
+      Arrivals arrivals = new Arrivals(sink, TIMED_JOBS, due);
+      return arrivals.lateness().millis() + "; " + arrivals.faults();
+    }
+  }
+
+  private static String query(BenchCluster nodes, String path)
+      throws IOException, InterruptedException, TimeoutException {
+    List<Double> millis = new ArrayList<>();
+    for (int i = 0; i < REPEATS; i++) {
+      millis.add(1e3 * time(() -> nodes.change("GET", path, "")));
+    }
+    return String.format(Locale.ROOT, "query       %.0f ms for GET %s", Median.of(millis), path);
+  }
+
+  /// Waits until the finished jobs expire, and times their purge from its first deletion on.
+  private static String purge(BenchCluster nodes)
+      throws IOException, InterruptedException, TimeoutException {
+    long finished = nodes.completedJobs();
+    Await.<IOException>until(
+        TIMEOUT, () -> nodes.completedJobs() < finished, () -> "nothing was purged");
+    return seconds(
+            "purge",
+            () ->
+                Await.<IOException>until(
+                    TIMEOUT,
+                    () -> nodes.completedJobs() <= finished - PURGED_JOBS / 2,
+                    () -> "the purge didn't continue"))
+        + " for "
+        + PURGED_JOBS / 2
+        + " jobs";
+  }
+
+  private static void restart(ServerProcess node) throws InterruptedException, TimeoutException {
+    node.terminate(TIMEOUT);
+    node.start();
+    Await.until(TIMEOUT, () -> node.responses("/health/ready"), node::lastOutput);
+  }
+
+  /// Downloads a backup and discards it. The command would share the node's memory limit.
+  private static void backUp(ServerProcess node) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(node.url() + "/backup"))
+            .header("Authorization", "Bearer " + ServerCluster.TOKEN)
+            .build();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      int status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+      if (status != 200) {
+        throw new IllegalStateException("the backup failed with status " + status);
+      }
+    }
+  }
+
+  private static void join(ServerCluster cluster) throws InterruptedException, TimeoutException {
+    cluster.add(Map.of()).start();
+    cluster.awaitMembers(TIMEOUT, cluster.nodes());
+  }
+
+  private static String seconds(String name, Step step)
+      throws IOException, InterruptedException, TimeoutException {
+    return String.format(Locale.ROOT, "%-11s %.1f s", name, time(step));
+  }
+
+  private static double time(Step step) throws IOException, InterruptedException, TimeoutException {
+    long begin = System.nanoTime();
+    step.run();
+    return (System.nanoTime() - begin) / 1e9;
+  }
+}
