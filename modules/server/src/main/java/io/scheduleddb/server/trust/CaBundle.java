@@ -11,12 +11,11 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The CA certificates that this machine trusts. As in OpenSSL, `SSL_CERT_FILE` replaces the
@@ -42,8 +41,8 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
   /// The maximum size of a certificate file. A typical system bundle is about 250 KB.
   private static final int MAX_FILE_BYTES = 8 << 20;
 
-  private static final Pattern PEM =
-      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*+(-----END CERTIFICATE-----)?");
+  private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
+  private static final String END = "-----END CERTIFICATE-----";
 
   CaBundle {
     certificates = List.copyOf(certificates);
@@ -91,22 +90,25 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
     boolean addSource(Path source) {
       int found = 0;
       for (Path file : files(source)) {
-        Matcher block = PEM.matcher(text(file));
-        while (block.find()) {
-          found += addCertificate(block.group()) ? 1 : 0;
+        String text = text(file);
+        for (int at = text.indexOf(BEGIN); at >= 0; at = text.indexOf(BEGIN, at + 1)) {
+          int from = at + BEGIN.length();
+          int to = text.indexOf('-', from);
+          found += addCertificate(text.startsWith(END, to) ? text.substring(from, to) : "") ? 1 : 0;
         }
       }
       return found > 0 && sources.add(source);
     }
 
     /// Parses one certificate. They are parsed separately, so that the others stay usable if Java
-    /// rejects one.
-    private boolean addCertificate(String pem) {
+    /// rejects one. Decoding the base64 here is much faster at startup than leaving it to the
+    /// certificate factory.
+    private boolean addCertificate(String base64) {
       try {
-        InputStream in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
+        InputStream in = new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64));
         certificates.add(CertificateFactory.getInstance("X.509").generateCertificate(in));
         return true;
-      } catch (CertificateException e) {
+      } catch (CertificateException | IllegalArgumentException e) {
         skipped++;
         return false;
       }
