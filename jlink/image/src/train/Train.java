@@ -1,23 +1,31 @@
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.Network;
+import io.scheduleddb.testkit.cluster.Operator;
+import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 
-/// Creates the AOT cache by running one node of the image under a typical workload. The JVM records
-/// the classes that it loads and links, and writes the cache on exit. Run it in source-file mode
-/// with testkit on the class path: `java Train.java <image>`.
+/// Creates the AOT cache by running a node of the image under a typical workload, first as the
+/// leader of two nodes and then as the follower. The JVM records the classes that it loads and
+/// links, and writes the cache on exit. Run it in source-file mode with testkit on the class path:
+/// `java Train.java <image>`.
 final class Train {
-  /// Training takes 22 s on an idle machine with two CPUs, and minutes on a busy one.
+  /// Training takes half a minute on an idle machine with two CPUs, and minutes on a busy one.
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  private static final int ROUNDS = 200;
+  private static final int ROUNDS = 50;
+  private static final int BURST = 100;
 
   private Train() {}
 
@@ -34,11 +42,20 @@ final class Train {
         "-XX:-AOTRecordTraining -XX:AOTCacheOutput="
             + written
             + " -m io.scheduleddb.server/io.scheduleddb.server.AotTraining";
-    Map<String, String> settings = Map.of("SCHEDULED_DB_JVM_OPTIONS", options, "SLOT_GAP", "1s");
-    try (ServerProcess node = ServerProcess.started(image, folder, settings)) {
-      node.awaitHealthy(TIMEOUT);
-      drive(node.url());
+    Map<String, String> settings = Map.of("SLOT_GAP", "1s");
+    try (ServerCluster cluster =
+        new ServerCluster(
+            new ServerCluster.Options(image, folder, settings), Network.loopback(), 1)) {
+      ServerProcess node = cluster.node(1).set("SCHEDULED_DB_JVM_OPTIONS", options);
+      node.start().awaitHealthy(TIMEOUT);
       Await.until(TIMEOUT, () -> node.output().contains("Commands were run."), node::output);
+      ServerProcess other = cluster.add(Map.of()).start();
+      cluster.awaitMembers(TIMEOUT, cluster.nodes());
+      drive(other.url());
+      Await.<IOException>until(
+          TIMEOUT, () -> new Operator(node.api()).lead(other.node()).isOk(), node::output);
+      cluster.awaitAgreed(TIMEOUT, cluster.nodes());
+      drive(node.url());
       node.terminate(TIMEOUT);
       Files.copy(written, cache);
     } finally {
@@ -47,9 +64,10 @@ final class Train {
     System.out.println(cache + ": " + Files.size(cache) / 1_000_000 + " MB");
   }
 
-  private static void drive(String url) throws IOException, InterruptedException {
+  private static void drive(String url) throws IOException, InterruptedException, TimeoutException {
     try (ApiClient api = new ApiClient(url);
-        Receiver receiver = new Receiver()) {
+        Receiver receiver = new Receiver();
+        ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String target = "\"webhook_url\":\"" + receiver.url("/") + "\"}";
       String once = "{\"delay\":\"1s\",\"payload\":{\"n\":1}," + target;
       String weekly =
@@ -62,12 +80,29 @@ final class Train {
           require(api.get("/metrics"));
         }
       }
-      Instant end = Instant.now().plus(TIMEOUT);
-      while (receiver.received().isEmpty()) {
-        if (Instant.now().isAfter(end)) {
-          throw new IllegalStateException("nothing was delivered");
-        }
-        Thread.sleep(50);
+      // A burst is delegated to the follower. The HTTPS call fails, but loads the TLS client.
+      require(api.post("/jobs/batch", "[" + (once + ",").repeat(BURST - 1) + once + "]"));
+      String https = "https://127.0.0.1:" + silent.getLocalPort() + "/";
+      require(api.post("/jobs", once.replace(receiver.url("/"), https)));
+      work(api);
+      Await.until(
+          TIMEOUT,
+          () -> receiver.received().size() >= BURST + ROUNDS / 2,
+          () -> "not everything was delivered");
+    }
+  }
+
+  /// Leases a job and reports on it, as a worker does.
+  private static void work(ApiClient api) throws IOException, InterruptedException {
+    require(api.post("/jobs", "{\"delay\":\"0s\",\"queue\":\"training\",\"handler\":\"run\"}"));
+    ApiClient.Response poll =
+        api.post("/queues/training/leases", "{\"handlers\":[\"run\"],\"wait\":\"5s\"}");
+    require(poll);
+    if (poll.json().get("leases") instanceof List<?> leases) {
+      for (Object lease : leases) {
+        String path = "/leases/" + ((Map<?, ?>) lease).get("token");
+        require(api.post(path + "/heartbeat", "{\"progress\":0.5}"));
+        require(api.post(path + "/complete", "{}"));
       }
     }
   }
