@@ -17,8 +17,9 @@ spec:
         name: cpu
         target:
           type: Utilization
-          # 70% of the CPU limit, which is five times the request. A node exceeds its request under light load.
-          averageUtilization: 350
+          # Half of the CPU limit, which is five times the request. A node exceeds its request under light load. The
+          # leader reaches its limit first, so the average of an overloaded cluster can stay below a higher target.
+          averageUtilization: 250
   # Scale by one node at a time: a new node has to catch up, and a departing node must first leave the cluster.
   behavior:
     scaleUp:

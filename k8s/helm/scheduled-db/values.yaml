@@ -16,8 +16,8 @@ autoscaling:
   # Can't be changed after the installation. To fix the size of the cluster, set maxReplicas to replicas.
   enabled: true
   maxReplicas: 7
-  # In percent of the CPU request. 350 is 70% of the default limit.
-  cpuUtilization: 350
+  # In percent of the CPU request. 250 is half of the default limit.
+  cpuUtilization: 250
 
 resources:
   requests: {cpu: 200m, memory: 256Mi}

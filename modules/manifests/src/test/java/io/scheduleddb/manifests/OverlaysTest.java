@@ -58,7 +58,7 @@ class OverlaysTest {
     assertEquals(least, hpa.number("spec.minReplicas"));
     assertEquals(most, hpa.number("spec.maxReplicas"));
     assertEquals(List.of("cpu"), hpa.texts("spec.metrics.*.resource.name"));
-    assertTargetsSeventyPercentOfTheCpuLimit(Renderings.of(overlay), hpa);
+    assertTargetsShareOfTheCpuLimit(50, Renderings.of(overlay), hpa);
     for (String direction : List.of("scaleUp", "scaleDown")) {
       assertEquals(List.of("1"), hpa.texts("spec.behavior." + direction + ".policies.*.value"));
     }
@@ -74,16 +74,17 @@ class OverlaysTest {
     assertEquals(
         List.of("scheduled_db_delivery_delay_seconds", "scheduled_db_delivery_backlog"),
         hpa.texts("spec.metrics.*.object.metric.name"));
-    assertTargetsSeventyPercentOfTheCpuLimit(rendering, hpa);
+    assertTargetsShareOfTheCpuLimit(70, rendering, hpa);
     assertEquals(3600, hpa.number("spec.behavior.scaleDown.stabilizationWindowSeconds"));
   }
 
-  private static void assertTargetsSeventyPercentOfTheCpuLimit(Rendering rendering, Manifest hpa) {
+  private static void assertTargetsShareOfTheCpuLimit(
+      int share, Rendering rendering, Manifest hpa) {
     Manifest container = rendering.database().containers().getFirst();
     int request = millis(container.text("resources.requests.cpu"));
     int limit = millis(container.text("resources.limits.cpu"));
     int percent = hpa.number("spec.metrics.*.resource.target.averageUtilization");
-    assertEquals(70 * limit, percent * request);
+    assertEquals(share * limit, percent * request);
   }
 
   private static int millis(String cpu) {
