@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -37,7 +38,7 @@ final class GrowthScenario {
           "/jobs?q=absent",
           "/executions",
           "/activity",
-          "/timeline");
+          "/executions/timeline");
 
   private final BenchOptions options;
 
@@ -58,15 +59,26 @@ final class GrowthScenario {
     try (BenchCluster nodes = BenchCluster.start(options, settings)) {
       report.accept(seconds("create", () -> fill(nodes)));
       new BenchScenarios(options).warmUp(nodes, PURGED_JOBS);
-      report.accept("lateness    " + lateness(nodes));
+      report.accept(outcome(() -> "lateness    " + lateness(nodes)));
+      report.accept(outcome(() -> purge(nodes)));
       for (String query : QUERIES) {
-        report.accept(query(nodes, query));
+        report.accept(outcome(() -> query(nodes, query)));
       }
-      report.accept(purge(nodes));
       ServerProcess node = nodes.leader();
-      report.accept(seconds("restart", () -> restart(node)));
-      report.accept(seconds("backup", () -> backUp(node)));
-      report.accept(seconds("join", () -> join(nodes.cluster())));
+      report.accept(outcome(() -> seconds("restart", () -> restart(node))));
+      report.accept(outcome(() -> seconds("backup", () -> backUp(node))));
+      report.accept(outcome(() -> seconds("join", () -> join(nodes.cluster()))));
+    }
+  }
+
+  /// Returns a step's result or its failure. The other steps still run, because the setup is slow.
+  private static String outcome(Callable<String> step) throws InterruptedException {
+    try {
+      return step.call();
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      return "failed      " + e;
     }
   }
 
@@ -97,7 +109,8 @@ final class GrowthScenario {
   private static String query(BenchCluster nodes, String path)
       throws IOException, InterruptedException, TimeoutException {
     List<Double> millis = new ArrayList<>();
-    for (int i = 0; i < REPEATS; i++) {
+    // A query that scans all jobs runs only once.
+    while (millis.size() < REPEATS && (millis.isEmpty() || millis.getLast() < 1e3)) {
       millis.add(1e3 * time(() -> nodes.change("GET", path, "")));
     }
     return String.format(Locale.ROOT, "query       %.0f ms for GET %s", Median.of(millis), path);
