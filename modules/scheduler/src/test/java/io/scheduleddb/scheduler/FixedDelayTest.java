@@ -10,13 +10,17 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,5 +132,23 @@ class FixedDelayTest {
     assertEquals(
         "/exclude_calendars: is allowed only with cron_expression, interval or rrule",
         assertThrows(ProblemException.class, this::put).problem().detail());
+  }
+
+  @Test
+  void aReplacementFromALaggingNodeOpensNoSecondExecution() {
+    put();
+    callsUntil(29);
+    JobCommand.CreateJob other =
+        JobSamples.create(
+            "poll",
+            new Schedule.FixedDelay(Duration.ofSeconds(5)),
+            Simulation.in(36),
+            JobSamples.RECURRING,
+            Bounds.NONE);
+    // The node still knows the due time that an earlier replacement has withdrawn.
+    List<Instant> withdrawn = List.of(Simulation.in(30).plusMillis(500));
+    simulation.apply(
+        new JobCommand.ReplaceJob(other, Simulation.in(31), List.of(), withdrawn, List.of()));
+    assertEquals(1, simulation.store().reader().entries(simulation.job("poll").number()).size());
   }
 }

@@ -4,6 +4,7 @@ import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.ErrorType;
@@ -17,6 +18,9 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
@@ -289,5 +293,43 @@ class OverlapTest {
           simulation.arrivals(id).getLast(),
           id);
     }
+  }
+
+  @Test
+  void aPauseSkipsAnOccurrenceWhoseWaitHasEndedIfItHasNotStarted() {
+    responses(Duration.ofSeconds(25));
+    create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
+    advanceTo(42);
+    simulation.apply(new PauseCommand.PauseDeliveries(null, null));
+    advanceTo(47);
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    simulation.apply(new PauseCommand.ResumeDeliveries());
+    advanceTo(55);
+    assertEquals(List.of(in(20)), dues());
+    assertEquals(Outcome.SKIPPED, outcome(40));
+  }
+
+  @Test
+  void aLostCallOfADependentJobIsRepeatedWhileAnEarlierRunWaitsForIt() {
+    // The first run of `r` ends after the second, whose dependent call is then still in flight.
+    responses(Duration.ofSeconds(25));
+    SimulatedCourier.Receiver others = simulation.receiver;
+    simulation.receiver = call -> call.job().value().equals("r") ? others.receive(call) : null;
+    create(
+        new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE),
+        new Bounds(null, null, 2));
+    JobValues dependent =
+        new JobValues()
+            .set(JobSchema.ID, "d")
+            .set(JobSchema.WEBHOOK_URL, "http://d.test/")
+            .set(JobSchema.AFTER, List.of("r"))
+            .set(JobSchema.OVERLAP_POLICY, Overlap.QUEUE);
+    simulation.ask(jobs -> jobs.create(new JobDraft(dependent, null, null, NamespaceName.DEFAULT)));
+    advanceTo(48);
+    assertEquals(1, simulation.arrivals("d").size());
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, SECOND);
+    simulation.loseCalls();
+    advanceTo(60);
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("d"));
   }
 }

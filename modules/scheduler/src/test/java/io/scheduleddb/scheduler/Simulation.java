@@ -241,6 +241,11 @@ final class Simulation implements AutoCloseable {
     stateMachine.leading(++term);
   }
 
+  /// Ends the calls in flight as if their delegate had been lost.
+  void loseCalls() {
+    courier.lose("delegate");
+  }
+
   /// Makes the node lose the leadership permanently.
   void lose() {
     stateMachine.following();

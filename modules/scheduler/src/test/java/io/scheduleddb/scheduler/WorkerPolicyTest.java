@@ -381,4 +381,16 @@ class WorkerPolicyTest {
     assertEquals(JobStatus.PAUSED, simulation.job("r").status());
     assertEquals(List.of(), workers.polledIds());
   }
+
+  @Test
+  void anOccurrenceWhoseWaitHasEndedIsNotLeasedAfterItsJobIsPaused() {
+    everyTenSeconds(Overlap.QUEUE);
+    GrantedLease first = workers.take();
+    workers.advance(10);
+    workers.report(first, COMPLETE);
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    workers.advance(1);
+    assertEquals(List.of(), workers.polledIds());
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
+  }
 }

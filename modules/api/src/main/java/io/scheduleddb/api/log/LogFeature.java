@@ -47,7 +47,9 @@ public enum LogFeature {
   /// The call of an at-most-once attempt is claimed in the log before it starts.
   CALL_CLAIMS(RELEASE_1_1),
   /// Successful executions can be purged early.
-  EARLY_PURGE(RELEASE_1_1);
+  EARLY_PURGE(RELEASE_1_1),
+  /// A pause skips an occurrence that has waited for an earlier one and hasn't started since.
+  PAUSE_SKIPS_RELEASED(RELEASE_1_1);
 
   private final int since;
 

@@ -75,6 +75,11 @@ public final class OverlapRules {
           : new DispatchDecision.Deliver();
     }
     if (job.spec().schedule() instanceof Schedule.After after) {
+      if (calls.isInFlight(job.id(), entry.due())) {
+        // This attempt repeats a call whose delegate was lost. Earlier occurrences that were
+        // released in the meantime wait for that call, so waiting for them would be a deadlock.
+        return new DispatchDecision.Deliver();
+      }
       DispatchDecision decision =
           overlapping(entry, job, overlap, lateness(entry, job, after, now), now);
       return decision instanceof DispatchDecision.Deliver ? afterLater(entry, job, now) : decision;
@@ -92,7 +97,7 @@ public final class OverlapRules {
         if (open.state() == LEASED) {
           return new DispatchDecision.Wait();
         }
-        if (calls.isInFlight(job.id(), open.due()) && !calls.isInFlight(job.id(), entry.due())) {
+        if (calls.isInFlight(job.id(), open.due())) {
           return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
         }
       }

@@ -61,6 +61,12 @@ final class SharedCourier implements Courier {
       localCalls.decrementAndGet();
       caller.withheld();
     }
+
+    @Override
+    public void lost(String node) {
+      localCalls.decrementAndGet();
+      caller.lost(node);
+    }
   }
 
   @Override

@@ -43,6 +43,7 @@ final class PauseTransitions {
       OverlapTransitions.skipParked(job, context);
       RedeliveryTransitions.hold(job, pause.inFlight(), context);
       QueueTicketTransitions.skipWaiting(job, pause.inFlight(), context);
+      QueueTicketTransitions.skipReleased(job, pause.inFlight(), context);
       dropNext(job, pause.inFlight(), context);
     }
     Job after =

@@ -4,13 +4,16 @@ import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
 
+import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
@@ -61,6 +64,13 @@ final class QueueTicketTransitions {
     if (job.status() == JobStatus.CANCELLED && job.spec().target() instanceof Target.Worker) {
       // The dispatcher never sees a worker's occurrence again, so it couldn't cancel it later.
       OccurrenceTransitions.end(job, entry, Outcome.CANCELLED, job.reason(), context);
+      return new Reply.Done();
+    }
+    if (job.spec().target() instanceof Target.Worker && context.now().isBefore(entry.at())) {
+      // The clock was set back after the dispatcher's decision. A worker could lease the queued
+      // occurrence before it is due, so the dispatcher decides again.
+      Timed later = new Timed(entry.at().plusMillis(1));
+      context.occurrences().restore(job, entry, entry.attempt(), later);
       return new Reply.Done();
     }
     QueueTicket before = context.ticket(entry);
@@ -166,6 +176,33 @@ final class QueueTicketTransitions {
             .occurrences()
             .drop(
                 open, Outcome.SKIPPED, "the job was paused while it waited for " + ticket.reason());
+      }
+    }
+  }
+
+  /// Skips the occurrences of a job that is being paused if they are past their wait for an earlier
+  /// occurrence, but have neither started nor joined their queue. The job has advanced past them,
+  /// so nothing else would keep them from starting during the pause.
+  static void skipReleased(Job job, List<Instant> inFlight, ApplyContext context) {
+    JobSpec spec = job.spec();
+    boolean mayWait =
+        spec.policies().overlap() == Overlap.QUEUE || spec.target() instanceof Target.Worker;
+    if (!context.has(LogFeature.PAUSE_SKIPS_RELEASED)
+        || !mayWait
+        || !spec.schedule().recurring()
+        || !spec.schedule().hasInstants()) {
+      return;
+    }
+    for (SlotEntry open : context.entries(job)) {
+      QueueTicket ticket = context.ticket(open);
+      if (open.state() instanceof Timed
+          && (ticket == null || (ticket.stage() == Stage.AHEAD && !ticket.tried()))
+          && open.isFirst()
+          && open.cause().origin() == Origin.SCHEDULED
+          && !open.due().equals(job.nextDue())
+          && !inFlight.contains(open.due())
+          && !GrantTransitions.mayHaveStarted(open, context)) {
+        context.occurrences().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
       }
     }
   }

@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Instant;
 import java.util.List;
@@ -241,8 +242,13 @@ final class ReplacementTransitions {
     return dues.stream().filter(due -> isAhead(job, due, replace)).count();
   }
 
+  /// A fixed delay has no instant beyond the job's next one. If the command lists such an instant,
+  /// its proposer read the job before another replacement.
   private static boolean isAhead(Job job, Instant due, JobCommand.ReplaceJob replace) {
-    return isRunning(job) && due.isAfter(job.nextDue()) && !due.isAfter(replace.from());
+    return isRunning(job)
+        && !(job.spec().schedule() instanceof Schedule.FixedDelay)
+        && due.isAfter(job.nextDue())
+        && !due.isAfter(replace.from());
   }
 
   /// Records the paused job's next due time as missed, if it has passed. The proposer has already

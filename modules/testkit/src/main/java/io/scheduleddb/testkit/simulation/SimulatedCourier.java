@@ -151,6 +151,13 @@ public final class SimulatedCourier implements Courier {
         which.test(call) ? new Call(call.delivery, call.caller, call.startedAt, cut, now) : call);
   }
 
+  /// Reports all calls in flight as lost, as if `node` had been making them for the leader.
+  public void lose(String node) {
+    List<Call> lost = calls;
+    calls = new ArrayList<>();
+    lost.forEach(call -> call.caller.lost(node));
+  }
+
   /// Drops all calls without reporting results, as a crash does.
   public void forget() {
     calls.clear();
