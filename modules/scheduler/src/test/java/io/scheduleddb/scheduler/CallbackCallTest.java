@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -14,6 +15,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -181,5 +183,23 @@ class CallbackCallTest {
         Problem.Kind.UNAVAILABLE,
         ((ReportResult.Rejected) reply.results().getFirst()).problem().kind());
     assertEquals(List.of(), simulation.outcomes("job"));
+  }
+
+  @Test
+  void aLeaseThatAHeartbeatHasOpenedGetsTheTimeoutsOfItsCall() {
+    call(202, Duration.ofSeconds(10));
+    simulation.apply(
+        new JobCommand.ReplaceJob(
+            JobSamples.once("job", DUE), simulation.now(), List.of(), List.of(), List.of()));
+    leases.report(token(), LeaseFixture.HEARTBEAT);
+    leases.advance(59);
+    assertEquals(List.of(), simulation.store().reader().attempts(1, DUE));
+    leases.advance(2);
+    assertEquals(
+        List.of(ErrorType.LEASE_EXPIRED),
+        simulation.store().reader().attempts(1, DUE).stream()
+            .map(attempt -> attempt.result().errorType())
+            .limit(1)
+            .toList());
   }
 }

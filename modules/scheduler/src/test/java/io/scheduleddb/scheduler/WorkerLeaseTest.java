@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -28,10 +29,13 @@ import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.LeaseService;
+import io.scheduleddb.api.store.JobStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -293,5 +297,50 @@ class WorkerLeaseTest {
       workers.report(lease, action);
     }
     assertEquals(index, simulation.store().applied().index());
+  }
+
+  @Test
+  void theTimeToReportBeginsWhenTheTimerFindsTheFenceOpenAgain() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    simulation.confirmed = () -> false;
+    workers.advance(58);
+    simulation.sleep(Duration.ofSeconds(3));
+    simulation.confirmed = () -> true;
+    workers.advance(59);
+    assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
+  }
+
+  @Test
+  void aJobThatIsQueuedBeforeTheClockIsSetBackIsNotLeasedEarly() {
+    workers.create(JobSamples.once("a", in(5)));
+    workers.advance(4);
+    JobStore.Reader reader = simulation.store().reader();
+    SlotEntry entry = reader.entries(simulation.job("a").number()).getFirst();
+    long fence =
+        reader.grants().stream()
+            .filter(grant -> grant.slot() == entry.slot())
+            .findFirst()
+            .orElseThrow()
+            .fence();
+    simulation.apply(new QueueCommand.LineUp(entry, fence, null));
+    assertEquals(List.of(), workers.polledIds());
+    workers.advance(2);
+    assertEquals(List.of("a"), workers.polledIds());
+  }
+
+  @Test
+  void aCompletionIsNotAcceptedAgainAfterARedeliveryHasEnded() {
+    workers.enqueue("a");
+    GrantedLease first = workers.take();
+    workers.report(first, COMPLETE);
+    workers.advance(1);
+    simulation.apply(
+        new ManualRunCommand.RedeliverOccurrence(first.job(), first.due(), null, null));
+    workers.advance(1);
+    workers.report(workers.take(), RELEASE);
+    simulation.apply(
+        new ManualRunCommand.CancelOccurrence(first.job(), first.due(), "enough", List.of()));
+    assertEquals(new ReportResult.Ended(Outcome.CANCELLED), workers.report(first, COMPLETE));
   }
 }

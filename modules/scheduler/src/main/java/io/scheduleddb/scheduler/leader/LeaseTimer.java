@@ -60,6 +60,9 @@ public final class LeaseTimer implements LeaderTask {
   /// When the timer asked for its next step; null if it had no deadline.
   private @Nullable Instant expectedStep;
 
+  /// Whether the fence was closed in the last step. It may have opened only just before this one.
+  private boolean wasClosed;
+
   private record Overdue(LeaseId lease, Instant expiresAt) {
     Overdue(StoredLease lease) {
       this(lease.id(), lease.timing().expiresAt());
@@ -96,9 +99,11 @@ public final class LeaseTimer implements LeaderTask {
   @Override
   public @Nullable Instant step(Instant now) {
     boolean stalled = expectedStep != null && now.isAfter(expectedStep.plus(STALL));
-    if (stalled || (!next.equals(Instant.MAX) && !fence.isOpen(term))) {
+    boolean closed = !next.equals(Instant.MAX) && !fence.isOpen(term);
+    if (stalled || closed || wasClosed) {
       availableSince = now;
     }
+    wasClosed = closed;
     if (!now.isBefore(next)) {
       Instant leases = expireLeases(now);
       Instant waiting = expireWaiting(now);

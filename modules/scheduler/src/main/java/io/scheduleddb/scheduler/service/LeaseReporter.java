@@ -147,7 +147,11 @@ record LeaseReporter(
     boolean repeated =
         switch (report.action()) {
           case LeaseReport.Heartbeat _ -> false;
-          case LeaseReport.Complete _ -> own != null && own.result().errorType() == null;
+          case LeaseReport.Complete _ ->
+              own != null
+                  && own.result().errorType() == null
+                  // The call of a callback can succeed by itself, and is then recorded later.
+                  && (entry != null || !id.isOfWorker() || endedWith(own, id));
           case LeaseReport.Fail _ ->
               own != null
                   && own.result().errorType() == ErrorType.WORK_FAILED

@@ -22,6 +22,7 @@ import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +120,9 @@ final class LeaseTransitions {
     if (lease == null || !lease.holder().awaitsResponse() || call.result().httpStatus() == 0) {
       return new Reply.Stale();
     }
-    if (record.verdict() instanceof Verdict.Leased) {
+    if (record.verdict() instanceof Verdict.Leased(LeaseTerms terms)) {
+      StoredLease.Timing timing = withTerms(lease.timing(), terms);
+      context.events().expiresAt(timing.expiresAt());
       StoredLease.Holder holder =
           new StoredLease.Holder(call.node(), lease.holder().queue(), null, null, null, false);
       context
@@ -132,7 +135,7 @@ final class LeaseTransitions {
                   lease.attempt(),
                   call.fence(),
                   holder,
-                  lease.timing(),
+                  timing,
                   lease.progress(),
                   lease.phase(),
                   lease.cancelReason()));
@@ -140,6 +143,18 @@ final class LeaseTransitions {
       end(lease, Phase.FAILED, call, record.verdict(), record.pauseJob(), context);
     }
     return new Reply.Done();
+  }
+
+  /// Applies the terms of a call to the lease that a heartbeat has opened early. That lease got its
+  /// terms from the job, which may have been replaced since the call started.
+  private static StoredLease.Timing withTerms(StoredLease.Timing early, LeaseTerms terms) {
+    if (early.terms().equals(terms)) {
+      return early;
+    }
+    StoredLease.Timing timing =
+        StoredLease.Timing.starting(early.leasedAt(), terms, early.lateness(), early.waited());
+    Instant heartbeatAt = early.heartbeatAt();
+    return heartbeatAt == null ? timing : timing.beating(heartbeatAt);
   }
 
   /// Returns the lease with this ID if it is open, and otherwise null.

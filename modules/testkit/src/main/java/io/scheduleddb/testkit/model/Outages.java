@@ -28,10 +28,20 @@ public final class Outages {
     return outages;
   }
 
-  private void sample() {
+  /// Ends the current outage if the cluster is available. Call this before each fault, because two
+  /// outages would otherwise count as one if no sample falls between them.
+  public void endIfAvailable() {
+    available |= isAvailable();
+  }
+
+  private boolean isAvailable() {
     SimulatedNode leader = cluster.leader();
+    return leader != null && cluster.leads(leader) && cluster.hasMajority(leader);
+  }
+
+  private void sample() {
     boolean before = available;
-    available = leader != null && cluster.leads(leader) && cluster.hasMajority(leader);
+    available = isAvailable();
     if (!available) {
       outages.add(new Outage(before ? cluster.now() : outages.removeLast().from(), cluster.now()));
     }

@@ -30,11 +30,13 @@ public final class SeenLease {
 
   public final LeaseId id;
   public final JobSpec spec;
-  public final LeaseTerms terms;
   public final Instant startedAt;
 
   /// The poll that took the lease; null for a callback.
   public final @Nullable LeaseRequest request;
+
+  /// A lease that a report has opened early gets the terms of its call when that is recorded.
+  public LeaseTerms terms;
 
   public State state = State.OPEN;
   public Instant lastSignOfLife;
@@ -44,6 +46,9 @@ public final class SeenLease {
 
   /// The earliest time of the execution's next lease.
   public Instant notAgainBefore = Instant.MIN;
+
+  /// The deadline that the leader had read when it decided to expire the lease.
+  public Instant expiredAsOf = Instant.MAX;
 
   public boolean cancelled;
 

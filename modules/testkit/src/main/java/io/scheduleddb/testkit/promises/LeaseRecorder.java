@@ -35,6 +35,7 @@ public final class LeaseRecorder {
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
   private final ReferenceReplica replica;
+  private final Outages outages;
   private final List<LeasePromise> promises;
 
   /// Creates a recorder.
@@ -44,11 +45,12 @@ public final class LeaseRecorder {
     this.cluster = cluster;
     this.trace = trace;
     replica = new ReferenceReplica(cluster);
+    outages = new Outages(cluster);
     promises =
         List.of(
             new OneLeaseAtATime(model),
             new RepeatsChangeNothing(model),
-            new LeasesSurvive(model, new Outages(cluster), calm),
+            new LeasesSurvive(model, outages, calm),
             new LeasesFollowPolicies(model),
             new MisfiresGetNoLease(model),
             new LeaseLimitsHold(model, calm),
@@ -76,6 +78,11 @@ public final class LeaseRecorder {
       ExecutionKey key = new ExecutionKey(job.number(), call.due());
       promises.forEach(promise -> promise.called(key, call, cluster.now(), takes));
     }
+  }
+
+  /// Records that a node is about to fail, or has changed its role.
+  public void nodeChanged() {
+    outages.endIfAvailable();
   }
 
   /// Runs the final checks.
@@ -106,6 +113,7 @@ public final class LeaseRecorder {
       }
       case LeaseCommand.ExpireLease expire -> {
         SeenLease lease = Objects.requireNonNull(model.find(expire.lease()), "an unknown lease");
+        lease.expiredAsOf = expire.expiresAt();
         promises.forEach(promise -> promise.expired(lease));
         lease.state = State.EXPIRED;
         lease.notAgainBefore = expire.verdict() instanceof Verdict.Retry(var at) ? at : Instant.MIN;
@@ -115,7 +123,9 @@ public final class LeaseRecorder {
         SeenLease early = model.find(id);
         if (early == null && verdict instanceof Verdict.Leased(var terms)) {
           begin(id, terms, null);
-        } else if (early != null && !(verdict instanceof Verdict.Leased)) {
+        } else if (early != null && verdict instanceof Verdict.Leased(var terms)) {
+          early.terms = terms;
+        } else if (early != null) {
           early.state = State.DROPPED;
         }
       }
