@@ -102,8 +102,9 @@ final class DependenciesHistory {
         ask(services -> services.pauses().resume(job.id(), null, null, Precondition.none()));
       }
     }
-    // The backlog of a wide graph can take minutes at the catch-up rate.
-    for (int minutes = 0; minutes < 20 && (minutes == 0 || hasEntries()); minutes++) {
+    // The backlog of a wide graph takes a second per call at the lowest catch-up rate.
+    int maxMinutes = wide ? 120 : 20;
+    for (int minutes = 0; minutes < maxMinutes && (minutes == 0 || hasEntries()); minutes++) {
       cluster.advance(DRAIN_TIME);
     }
     JobStore.Reader store = Objects.requireNonNull(cluster.leader()).reader();

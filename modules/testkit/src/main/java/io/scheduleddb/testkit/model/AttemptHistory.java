@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import java.time.Instant;
@@ -15,9 +16,15 @@ import java.util.TreeMap;
 public final class AttemptHistory {
   private final TreeMap<Instant, Instant> retries = new TreeMap<>();
   private final Map<Instant, Set<Integer>> throttled = new HashMap<>();
+  private final Map<Instant, Set<Integer>> aborted = new HashMap<>();
   private final TreeMap<Instant, Outcome> outcomes = new TreeMap<>();
 
   void log(OccurrenceCommand.RecordAttempt record) {
+    if (record.attempt().result().errorType() == ErrorType.CANCELLED) {
+      aborted
+          .computeIfAbsent(record.entry().due(), _ -> new HashSet<>())
+          .add(record.attempt().number());
+    }
     if (isThrottled(record)) {
       throttled
           .computeIfAbsent(record.entry().due(), _ -> new HashSet<>())
@@ -54,6 +61,11 @@ public final class AttemptHistory {
   private static boolean isThrottled(OccurrenceCommand.RecordAttempt record) {
     Attempt.Result result = record.attempt().result();
     return result.httpStatus() == 429 && result.retryAfter() != null;
+  }
+
+  /// Returns whether an attempt was recorded as aborted. A redelivery doesn't change that.
+  public boolean wasAborted(Instant due, int attempt) {
+    return aborted.getOrDefault(due, Set.of()).contains(attempt);
   }
 
   /// Returns the earliest start time of an occurrence's next attempt.

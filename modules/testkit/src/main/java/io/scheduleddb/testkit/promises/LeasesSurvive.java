@@ -7,6 +7,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
 import io.scheduleddb.testkit.model.Outages;
 import io.scheduleddb.testkit.model.SeenLease;
+import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,8 +56,12 @@ final class LeasesSurvive extends LeasePromise {
         electedAfter);
     for (Outages.Outage outage : outages.all()) {
       Instant noticed = outage.from().plus(SHORTEST_OUTAGE);
+      // An expiry that was decided before an outage can reach the log after it.
+      boolean wasOverdue =
+          lease.expiredAsOf.isBefore(outage.from().plusMillis(SimulationSettings.CLOCK_OFF_MS));
       boolean relevant =
-          noticed.isBefore(outage.to())
+          !wasOverdue
+              && noticed.isBefore(outage.to())
               && noticed.isBefore(model.now)
               && outage.to().isAfter(surelyHeld);
       check(

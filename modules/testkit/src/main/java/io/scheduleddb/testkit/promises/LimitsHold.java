@@ -103,7 +103,9 @@ final class LimitsHold extends Promise {
         boolean same = other == history && busy.due().equals(call.due());
         // Cancelling an execution aborts its call, which the receiver may not notice.
         boolean aborted =
-            other.wasCancelled(busy.due()) && other.attempts().outcomes().containsKey(busy.due());
+            other.wasCancelled(busy.due())
+                && (other.attempts().outcomes().containsKey(busy.due())
+                    || other.attempts().wasAborted(busy.due(), busy.attempt()));
         boolean sameQueue = !same && !aborted && otherPlacement.name().equals(placement.name());
         withKey +=
             sameQueue && placement.key() != null && placement.key().equals(otherPlacement.key())
