@@ -37,8 +37,7 @@ final class GrowthScenario {
           "/jobs?sort=next_due",
           "/jobs?q=absent",
           "/executions",
-          "/activity",
-          "/executions/timeline");
+          "/activity");
 
   private final BenchOptions options;
 
