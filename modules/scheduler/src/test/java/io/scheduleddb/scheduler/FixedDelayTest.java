@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.job.Policies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -110,6 +111,17 @@ class FixedDelayTest {
     callsUntil(25);
     simulation.ask(jobs -> jobs.trigger(ID, null, null, null, Precondition.none()));
     assertEquals(List.of(0L, 25L, 80L), callsUntil(90));
+  }
+
+  @Test
+  void theScheduleContinuesAfterATriggerHasReplacedTheRunningExecution() {
+    status = 503;
+    job.set(JobSchema.OVERLAP_POLICY, Policies.Overlap.REPLACE).set(JobSchema.INITIAL_BACKOFF, Duration.ofMinutes(1));
+    put();
+    callsUntil(21);
+    status = 200;
+    simulation.ask(jobs -> jobs.trigger(ID, null, null, null, Precondition.none()));
+    assertEquals(3, callsUntil(55).size());
   }
 
   @Test

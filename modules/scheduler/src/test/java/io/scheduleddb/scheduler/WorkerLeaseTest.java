@@ -198,6 +198,18 @@ class WorkerLeaseTest {
   }
 
   @Test
+  void aReplacementFromANodeWithASlowClockKeepsAReleasedExecution() {
+    workers.create(JobSamples.once("a", in(5)));
+    workers.advance(5);
+    workers.report(workers.take(), new LeaseReport.Release(Duration.ofSeconds(30), null));
+    simulation.apply(
+        new JobCommand.ReplaceJob(JobSamples.once("a", in(90)), in(4), List.of(), List.of(), List.of()));
+    assertEquals(
+        List.of(in(5), in(90)),
+        simulation.store().reader().entries(1).stream().map(SlotEntry::due).toList());
+  }
+
+  @Test
   void aReleaseCostsNoAttemptAndIsNoMisfire() {
     Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE);
     workers.create(JobSamples.create("a", new Schedule.Once(in(0)), in(0), skip, Bounds.NONE));

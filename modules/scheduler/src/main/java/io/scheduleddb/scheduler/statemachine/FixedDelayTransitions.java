@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import java.util.function.Predicate;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -44,9 +45,13 @@ final class FixedDelayTransitions {
 
   /// Returns whether a job has a fixed delay and an open scheduled occurrence.
   static boolean awaitsEnd(Job job, ApplyContext context) {
-    return job.spec().schedule() instanceof Schedule.FixedDelay
-        && context.entries(job).stream()
-            .anyMatch(entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED);
+    if (!(job.spec().schedule() instanceof Schedule.FixedDelay)) {
+      return false;
+    }
+    // The scheduled occurrence is usually the oldest, so a backlog of triggers is rarely read.
+    Predicate<SlotEntry> isScheduled = entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
+    return context.writer().entries(job.number(), null, 1).stream().anyMatch(isScheduled)
+        || context.entries(job).stream().anyMatch(isScheduled);
   }
 
   /// Removes the due time that a replacement gave to a job for which [#awaitsEnd] holds.

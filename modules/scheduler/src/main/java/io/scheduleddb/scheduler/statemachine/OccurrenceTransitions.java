@@ -222,8 +222,7 @@ final class OccurrenceTransitions {
     if (!job.spec().schedule().recurring()) {
       endOnce(job, entry.due(), outcome, reason, context);
     } else {
-      boolean scheduled = entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
-      endRecurring(scheduled ? FixedDelayTransitions.scheduleNext(job, context) : job, context);
+      endRecurring(FixedDelayTransitions.scheduleNext(job, context), context);
     }
     OneTimeOverlapTransitions.startNext(job, context);
     context.events().publish(context);

@@ -195,6 +195,8 @@ final class ReplacementTransitions {
         || entry.cause().origin() != Origin.SCHEDULED
         || !entry.due().isAfter(replace.from())
         || mayHaveStarted(entry, replace, context)
+        // A worker has released it. The proposer's clock may be behind its due time.
+        || context.writer().leases().lease(entry.job(), entry.due()) != null
         || DebounceTransitions.isOfEarlierRound(entry, replace, context);
   }
 
