@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.api.job.Policies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +9,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -116,7 +116,8 @@ class FixedDelayTest {
   @Test
   void theScheduleContinuesAfterATriggerHasReplacedTheRunningExecution() {
     status = 503;
-    job.set(JobSchema.OVERLAP_POLICY, Policies.Overlap.REPLACE).set(JobSchema.INITIAL_BACKOFF, Duration.ofMinutes(1));
+    job.set(JobSchema.OVERLAP_POLICY, Policies.Overlap.REPLACE)
+        .set(JobSchema.INITIAL_BACKOFF, Duration.ofMinutes(1));
     put();
     callsUntil(21);
     status = 200;

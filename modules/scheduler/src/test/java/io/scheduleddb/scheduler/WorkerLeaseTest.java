@@ -203,7 +203,8 @@ class WorkerLeaseTest {
     workers.advance(5);
     workers.report(workers.take(), new LeaseReport.Release(Duration.ofSeconds(30), null));
     simulation.apply(
-        new JobCommand.ReplaceJob(JobSamples.once("a", in(90)), in(4), List.of(), List.of(), List.of()));
+        new JobCommand.ReplaceJob(
+            JobSamples.once("a", in(90)), in(4), List.of(), List.of(), List.of()));
     assertEquals(
         List.of(in(5), in(90)),
         simulation.store().reader().entries(1).stream().map(SlotEntry::due).toList());

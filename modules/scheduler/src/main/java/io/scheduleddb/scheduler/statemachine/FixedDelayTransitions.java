@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import java.util.function.Predicate;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -8,6 +7,7 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Predicate;
 
 /// Schedules the occurrences of jobs with a fixed delay.
 ///
@@ -49,7 +49,8 @@ final class FixedDelayTransitions {
       return false;
     }
     // The scheduled occurrence is usually the oldest, so a backlog of triggers is rarely read.
-    Predicate<SlotEntry> isScheduled = entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
+    Predicate<SlotEntry> isScheduled =
+        entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
     return context.writer().entries(job.number(), null, 1).stream().anyMatch(isScheduled)
         || context.entries(job).stream().anyMatch(isScheduled);
   }
