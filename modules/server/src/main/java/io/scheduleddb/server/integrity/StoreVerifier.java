@@ -9,7 +9,9 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.store.StorageException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// Verifies the whole store of a running node, and stops the node if the store is damaged. One scan
 /// runs at a time, and all callers that arrive during a scan share the next one. Thread-safe.
@@ -74,15 +76,34 @@ public final class StoreVerifier {
     return new Snapshots() {
       @Override
       public Copy open() {
-        verify();
-        return snapshots.open();
+        return verified(snapshots::open);
       }
 
       @Override
       public Copy backup(BackupLabel label) {
-        verify();
-        return snapshots.backup(label);
+        return verified(() -> snapshots.backup(label));
       }
     };
+  }
+
+  /// Verifies the store and makes a copy, on a platform thread. Both are native code that can take
+  /// minutes. A node with one CPU has one carrier thread, so on the request's virtual thread they
+  /// would stop all other requests, health probes and calls.
+  private Snapshots.Copy verified(Supplier<Snapshots.Copy> copy) {
+    Supplier<Snapshots.Copy> work =
+        () -> {
+          verify();
+          return copy.get();
+        };
+    try {
+      return CompletableFuture.supplyAsync(
+              work, task -> Thread.ofPlatform().name("store-copier").daemon().start(task))
+          .join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof RuntimeException failure) {
+        throw failure;
+      }
+      throw e;
+    }
   }
 }
