@@ -7,7 +7,6 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Predicate;
 
 /// Schedules the occurrences of jobs with a fixed delay.
 ///
@@ -45,14 +44,9 @@ final class FixedDelayTransitions {
 
   /// Returns whether a job has a fixed delay and an open scheduled occurrence.
   static boolean awaitsEnd(Job job, ApplyContext context) {
-    if (!(job.spec().schedule() instanceof Schedule.FixedDelay)) {
-      return false;
-    }
-    // The scheduled occurrence is usually the oldest, so a backlog of triggers is rarely read.
-    Predicate<SlotEntry> isScheduled =
-        entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
-    return context.writer().entries(job.number(), null, 1).stream().anyMatch(isScheduled)
-        || context.entries(job).stream().anyMatch(isScheduled);
+    return job.spec().schedule() instanceof Schedule.FixedDelay
+        && context.entries(job).stream()
+            .anyMatch(entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED);
   }
 
   /// Removes the due time that a replacement gave to a job for which [#awaitsEnd] holds.

@@ -222,7 +222,11 @@ final class OccurrenceTransitions {
     if (!job.spec().schedule().recurring()) {
       endOnce(job, entry.due(), outcome, reason, context);
     } else {
-      endRecurring(FixedDelayTransitions.scheduleNext(job, context), context);
+      // A trigger may have replaced the scheduled occurrence. The delay then begins when the last
+      // open occurrence ends, so that the outcome of a trigger never reads the job's backlog.
+      boolean beginsDelay =
+          entry.cause().origin() == SlotEntry.Origin.SCHEDULED || !context.hasOpen(job.number());
+      endRecurring(beginsDelay ? FixedDelayTransitions.scheduleNext(job, context) : job, context);
     }
     OneTimeOverlapTransitions.startNext(job, context);
     context.events().publish(context);
