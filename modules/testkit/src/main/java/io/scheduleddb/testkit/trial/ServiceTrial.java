@@ -107,7 +107,7 @@ public final class ServiceTrial {
     }
   }
 
-  /// Records each new term as a fault, because only a change of the leader may repeat a call.
+  /// Records each new term as a fault, because only a failover may repeat a call.
   private void recordElections(Path stop) throws InterruptedException {
     long term = -1;
     String leader = "";

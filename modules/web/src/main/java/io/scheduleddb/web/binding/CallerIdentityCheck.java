@@ -59,7 +59,7 @@ public record CallerIdentityCheck(
       throw impersonation("/payload", claimed, own, "nest the payload in an object");
     }
     String queue = spec.placement().queue();
-    // Whoever was allowed to store a manual job has left its payload to those who may trigger it.
+    // The creator of a manual job delegates its payload to the callers that may trigger it.
     if (queue != null && isUnlisted() && !(spec.schedule() instanceof Schedule.Manual)) {
       Queue settings = services.queues().settings(queue);
       if (settings.signingSecret() != null) {

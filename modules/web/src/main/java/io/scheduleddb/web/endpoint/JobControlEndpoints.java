@@ -29,8 +29,8 @@ public final class JobControlEndpoints {
     if (form.payload != null) {
       JobSpec spec = scheduling.job(exchange.id(), Consistency.LEADER).spec();
       if (!(spec.schedule() instanceof Schedule.Manual)) {
-        // Only the receiver of a manual job expects its payload to come from whoever may trigger
-        // it.
+        // Only the receiver of a manual job expects its payload to come from any caller that
+        // may trigger it.
         exchange.rights().require(Permission.WRITE);
       }
       exchange.identityCheck().requireForTrigger(spec, form.payload);
