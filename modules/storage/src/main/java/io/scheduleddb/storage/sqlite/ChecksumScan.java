@@ -19,6 +19,7 @@ public final class ChecksumScan {
   private final Session session;
   private final CheckedTable table;
   private final int keyWidth;
+  private final int[] keyColumns;
   private final String select;
   private final String keyParameters;
 
@@ -47,6 +48,8 @@ public final class ChecksumScan {
     this.session = session;
     this.table = table;
     keyWidth = CheckedTable.names(table.key()).size();
+    keyColumns =
+        CheckedTable.names(table.key()).stream().mapToInt(table.covered()::indexOf).toArray();
     keyParameters = "(" + String.join(", ", Collections.nCopies(keyWidth, "?")) + ")";
     select =
         "SELECT %s, checksum FROM %s".formatted(String.join(", ", table.covered()), table.name());
@@ -61,18 +64,26 @@ public final class ChecksumScan {
   /// `mapping` and returns the results.
   public <T> List<T> damaged(int limit, BiFunction<Scanned, @Nullable Object[], T> mapping) {
     List<T> found = new ArrayList<>();
-    int[] keyColumns = keyColumns();
     session
         .sql(select + " NOT INDEXED")
         .each(row -> {
           @Nullable Object[] values = row.values(table.width());
-          Scanned scanned = read(row, values, keyColumns);
+          Scanned scanned = read(row, values);
           if (scanned.isDamaged()) {
             found.add(mapping.apply(scanned, values));
           }
           return found.size() < limit;
         });
     return found;
+  }
+
+  /// Verifies one row. `values` begins with the covered columns, and the next column of `row` is
+  /// the checksum.
+  void verify(Row row, @Nullable Object[] values) {
+    Scanned scanned = read(row, values);
+    if (scanned.isDamaged()) {
+      throw session.damaged(scanned + " doesn't match its checksum");
+    }
   }
 
   /// Computes the checksum of every row that has none. Commits after each page, so an interrupted
@@ -92,10 +103,9 @@ public final class ChecksumScan {
             ? session.sql(select + order)
             : bindKey(session.sql(select + where(">") + order), after);
     List<Scanned> page = new ArrayList<>();
-    int[] keyColumns = keyColumns();
     long[] bytes = {0};
     query.each(row -> {
-      page.add(read(row, row.values(table.width()), keyColumns));
+      page.add(read(row, row.values(table.width())));
       bytes[0] += page.getLast().bytes;
       return bytes[0] < PAGE_BYTES;
     });
@@ -131,11 +141,7 @@ public final class ChecksumScan {
     return statement;
   }
 
-  private int[] keyColumns() {
-    return CheckedTable.names(table.key()).stream().mapToInt(table.covered()::indexOf).toArray();
-  }
-
-  private Scanned read(Row row, @Nullable Object[] values, int[] keyColumns) {
+  private Scanned read(Row row, @Nullable Object[] values) {
     @Nullable Object[] key = new Object[keyWidth];
     for (int i = 0; i < keyWidth; i++) {
       key[i] = values[keyColumns[i]];

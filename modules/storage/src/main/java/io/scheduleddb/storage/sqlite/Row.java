@@ -53,6 +53,15 @@ public final class Row {
     return values;
   }
 
+  /// Reads the next columns by the types of their stored values.
+  @Nullable Object[] storedValues(int count) {
+    @Nullable Object[] values = new Object[count];
+    for (int i = 0; i < count; i++) {
+      values[i] = statement.readStoredValue(read++);
+    }
+    return values;
+  }
+
   private boolean isFetched() {
     return consumed < verified.length;
   }

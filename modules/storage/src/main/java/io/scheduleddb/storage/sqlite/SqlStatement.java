@@ -201,6 +201,17 @@ public final class SqlStatement {
     };
   }
 
+  /// Like [#readValue], by the stored type of the value. In a damaged index, that can differ from
+  /// the declared type. A floating-point number is returned as text.
+  @Nullable Object readStoredValue(int column) {
+    return switch (storedType(column)) {
+      case Codes.SQLITE_NULL -> null;
+      case Codes.SQLITE_INTEGER -> readNumber(column);
+      case Codes.SQLITE_BLOB -> readBytes(column);
+      default -> readText(column);
+    };
+  }
+
   private ColumnType typeOf(int column) {
     if (types == null) {
       types = new ColumnType[ask(DB::column_count)];
@@ -219,7 +230,7 @@ public final class SqlStatement {
   @Nullable Long readNumberOrNull(int column) {
     long value = readNumber(column);
     // NULL reads as zero, so only a zero needs the extra call into SQLite.
-    return value == 0 && isNull(column) ? null : (Long) value;
+    return value == 0 && storedType(column) == Codes.SQLITE_NULL ? null : (Long) value;
   }
 
   SqliteStorageException damaged(String finding) {
@@ -264,11 +275,11 @@ public final class SqlStatement {
     }
   }
 
-  private boolean isNull(int column) {
+  private int storedType(int column) {
     try {
       synchronized (database) {
         checkOpen();
-        return database.column_type(address, column) == Codes.SQLITE_NULL;
+        return database.column_type(address, column);
       }
     } catch (SQLException e) {
       throw failure(e);

@@ -2,8 +2,11 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.ChecksumScan;
+import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.TableCheck;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Verifies a whole database. Also backfills row checksums after a migration has added them to the
@@ -15,25 +18,26 @@ public final class IntegrityCheck {
   /// A schema script creates this table to request a backfill.
   private static final String PENDING = "checksum_backfill";
 
+  private static final String TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table'";
+
   private IntegrityCheck() {}
 
   /// Verifies the structure of every page and the checksum of every row, and checks that the
   /// indexes match their tables. Changes nothing; the session must be entered. At the first
   /// problem, throws a `SqliteStorageException` that reports corruption.
   public static void verify(Session session) {
-    String verdict = session.ask("PRAGMA integrity_check(1)");
+    String verdict = session.ask("PRAGMA quick_check(1)");
     if (!verdict.equals("ok")) {
       throw session.damaged(verdict.replace("*** in database main ***\n", ""));
     }
-    if (Schema.version(session) < FIRST_SCHEMA) {
-      return;
+    List<CheckedTable> checked =
+        Schema.version(session) < FIRST_SCHEMA ? List.of() : CheckedTables.ALL;
+    List<String> others = new ArrayList<>(session.sql(TABLES).all(Row::text));
+    for (CheckedTable table : checked) {
+      others.remove(table.name());
+      new TableCheck(session, table.name(), table).verify();
     }
-    for (CheckedTable table : CheckedTables.ALL) {
-      List<ChecksumScan.Scanned> damaged = new ChecksumScan(session, table).damaged(1);
-      if (!damaged.isEmpty()) {
-        throw session.damaged(damaged.getFirst() + " doesn't match its checksum");
-      }
-    }
+    others.forEach(table -> new TableCheck(session, table, null).verify());
   }
 
   /// Completes a pending backfill. The session must be entered, and the schema must be the current

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.sqlite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -9,10 +10,12 @@ import io.scheduleddb.storage.Dump;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.storage.StoreSamples;
+import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,5 +91,29 @@ class SchemaTest {
 
   private String plan(String condition) throws SQLException {
     return Dump.ask(file, "EXPLAIN QUERY PLAN SELECT * FROM slot_entry WHERE " + condition);
+  }
+
+  /// A full check takes linear time only if it can read each index without looking up its rows.
+  @Test
+  void aFullCheckReadsEachIndexWithoutItsTable() {
+    try (Session session = Session.reader(file)) {
+      session.enter();
+      assertTrue(looksUpRows(session, "SELECT revision, status FROM job INDEXED BY job_by_state"));
+      assertTrue(
+          looksUpRows(session, "SELECT outcome, recorded_at FROM ledger INDEXED BY ledger_by_age"));
+      for (ContentHash.Table table : ContentHash.TABLES) {
+        for (StoredIndex index : StoredIndex.of(session, table.name())) {
+          assertFalse(looksUpRows(session, index.scan(table.name())), index.name());
+        }
+      }
+    }
+  }
+
+  /// Returns whether the program of a query seeks a primary key or reads from two cursors.
+  private static boolean looksUpRows(Session session, String query) {
+    List<String> steps =
+        session.sql("EXPLAIN " + query).all(row -> row.skip(1).text() + " " + row.number());
+    return steps.stream().anyMatch(step -> step.startsWith("NotFound "))
+        || steps.stream().filter(step -> step.startsWith("Column ")).distinct().count() > 1;
   }
 }
