@@ -604,6 +604,8 @@
                 <exclude>**/Container*IT.java</exclude>
                 <!-- This needs the first release's image; run it with scripts/soak upgrade. -->
                 <exclude>**/UpgradeIT.java</exclude>
+                <!-- This writes 64 MB to each node's log; run it with scripts/soak catch-up. -->
+                <exclude>**/CatchUpIT.java</exclude>
               </excludes>
             </configuration>
           </execution>

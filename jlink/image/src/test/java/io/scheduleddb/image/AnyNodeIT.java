@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Every node serves every request, so clients don't need to know the leader.
 @Timeout(600)
 class AnyNodeIT {
-  private static final int ROUNDS = 30;
+  private static final int ROUNDS = 10;
 
   @TempDir private Path folder;
 

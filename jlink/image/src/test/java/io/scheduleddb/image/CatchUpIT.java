@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node that was down and a new node catch up although the log has been truncated.
+/// A node that was down and a new node catch up although the log has been truncated. Only
+/// `scripts/soak` runs this test. In a regular run, [FullDiskIT] and [BackupIT] install snapshots.
 @Timeout(7200)
 class CatchUpIT {
   /// Enough to force a truncation, which happens every 64 MB and keeps 1,000 entries. The jobs are

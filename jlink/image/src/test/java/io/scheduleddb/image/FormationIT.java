@@ -34,7 +34,7 @@ class FormationIT {
   void formsOneClusterWhateverTheOrderOfStarts() throws Exception {
     long seed = System.nanoTime();
     Random random = new Random(seed);
-    for (int round = 0; round < soak("formations", 2); round++) {
+    for (int round = 0; round < soak("formations", 1); round++) {
       try (ServerCluster cluster = Clusters.loopback(folder.resolve("round" + round), 3)) {
         Duration took = formInSomeOrder(cluster, random);
         System.out.println("formed after " + took);

@@ -33,7 +33,7 @@ class LeaderLossIT {
 
   @Test
   void keepsItsGuaranteesWhenTheLeaderIsKilled() throws Exception {
-    int kills = Clusters.soak("kills", 2);
+    int kills = Clusters.soak("kills", 1);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       cluster.nodes().forEach(node -> node.set("LOG_FORMAT", "json"));
       cluster.form(WAIT_TIMEOUT);

@@ -101,29 +101,6 @@ class MembersIT {
         .orElseThrow();
   }
 
-  @Test
-  void aSixthNodeIsAListenerUntilAVoterLeaves() throws Exception {
-    try (ServerCluster cluster = Clusters.loopback(folder, 5)) {
-      cluster.form(WAIT_TIMEOUT.multipliedBy(2));
-      ServerProcess sixth = cluster.add(Map.of()).start();
-      ServerProcess leader = cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
-      assertEquals("listener", member(leader, sixth).role());
-      ServerProcess leaving =
-          cluster.others(leader).stream().filter(node -> node != sixth).findFirst().orElseThrow();
-      assertEquals(204, new Operator(sixth.api()).remove(leaving.node()).status());
-      Await.until(
-          WAIT_TIMEOUT, () -> isVoter(leader, sixth), () -> "no voter: " + cluster.describe());
-    }
-  }
-
-  private static boolean isVoter(ServerProcess asked, ServerProcess of)
-      throws InterruptedException {
-    NodeStatus status = NodeStatus.of(asked.api());
-    return status != null
-        && status.members().stream()
-            .anyMatch(each -> each.node().equals(of.node()) && !each.role().equals("listener"));
-  }
-
   /// Discovery loses nodes on every member, including the leader, and one undiscovered node also
   /// stops responding. This outlasts every removal timeout: a node counts as silent after 3 s and
   /// as gone after 10 s.

@@ -11,6 +11,7 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.trial.Trial;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,29 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
 class PartitionIT {
   @TempDir private Path folder;
 
-  @Test
-  void aFullyPartitionedLeaderNeitherRespondsNorDelivers() throws Exception {
-    keepsItsPromises(NamespaceNetwork::isolate);
-  }
+  /// The leader is cut off in both directions, can't receive, or can't send.
+  private static final List<BiConsumer<NamespaceNetwork, String>> CUTS =
+      List.of(NamespaceNetwork::isolate, NamespaceNetwork::dropInbound, NamespaceNetwork::mute);
 
   @Test
-  void aLeaderThatCannotReceiveNeitherRespondsNorDelivers() throws Exception {
-    keepsItsPromises(NamespaceNetwork::dropInbound);
-  }
-
-  @Test
-  void aLeaderThatCannotSendNeitherRespondsNorDelivers() throws Exception {
-    keepsItsPromises(NamespaceNetwork::mute);
-  }
-
-  private void keepsItsPromises(BiConsumer<NamespaceNetwork, String> cut) throws Exception {
+  void aPartitionedLeaderNeitherRespondsNorDelivers() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("cut.seconds", 4));
     try (ServerCluster cluster = Clusters.inNamespaces(folder, 3)) {
       cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int round = 0; round < Clusters.soak("cuts", 1); round++) {
-          Await.pause(Duration.ofSeconds(4));
-          cutOff(cluster, trial, cut, length);
+          for (BiConsumer<NamespaceNetwork, String> cut : CUTS) {
+            Await.pause(Duration.ofSeconds(4));
+            cutOff(cluster, trial, cut, length);
+          }
         }
         Await.pause(Duration.ofSeconds(4));
         Clusters.assertGuaranteesHeld(trial);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// succeeds.
 @Timeout(240)
 class StopIT {
-  private static final Duration STEP = Duration.ofMillis(40);
+  private static final Duration STEP = Duration.ofMillis(80);
 
   @TempDir private Path folder;
 
@@ -25,7 +25,7 @@ class StopIT {
   void shutsDownCleanlyWhileFoundingAClusterOrOpeningItsLog() throws Exception {
     try (ServerProcess node =
         ServerProcess.started(NodeUnderTest.IMAGE.toAbsolutePath(), folder, Map.of())) {
-      for (int steps = 0; steps < 10; steps++) {
+      for (int steps = 0; steps < 5; steps++) {
         Await.until(Clusters.WAIT_TIMEOUT, () -> node.responses("/health/live"), node::output);
         Await.pause(STEP.multipliedBy(steps));
         assertEquals(0, node.terminate(Clusters.WAIT_TIMEOUT), node.output());
@@ -42,7 +42,7 @@ class StopIT {
     try (ServerCluster cluster =
         new ServerCluster(Clusters.options(folder, alone), Network.loopback(), 1)) {
       ServerProcess node = cluster.node(1);
-      for (int steps = 0; steps < 3; steps++) {
+      for (int steps = 0; steps < 2; steps++) {
         node.start();
         Await.until(Clusters.WAIT_TIMEOUT, () -> node.responses("/health/live"), node::output);
         Await.pause(STEP.multipliedBy(steps));

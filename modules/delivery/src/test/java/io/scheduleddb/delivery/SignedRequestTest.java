@@ -99,7 +99,12 @@ class SignedRequestTest {
   }
 
   private static KeyPair pair(String algorithm) throws Exception {
-    return KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    if (algorithm.equals("RSA")) {
+      // Generating a key of the default size, 3,072 bits, can take many seconds.
+      generator.initialize(2048);
+    }
+    return generator.generateKeyPair();
   }
 
   @Test

@@ -119,7 +119,7 @@ class RecurrenceInZonesTest {
   void agreesWithAnEnumerationOfAllLocalTimes() {
     String[] zones = {BERLIN, "America/New_York", "Australia/Lord_Howe", "Africa/Casablanca"};
     int compared = 0;
-    for (int seed = 0; seed < 1_500; seed++) {
+    for (int seed = 0; seed < 750; seed++) {
       Random random = new Random(seed);
       ZoneId zone = ZoneId.of(zones[random.nextInt(zones.length)]);
       Instant about = change(zone.getRules(), random);

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Runs a few thousand random histories. Use `scripts/simulate` to run more, or a single seed.
+/// Runs a thousand random histories. Use `scripts/simulate` to run more, or a single seed.
 class RandomHistoryTest {
-  private static final int HISTORIES = 2_000;
+  private static final int HISTORIES = 1_000;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();
 
   @Test

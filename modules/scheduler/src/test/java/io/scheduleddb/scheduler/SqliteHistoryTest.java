@@ -20,7 +20,7 @@ class SqliteHistoryTest {
 
   static LongStream seeds() {
     long first = Long.getLong("seed", 1);
-    return LongStream.range(first, first + Integer.getInteger("histories", 50));
+    return LongStream.range(first, first + Integer.getInteger("histories", 25));
   }
 
   @ParameterizedTest

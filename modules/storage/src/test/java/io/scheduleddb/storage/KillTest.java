@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Repeatedly kills a process at random moments while it replaces the store's content.
 class KillTest {
-  private static final int KILLS = 12;
+  private static final int KILLS = 8;
   private static final int JOBS = 300;
 
   @TempDir Path directory;

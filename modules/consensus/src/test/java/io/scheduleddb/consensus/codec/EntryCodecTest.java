@@ -159,25 +159,32 @@ class EntryCodecTest {
 
   @Test
   void rejectsATruncatedEntry() {
-    byte[] bytes = write(LogSamples.TIME, List.copyOf(LogSamples.all().values()));
-    for (int length = 10; length < bytes.length; length++) {
-      byte[] cut = Arrays.copyOf(bytes, length);
-      try {
-        int commands = read(cut).commands().size();
-        assertTrue(commands < LogSamples.all().size(), "cut at " + length);
-      } catch (UnreadableMessageException expected) {
-        // A prefix that ends between two commands is a valid entry.
+    for (byte[] bytes : sampleEntries()) {
+      for (int length = 10; length < bytes.length; length++) {
+        byte[] cut = Arrays.copyOf(bytes, length);
+        try {
+          assertTrue(read(cut).commands().size() < 2, "cut at " + length);
+        } catch (UnreadableMessageException expected) {
+          // A prefix that ends between two commands is a valid entry.
+        }
       }
     }
+  }
+
+  /// Returns an entry for each sample command, which contains that command twice.
+  private static List<byte[]> sampleEntries() {
+    return LogSamples.all().values().stream()
+        .map(command -> write(LogSamples.TIME, List.of(command, command)))
+        .toList();
   }
 
   @Test
   void arbitraryBytesAreDecodedOrRejected() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
-    byte[] good = write(LogSamples.TIME, List.copyOf(LogSamples.all().values()));
+    List<byte[]> entries = sampleEntries();
     for (int i = 0; i < 20_000; i++) {
-      byte[] bytes = good.clone();
+      byte[] bytes = entries.get(i % entries.size()).clone();
       for (int flips = random.nextInt(4); flips >= 0; flips--) {
         bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       }

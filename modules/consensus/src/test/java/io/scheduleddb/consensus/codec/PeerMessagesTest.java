@@ -132,13 +132,14 @@ class PeerMessagesTest {
 
   @Test
   void arbitraryBytesAreDecodedOrRejected() {
-    List<Item> items = new ArrayList<>();
-    LogSamples.all().values().forEach(command -> items.add(new Item(items.size(), command)));
-    byte[] good = write(new Propose(CLUSTER, 12, -5, items));
+    List<byte[]> messages =
+        LogSamples.all().values().stream()
+            .map(command -> write(new Propose(CLUSTER, 12, -5, List.of(new Item(1, command)))))
+            .toList();
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int i = 0; i < 5_000; i++) {
-      byte[] bytes = good.clone();
+      byte[] bytes = messages.get(i % messages.size()).clone();
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       try {

@@ -23,6 +23,8 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the endpoints for other nodes and cluster operators.
 @Timeout(60)
@@ -60,8 +62,10 @@ final class ClusterEndpointsTest {
         server.get("/cluster/self").body());
   }
 
-  @Test
-  void requiresTheTokenForClusterOperations() {
+  /// Each case has its own server, which delays its responses after ten invalid tokens.
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Bearer guessed", "Basic " + RunningServer.TOKEN})
+  void requiresTheTokenForClusterOperations(String wrong) {
     List<HttpRequest.Builder> all =
         List.of(
             server.request("/join").POST(BodyPublishers.ofString(JOIN)),
@@ -73,15 +77,14 @@ final class ClusterEndpointsTest {
             server.request("/backup").GET(),
             server.request("/backup").method("HEAD", BodyPublishers.noBody()));
     for (HttpRequest.Builder request : all) {
-      for (String wrong : List.of("", "Bearer guessed", "Basic " + RunningServer.TOKEN)) {
-        HttpResponse<String> response =
-            server.send(wrong.isEmpty() ? request : request.setHeader("Authorization", wrong));
-        assertEquals(401, response.statusCode(), response.request().uri().getPath());
-        assertEquals("Bearer", response.headers().firstValue("WWW-Authenticate").orElse(""));
-        boolean hasProblemType = response.body().contains("/problems/unauthorized");
-        assertTrue(hasProblemType || response.request().method().equals("HEAD"), response.body());
-        assertTrue(!response.body().contains(RunningServer.TOKEN), response.body());
-      }
+
+      HttpResponse<String> response =
+          server.send(wrong.isEmpty() ? request : request.setHeader("Authorization", wrong));
+      assertEquals(401, response.statusCode(), response.request().uri().getPath());
+      assertEquals("Bearer", response.headers().firstValue("WWW-Authenticate").orElse(""));
+      boolean hasProblemType = response.body().contains("/problems/unauthorized");
+      assertTrue(hasProblemType || response.request().method().equals("HEAD"), response.body());
+      assertTrue(!response.body().contains(RunningServer.TOKEN), response.body());
     }
     assertEquals(List.of(), server.cluster.asked);
   }
