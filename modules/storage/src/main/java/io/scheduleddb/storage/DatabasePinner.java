@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.storage.image.PinnedImage;
 import io.scheduleddb.storage.sqlite.LongReads;
 import io.scheduleddb.storage.sqlite.SharedLock;
 import io.scheduleddb.storage.sqlite.WalCheckpointer;

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore.Size;
 import io.scheduleddb.api.store.JobStore.Writer;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.storage.image.PageFile;
 import io.scheduleddb.storage.sqlite.LongReads;
 import io.scheduleddb.storage.sqlite.ReaderPool;
 import io.scheduleddb.storage.sqlite.Session;

@@ -1,10 +1,10 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.storage.oldspec.OldSpecMigration;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.IntegrityCheck;
-import io.scheduleddb.storage.table.OldSpecMigration;
 import io.scheduleddb.storage.table.UsageMigration;
 import java.io.IOException;
 import java.nio.file.Files;

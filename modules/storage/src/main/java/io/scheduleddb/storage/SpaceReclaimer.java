@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.storage.image.PageUsage;
 import java.nio.file.Path;
 
 /// Returns the space of deleted rows and of an oversized write-ahead log to the file system, while

@@ -6,6 +6,8 @@ import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.storage.image.PageUsage;
+import io.scheduleddb.storage.image.PinnedImage;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SharedLock;

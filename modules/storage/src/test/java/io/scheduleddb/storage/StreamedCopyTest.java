@@ -16,6 +16,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.storage.image.PinnedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

@@ -10,6 +10,8 @@ import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.ZoneImpact;
+import io.scheduleddb.scheduler.explain.Explainer;
+import io.scheduleddb.scheduler.explain.GraphReader;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BiFunction;

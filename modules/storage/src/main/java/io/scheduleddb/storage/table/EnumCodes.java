@@ -24,7 +24,7 @@ import java.util.function.ToIntFunction;
 /// The numeric codes of enum constants on disk. The codes are assigned explicitly and never change.
 /// Ordinals aren't used, because they can change. The most common constants get 0 and 1, which take
 /// no space in a SQLite row.
-final class EnumCodes<E extends Enum<E>> {
+public final class EnumCodes<E extends Enum<E>> {
   /// Codes from this value up are final statuses. The index `job_finished` relies on this.
   static final int FIRST_FINAL_STATUS = 10;
 
@@ -153,7 +153,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case FORBIDDEN -> 2;
               });
 
-  static final EnumCodes<Policies.Misfire> MISFIRE =
+  public static final EnumCodes<Policies.Misfire> MISFIRE =
       new EnumCodes<>(
           Policies.Misfire.class,
           misfire ->
@@ -163,7 +163,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case SKIP -> 2;
               });
 
-  static final EnumCodes<Policies.Overlap> OVERLAP =
+  public static final EnumCodes<Policies.Overlap> OVERLAP =
       new EnumCodes<>(
           Policies.Overlap.class,
           overlap ->
@@ -174,7 +174,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case REPLACE -> 3;
               });
 
-  static final EnumCodes<Policies.Guarantee> DELIVERY =
+  public static final EnumCodes<Policies.Guarantee> DELIVERY =
       new EnumCodes<>(
           Policies.Guarantee.class,
           delivery ->
@@ -183,7 +183,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case AT_MOST_ONCE -> 1;
               });
 
-  static final EnumCodes<Schedule.Dialect> DIALECT =
+  public static final EnumCodes<Schedule.Dialect> DIALECT =
       new EnumCodes<>(
           Schedule.Dialect.class,
           dialect ->
@@ -193,7 +193,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case SPRING -> 2;
               });
 
-  static final EnumCodes<DstRules.Gap> DST_GAP =
+  public static final EnumCodes<DstRules.Gap> DST_GAP =
       new EnumCodes<>(
           DstRules.Gap.class,
           gap ->
@@ -202,7 +202,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case SKIP -> 1;
               });
 
-  static final EnumCodes<DstRules.Overlap> DST_OVERLAP =
+  public static final EnumCodes<DstRules.Overlap> DST_OVERLAP =
       new EnumCodes<>(
           DstRules.Overlap.class,
           overlap ->
@@ -212,7 +212,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case TWICE -> 2;
               });
 
-  static final EnumCodes<Target.Body> BODY =
+  public static final EnumCodes<Target.Body> BODY =
       new EnumCodes<>(
           Target.Body.class,
           body ->
@@ -238,7 +238,7 @@ final class EnumCodes<E extends Enum<E>> {
     return Objects.requireNonNull(codes.get(word));
   }
 
-  E word(int code) {
+  public E word(int code) {
     E word = constants.get(code);
     if (word == null) {
       throw new IllegalStateException("unknown code " + code + "; expected one of " + constants);

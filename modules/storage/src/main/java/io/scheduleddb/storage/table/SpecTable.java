@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Stores job specs as encoded bytes, plus separate columns for the fields that queries search. The
 /// bytes always come from the current codec and are never copied from the log, so that replicas
 /// with equal jobs store equal bytes.
-final class SpecTable {
+public final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
 
   /// Inserts a spec into the table of schema 16, which has no checksum column yet.
@@ -25,7 +25,7 @@ final class SpecTable {
 
   private final Session session;
 
-  SpecTable(Session session) {
+  public SpecTable(Session session) {
     this.session = session;
   }
 
@@ -36,7 +36,8 @@ final class SpecTable {
   }
 
   /// Inserts a spec into the table of schema 16.
-  void migrate(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
+  public void migrate(
+      long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
     bind(MIGRATE, number, fingerprint, trace, spec).run();
   }
 

@@ -1,4 +1,4 @@
-package io.scheduleddb.storage;
+package io.scheduleddb.storage.image;
 
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A copy of the store in a temporary file. Closing it deletes the file.
-record StagedImage(Path file, LogPosition position) implements StoreImage {
+public record StagedImage(Path file, LogPosition position) implements StoreImage {
   @Override
   public long size() {
     return file.toFile().length();

@@ -1,4 +1,4 @@
-package io.scheduleddb.storage.table;
+package io.scheduleddb.storage.oldspec;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
@@ -13,6 +13,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.table.EnumCodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

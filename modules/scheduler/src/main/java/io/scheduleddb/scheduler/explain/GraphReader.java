@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.service;
+package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.OccurrenceState;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the graph around one job. It isn't a snapshot, but each job is read after its
 /// predecessors, so no job appears to lag behind them.
-final class GraphReader {
+public final class GraphReader {
   private static final int MAX_JOBS = 2_500;
   private static final int MAX_EDGES = 20_000;
 
@@ -47,14 +47,14 @@ final class GraphReader {
   private record Found(Job job, @Nullable String name, int depth) {}
 
   /// @param visible the jobs that the caller may see; the graph doesn't extend through others
-  GraphReader(JobStore.Reader reader, Predicate<JobSpec> visible, Instant now) {
+  public GraphReader(JobStore.Reader reader, Predicate<JobSpec> visible, Instant now) {
     this.reader = reader;
     this.visible = visible;
     this.now = now;
   }
 
   /// @param requested the scheduled time of the run, or null for the newest run
-  JobGraph read(Job start, @Nullable Instant requested) {
+  public JobGraph read(Job start, @Nullable Instant requested) {
     List<Found> found = connected(start);
     Instant due =
         !start.spec().schedule().recurring()

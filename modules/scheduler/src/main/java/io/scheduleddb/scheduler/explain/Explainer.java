@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.service;
+package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -42,7 +42,7 @@ public final class Explainer {
   /// @param due null if this node can't determine it
   private record DueStatus(@Nullable Boolean due, List<Reason> reasons) {}
 
-  Explanation explain(Job job, Instant at, Instant now) {
+  public Explanation explain(Job job, Instant at, Instant now) {
     // Read the entry before the ledger. If the entry is removed in between, the ledger has its
     // outcome.
     SlotEntry entry = entry(job, at);

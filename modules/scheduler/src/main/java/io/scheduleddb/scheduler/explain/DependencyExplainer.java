@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.service;
+package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;

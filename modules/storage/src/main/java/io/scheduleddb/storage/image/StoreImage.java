@@ -1,11 +1,11 @@
-package io.scheduleddb.storage;
+package io.scheduleddb.storage.image;
 
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.OutputStream;
 
 /// A consistent copy of the store, as the bytes of a SQLite database file.
-sealed interface StoreImage extends AutoCloseable permits StagedImage, PinnedImage {
+public sealed interface StoreImage extends AutoCloseable permits StagedImage, PinnedImage {
   LogPosition position();
 
   /// Returns the number of bytes that [#writeTo] writes.

@@ -1,4 +1,4 @@
-package io.scheduleddb.storage.table;
+package io.scheduleddb.storage.oldspec;
 
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.storage.sqlite.Row;

@@ -1,4 +1,4 @@
-package io.scheduleddb.storage;
+package io.scheduleddb.storage.image;
 
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import java.io.IOException;
@@ -11,11 +11,11 @@ import java.nio.file.Path;
 /// including SQLite's. This descriptor therefore stays open until the last session is closed. This
 /// class doesn't use a `FileChannel`, because an interrupt would close the channel and its
 /// descriptor.
-final class PageFile implements AutoCloseable {
+public final class PageFile implements AutoCloseable {
   private final Path path;
   private final RandomAccessFile file;
 
-  PageFile(Path path) {
+  public PageFile(Path path) {
     this.path = path;
     try {
       file = new RandomAccessFile(path.toFile(), "r");
@@ -24,7 +24,7 @@ final class PageFile implements AutoCloseable {
     }
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 

@@ -1,9 +1,10 @@
-package io.scheduleddb.storage.table;
+package io.scheduleddb.storage.oldspec;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.SpecTable;
 
 /// Moves specs from the old table, which has a column per field, into the current one.
 ///

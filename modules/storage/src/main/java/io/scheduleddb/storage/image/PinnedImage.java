@@ -1,4 +1,4 @@
-package io.scheduleddb.storage;
+package io.scheduleddb.storage.image;
 
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.sqlite.LongReads;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 /// database file unchanged, and the file alone is a consistent database. New commits accumulate in
 /// the write-ahead log until this image is closed. If they are about to fill the disk, reading the
 /// image fails.
-final class PinnedImage implements StoreImage {
+public final class PinnedImage implements StoreImage {
   private static final int CHUNK_BYTES = 64 << 10;
 
   /// A transfer is aborted when the free disk space falls below the smaller of this size and the
@@ -50,7 +50,7 @@ final class PinnedImage implements StoreImage {
   private final Map<Integer, byte[]> replacements = new HashMap<>();
 
   /// Thrown when commits made during the transfer are about to fill the disk.
-  static final class DiskFullException extends IOException {
+  public static final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 
     DiskFullException(long freeBytes) {
@@ -63,7 +63,7 @@ final class PinnedImage implements StoreImage {
   /// @param read a read whose open transaction began when the write-ahead log was completely
   ///   checkpointed
   /// @param released called when this image is closed
-  PinnedImage(PageFile file, Path wal, LongReads.LongRead read, Runnable released) {
+  public PinnedImage(PageFile file, Path wal, LongReads.LongRead read, Runnable released) {
     this.file = file;
     this.read = read;
     this.released = released;
@@ -80,17 +80,17 @@ final class PinnedImage implements StoreImage {
     }
   }
 
-  Path path() {
+  public Path path() {
     return file.path();
   }
 
   /// Runs queries on exactly the content of this image. One thread at a time.
-  <T> T query(Function<Session, T> queries) {
+  public <T> T query(Function<Session, T> queries) {
     return read.use(queries);
   }
 
   /// Replaces a page in the image, not in the database. Call it before the image is shared.
-  void replace(int number, byte[] page) {
+  public void replace(int number, byte[] page) {
     replacements.put(number, page);
   }
 

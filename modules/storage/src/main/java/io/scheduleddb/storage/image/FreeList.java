@@ -1,4 +1,4 @@
-package io.scheduleddb.storage;
+package io.scheduleddb.storage.image;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.service;
+package io.scheduleddb.scheduler.explain;
 
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;

@@ -1,4 +1,4 @@
-package io.scheduleddb.storage;
+package io.scheduleddb.storage.image;
 
 import io.scheduleddb.storage.sqlite.Session;
 
@@ -8,8 +8,8 @@ import io.scheduleddb.storage.sqlite.Session;
 /// @param pages all pages, including the free ones
 /// @param shrinkable whether free pages can be returned to the file system in place; false for
 ///   stores that release 1.0 or earlier created
-record PageUsage(int pageSize, long pages, long freePages, boolean shrinkable) {
-  static PageUsage of(Session session) {
+public record PageUsage(int pageSize, long pages, long freePages, boolean shrinkable) {
+  public static PageUsage of(Session session) {
     return new PageUsage(
         Integer.parseInt(session.ask("PRAGMA page_size")),
         Long.parseLong(session.ask("PRAGMA page_count")),
@@ -17,11 +17,11 @@ record PageUsage(int pageSize, long pages, long freePages, boolean shrinkable) {
         !session.ask("PRAGMA auto_vacuum").equals("0"));
   }
 
-  long freeBytes() {
+  public long freeBytes() {
     return freePages * pageSize;
   }
 
-  long usedBytes() {
+  public long usedBytes() {
     return (pages - freePages) * pageSize;
   }
 }

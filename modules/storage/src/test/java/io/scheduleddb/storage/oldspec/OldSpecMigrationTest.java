@@ -1,4 +1,4 @@
-package io.scheduleddb.storage.table;
+package io.scheduleddb.storage.oldspec;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,6 +20,7 @@ import io.scheduleddb.storage.StoreSamples;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.UsageMigration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

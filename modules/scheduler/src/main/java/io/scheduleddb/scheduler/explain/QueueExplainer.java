@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.service;
+package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
