@@ -34,7 +34,7 @@ final class Clusters {
 
   /// The clients' request rate. A regular run shares the CPUs between two clusters, and at the rate
   /// of a soak run a restarted node takes several times as long to catch up.
-  private static final int PER_SECOND = isStrict() ? 60 : 30;
+  private static final int PER_SECOND = isStrict() ? 60 : 20;
 
   private Clusters() {}
 

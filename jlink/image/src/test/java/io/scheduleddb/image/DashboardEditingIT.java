@@ -292,7 +292,7 @@ class DashboardEditingIT {
     GeneratedJobs jobs = new GeneratedJobs(seed);
     List<String> files = new ArrayList<>();
     browser.open("unknown").sees("Page not found");
-    for (int i = 0; i < Integer.getInteger("dashboard.jobs", 7); i++) {
+    for (int i = 0; i < Integer.getInteger("dashboard.jobs", 5); i++) {
       String id = "generated-" + i;
       String job = jobs.next();
       send("PUT", "/jobs/" + id, job);

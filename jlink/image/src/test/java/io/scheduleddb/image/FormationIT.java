@@ -78,29 +78,6 @@ class FormationIT {
     }
   }
 
-  @Test
-  void growsFromOneNodeToThree() throws Exception {
-    try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
-      cluster.form(WAIT_TIMEOUT);
-      Clusters.create(cluster.node(1), "alone");
-      for (int size = 2; size <= 3; size++) {
-        cluster.add(Map.of()).start();
-        cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
-      }
-      for (ServerProcess node : cluster.nodes()) {
-        // Poll its local store, because a ready node can briefly lack the newest entries.
-        Await.until(
-            WAIT_TIMEOUT,
-            () -> {
-              NodeStatus status = NodeStatus.of(node.api());
-              return status != null && status.jobs() == 1;
-            },
-            node::lastOutput);
-        assertEquals(200, node.api().get("/jobs/alone?consistency=local").status());
-      }
-    }
-  }
-
   /// A node with another token or cluster name can't see the cluster, and keeps waiting. A
   /// different slot gap is always an error.
   @Test

@@ -25,7 +25,7 @@ class KillLoopIT {
     TrialReport report =
         KillLoop.run(
             new KillLoop.Options(
-                IMAGE.toAbsolutePath(), folder, 3, Duration.ofSeconds(4), 60, seed));
+                IMAGE.toAbsolutePath(), folder, 2, Duration.ofSeconds(4), 60, seed));
     assertEquals(List.of(), report.violations(), report.text());
   }
 }

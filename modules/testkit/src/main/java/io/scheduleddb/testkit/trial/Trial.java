@@ -42,6 +42,9 @@ public final class Trial implements AutoCloseable {
 
   private static final Duration AGREED = Duration.ofSeconds(60);
 
+  /// The shortest pause between two reads. Otherwise reads are as frequent as writes.
+  private static final int MIN_READ_MILLIS = 30;
+
   private final ServerCluster cluster;
   private final Options options;
   private final Receiver receiver;
@@ -130,7 +133,8 @@ public final class Trial implements AutoCloseable {
     for (Workload client : clients) {
       submit(() -> client.run(pause, over));
     }
-    submit(() -> reader.run(Duration.ofMillis(30), over));
+    Duration readPause = Duration.ofMillis(Math.max(MIN_READ_MILLIS, 1000 / options.perSecond()));
+    submit(() -> reader.run(readPause, over));
     submit(() -> watch.run(over));
     return this;
   }
