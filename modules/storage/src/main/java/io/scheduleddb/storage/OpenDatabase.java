@@ -46,7 +46,12 @@ final class OpenDatabase {
     readers = new ReaderPool(options.readers(), sessions::reader, listeners.failStop);
     longReads = new LongReads(options.walPages(), listeners.failStop, checkpoints);
     checkpointer =
-        new WalCheckpointer(options.walPages(), sessions.reader(), listeners.failStop, checkpoints);
+        new WalCheckpointer(
+            options.walPages(),
+            () -> DatabaseFiles.sync(log()),
+            sessions.reader(),
+            listeners.failStop,
+            checkpoints);
     writer = session.use(it -> new SqliteWriter(it, new Stopwatch(listeners.telemetry::committed)));
     applied = session.use(_ -> writer.commit());
   }

@@ -107,7 +107,8 @@ final class WalCheckpointerTest {
       closed.close();
       Stopwatch ignored = new Stopwatch(took -> {});
       WalCheckpointer mover =
-          new WalCheckpointer(LOG_PAGES, closed, (what, cause) -> reported.add(what), ignored);
+          new WalCheckpointer(
+              LOG_PAGES, () -> {}, closed, (what, cause) -> reported.add(what), ignored);
       writer.enter();
       JobTable jobs = new JobTable(writer);
       assertThrows(
@@ -121,5 +122,26 @@ final class WalCheckpointerTest {
           });
     }
     assertEquals(List.of("the database can't be written"), reported);
+  }
+
+  @Test
+  void aGrowingLogIsSyncedInTheBackgroundBeforeItsCheckpoint() {
+    SessionFactory opening = new SessionFactory(new StorageOptions(file, 1, 1024, 1024, LOG_PAGES));
+    List<String> syncs = Collections.synchronizedList(new ArrayList<>());
+    try (Session writer = opening.writer();
+        WalCheckpointer checkpointer =
+            new WalCheckpointer(
+                LOG_PAGES,
+                () -> syncs.add(Thread.currentThread().getName()),
+                opening.reader(),
+                StoreSamples.NO_FAILURE,
+                new Stopwatch(took -> syncs.add("checkpoint")))) {
+      writer.enter();
+      new JobTable(writer).insert(large(1), null, null);
+      writer.commit();
+      checkpointer.committed(writer);
+      checkpointer.committed(writer);
+    }
+    assertEquals(List.of("log-mover"), syncs);
   }
 }
