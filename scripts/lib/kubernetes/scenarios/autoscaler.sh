@@ -17,10 +17,14 @@ done
 result "under light load, the CPU utilization was at most $(sort -n utilization.log | tail -n 1)% of the request"
 check_load
 
-seq 10000 | sed "s|.*|{\"interval\":\"1s\",\"webhook_url\":\"$(api_url)/health/live\"}|" >overload.jsonl
+# 2,000 calls per second are more than three nodes with this limit can make and record.
+seq 2000 | sed "s|.*|{\"interval\":\"1s\",\"webhook_method\":\"GET\",\"webhook_url\":\"$(api_url)/health/live\"}|" >overload.jsonl
 expect "the number of created jobs" \
-  "$(api /jobs/batch --header 'Content-Type: application/x-ndjson' --data-binary @overload.jsonl | json 'it["created"]')" 10000
+  "$(api /jobs/batch --header 'Content-Type: application/x-ndjson' --data-binary @overload.jsonl | json 'it["created"]')" 2000
 started=$(date +%s)
 await 300 "the autoscaler to add a node" prints 4 replicas
 result "under overload, a node was added after $(($(date +%s) - started)) s, at $(utilization)% of the request"
+expect "the status of a write under overload" \
+  "$(status_of /jobs --header 'Content-Type: application/json' --data '{"delay":"1h"}')" 201
 await_members 4
+result "the new node was ready $(($(date +%s) - started)) s after the overload began"

@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Concurrency limits, as observed by receivers.
 class LimitsTest {
@@ -89,23 +91,48 @@ class LimitsTest {
     }
   }
 
-  @Test
-  void aBurstDoesNotDelayLaterJobs() {
+  /// The times are milliseconds after the start, and a slot ends at 10,000.
+  @ParameterizedTest
+  @CsvSource({
+    "5000, 5000, 5200, 5400", // after the burst
+    "5000, 5100, 5200, 5250", // after a second burst
+    "9900, 9900, 9950, 10100", // at the end of the burst's slot
+    "9900, 9900, 10000, 10100" // at the start of the next slot
+  })
+  void aBurstDoesNotDelayLaterJobs(int firstBurst, int secondBurst, int later, int now) {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      Instant due = Simulation.START.plusSeconds(5);
-      for (int i = 0; i < 5_000; i++) {
+      for (int i = 0; i < 3_000; i++) {
+        Instant due = Simulation.START.plusMillis(i % 2 == 0 ? firstBurst : secondBurst);
         simulation.post(JobSamples.once("burst" + i, due));
       }
-      simulation.post(JobSamples.once("behind", due.plusMillis(200)));
+      simulation.post(
+          JobSamples.once("behind", Simulation.START.plusMillis(later), "http://other.test/"));
       simulation.applyLog();
-      simulation.advance(Duration.ofMillis(4_900));
-      simulation.sleep(Duration.ofMillis(500));
+      simulation.advance(Duration.ofMillis(firstBurst - 100));
+      simulation.sleep(Duration.ofMillis(now - firstBurst + 100));
       simulation.advance(Duration.ofSeconds(5));
       List<String> order =
           simulation.deliveries().stream().map(call -> call.job().value()).toList();
-      assertEquals(5_001, order.size());
+      assertEquals(3_001, order.size());
       int place = order.indexOf("behind");
       assertTrue(place < 1_000, "it was number " + place);
+    }
+  }
+
+  @Test
+  void callsWaitWhileTheLogIsSaturated() {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      for (int i = 0; i < 4_000; i++) {
+        simulation.post(JobSamples.once("j" + i, Simulation.START.plusSeconds(5)));
+      }
+      simulation.applyLog();
+      simulation.advance(Duration.ofSeconds(4));
+      simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(3));
+      simulation.advance(Duration.ofSeconds(3));
+      int unrecorded = simulation.deliveries().size();
+      assertTrue(unrecorded >= 2_048 && unrecorded < 3_072, "unrecorded calls: " + unrecorded);
+      simulation.advance(Duration.ofSeconds(10));
+      assertEquals(4_000, simulation.deliveries().size());
     }
   }
 

@@ -308,17 +308,25 @@ final class DispatchEntries {
   /// Reads the entries that are due about now while an earlier burst is still being read.
   private void readAhead(Instant now) {
     Instant since = now.minus(MAX_READ_LAG);
+    long slot = options.slots().of(since);
+    long previous = options.slots().of(since.minus(SlotReader.LATE));
+    boolean more = previous < slot && readAhead(previous, since, now);
+    more |= readAhead(slot, since, now);
+    aheadAt = more ? now : now.plus(READ_AHEAD_INTERVAL);
+  }
+
+  /// Reads one page of a slot, and returns whether it was full.
+  private boolean readAhead(long slot, Instant since, Instant now) {
     List<DueJob> page =
         countTowardReadLimit() < readLimit()
-            ? slotReader.readAhead(
-                options.slots().of(since), since, now.plus(READ_AHEAD), options.maxInFlightBytes())
+            ? slotReader.readAhead(slot, since, now.plus(READ_AHEAD), options.maxInFlightBytes())
             : List.of();
     for (DueJob due : page) {
       if (mayOvertake(due.job())) {
         take(EntryState.SCHEDULED, scheduled.ahead(), due.entry(), due.job());
       }
     }
-    aheadAt = page.size() < SlotReader.PAGE ? now.plus(READ_AHEAD_INTERVAL) : now;
+    return page.size() == SlotReader.PAGE;
   }
 
   /// Returns whether a job may start before others that were due earlier. Jobs with a concurrency

@@ -153,6 +153,9 @@ public final class DueEntryProcessor implements LeaderTask {
         resume(claims.poll(), now);
         continue;
       }
+      if (context.commandSender().isSaturated()) {
+        return now.plus(BUSY_LOG_POLL);
+      }
       if (context.commandSender().isBusy() && !entries.hasOnTimeDue(now)) {
         return DispatchEntries.earliest(now.plus(BUSY_LOG_POLL), entries.first());
       }

@@ -43,6 +43,9 @@ public final class CommandSender {
   /// that fit into one log entry.
   private static final int BUSY_THRESHOLD = 1_024;
 
+  /// The number of commands in flight at which no more calls start.
+  private static final int SATURATED_THRESHOLD = 2 * BUSY_THRESHOLD;
+
   private final Replicator replicator;
   private final Inbox inbox;
   private final List<Command> unsent = new ArrayList<>();
@@ -67,6 +70,12 @@ public final class CommandSender {
   /// would only queue up in the log, time out and be resent, which adds to the load.
   public boolean isBusy() {
     return inFlight.get() >= BUSY_THRESHOLD;
+  }
+
+  /// Returns whether even on-time entries must wait. Their commands share the log's queue with
+  /// those of clients, which would otherwise time out behind them on an overloaded node.
+  public boolean isSaturated() {
+    return inFlight.get() >= SATURATED_THRESHOLD;
   }
 
   public void send(Command command) {

@@ -23,7 +23,8 @@ public final class SlotReader {
   /// few milliseconds.
   public static final int PAGE = 256;
 
-  private static final Duration LATE = Duration.ofMillis(200);
+  /// How far reading ahead may fall behind before it skips to the present.
+  public static final Duration LATE = Duration.ofMillis(200);
 
   private final JobStore.Reader reader;
   private final TreeMap<Long, Stream> streams = new TreeMap<>();
@@ -143,7 +144,7 @@ public final class SlotReader {
     Stretch ahead = stream.ahead;
     if (ahead == null) {
       SlotEntry from =
-          beginning(slot, stream.cursor == null ? since : stream.cursor.at().plusMillis(1));
+          stream.cursor == null ? beginning(slot, Instant.EPOCH) : afterInstantOf(stream.cursor);
       ahead = new Stretch(from, from);
     } else if (ahead.to.at().isBefore(since.minus(LATE))) {
       // Reading ahead has fallen behind as well, so skip to the present.
@@ -151,8 +152,20 @@ public final class SlotReader {
     }
     List<DueJob> page =
         ahead.to.at().isAfter(until) ? List.of() : reader.due(slot, ahead.to, PAGE, maxBytes);
-    stream.ahead = page.isEmpty() ? ahead : new Stretch(ahead.from, page.getLast().entry());
+    stream.ahead = page.isEmpty() ? ahead : new Stretch(ahead.from, endOf(page));
     return page;
+  }
+
+  /// Returns where to continue reading ahead. A full page of one instant is another burst, whose
+  /// other entries are left to the cursor.
+  private static SlotEntry endOf(List<DueJob> page) {
+    SlotEntry last = page.getLast().entry();
+    boolean isBurst = page.size() == PAGE && page.getFirst().entry().at().equals(last.at());
+    return isBurst ? afterInstantOf(last) : last;
+  }
+
+  private static SlotEntry afterInstantOf(SlotEntry entry) {
+    return beginning(entry.slot(), entry.at().plusMillis(1));
   }
 
   private static SlotEntry beginning(long slot, Instant at) {
