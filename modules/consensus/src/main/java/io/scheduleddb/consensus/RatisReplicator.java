@@ -348,6 +348,11 @@ public final class RatisReplicator implements Replicator {
   }
 
   @Override
+  public void together(Runnable submissions) {
+    forwarder.together(submissions);
+  }
+
+  @Override
   public CompletableFuture<Long> readable(Consistency consistency) {
     return reads.readable(consistency);
   }

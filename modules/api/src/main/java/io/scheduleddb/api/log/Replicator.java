@@ -17,6 +17,12 @@ public interface Replicator extends AutoCloseable {
   /// must be quick.
   CompletableFuture<Reply> submit(Command command);
 
+  /// Runs `submissions`, and may hold back the commands that it submits until it ends, so that they
+  /// share a log entry. It must therefore not wait for their replies.
+  default void together(Runnable submissions) {
+    submissions.run();
+  }
+
   /// Completes with the applied index once this node's store reflects every write that any node
   /// acknowledged before this call. With `LOCAL`, it completes immediately.
   CompletableFuture<Long> readable(Consistency consistency);

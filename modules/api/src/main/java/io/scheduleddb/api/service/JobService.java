@@ -37,6 +37,10 @@ public interface JobService {
   /// rejects the job. Errors that are detected before submission are thrown directly.
   CompletableFuture<Reply.Stored> propose(JobDraft draft);
 
+  /// Runs `proposals`, whose calls of [#propose] then share a log entry if possible. It must not
+  /// wait for their futures.
+  void together(Runnable proposals);
+
   /// Creates all of the jobs or none. An error includes the index of the first rejected job.
   List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key);
 

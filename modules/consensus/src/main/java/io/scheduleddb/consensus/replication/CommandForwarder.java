@@ -97,6 +97,11 @@ public final class CommandForwarder implements AutoCloseable {
     return request.response();
   }
 
+  /// Implements [io.scheduleddb.api.log.Replicator#together].
+  public void together(Runnable submissions) {
+    proposer.together(submissions);
+  }
+
   /// Resends the requests that were sent in a term before `term` and never logged. Called after an
   /// entry of `term` was applied.
   public void reached(long term) {

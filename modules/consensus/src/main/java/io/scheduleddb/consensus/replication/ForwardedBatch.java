@@ -20,6 +20,12 @@ public final class ForwardedBatch {
   /// Proposes the forwarded commands, and completes with those that were rejected.
   public static CompletableFuture<byte[]> propose(PeerMessages.Propose propose, Proposer proposer) {
     ForwardedBatch batch = new ForwardedBatch(propose.items().size() + 1);
+    proposer.together(() -> batch.offerAll(propose, proposer));
+    batch.ended();
+    return batch.response;
+  }
+
+  private void offerAll(PeerMessages.Propose propose, Proposer proposer) {
     for (PeerMessages.Item item : propose.items()) {
       proposer.offer(
           new Proposal(
@@ -28,10 +34,8 @@ public final class ForwardedBatch {
               propose.process(),
               item.number(),
               propose.term(),
-              batch.new ItemOutcome(item.number())));
+              new ItemOutcome(item.number())));
     }
-    batch.ended();
-    return batch.response;
   }
 
   private void ended() {

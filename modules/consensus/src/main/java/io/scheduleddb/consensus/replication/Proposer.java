@@ -6,10 +6,8 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.Leadership;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +29,7 @@ public final class Proposer implements AutoCloseable {
   private final FatalErrors failure;
   private final Function<ProposalBatch, CompletableFuture<?>> log;
 
-  private final BlockingQueue<Proposal> queue = new LinkedBlockingQueue<>();
+  private final ProposalQueue queue = new ProposalQueue();
   private final AtomicInteger waitingClients = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final Semaphore batchPermits;
@@ -68,6 +66,11 @@ public final class Proposer implements AutoCloseable {
     } else {
       queue.add(proposal);
     }
+  }
+
+  /// Queues the commands that this thread offers during `offers` at once, when it ends.
+  public void together(Runnable offers) {
+    queue.together(offers);
   }
 
   private boolean reserve(int weight) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.replication;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -71,6 +72,19 @@ class ProposerTest {
     offer(3);
     assertNull(log.poll(50, TimeUnit.MILLISECONDS), "the first isn't committed");
     first.commit();
+    assertEquals(List.of(command(2), command(3)), log.take().content().commands());
+  }
+
+  @Test
+  void commandsThatAreOfferedTogetherShareAnEntry() throws Exception {
+    proposer.together(() -> {
+      offer(2);
+      CompletableFuture.runAsync(() -> offer(1)).join();
+      ProposalBatch other = assertDoesNotThrow(log::take);
+      assertEquals(List.of(command(1)), other.content().commands());
+      other.commit();
+      offer(3);
+    });
     assertEquals(List.of(command(2), command(3)), log.take().content().commands());
   }
 

@@ -111,6 +111,11 @@ public final class ReplicatedJobService implements JobService {
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
 
+  @Override
+  public void together(Runnable proposals) {
+    commandClient.replicator().together(proposals);
+  }
+
   private JobCommand.CreateJob command(JobDraft draft) {
     JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
     return new JobCommand.CreateJob(

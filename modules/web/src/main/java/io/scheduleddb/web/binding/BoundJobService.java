@@ -38,6 +38,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
+  public void together(Runnable proposals) {
+    jobs.all().together(proposals);
+  }
+
+  @Override
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
     jobs.requireEach(drafts);
     return jobs.all().createAll(drafts, key);

@@ -56,13 +56,12 @@ final class SeparateCreates {
           Problem.Kind.TOO_LARGE,
           "a batch with separate is limited to " + MAX_JOBS + " jobs and " + MAX_BYTES + " bytes");
     }
-    // All elements are read before the first is proposed, so that they share one log entry.
-    List<CompletableFuture<JobDraft>> drafts = new ArrayList<>(body.count());
-    for (int i = 0; i < body.count(); i++) {
-      drafts.add(read(body, i));
-    }
     List<CompletableFuture<Reply.Stored>> proposals = new ArrayList<>(body.count());
-    drafts.forEach(draft -> proposals.add(draft.thenCompose(scheduling::propose)));
+    scheduling.together(() -> {
+      for (int i = 0; i < body.count(); i++) {
+        proposals.add(propose(body, i));
+      }
+    });
     BatchResponse response = new BatchResponse();
     for (int i = 0; i < proposals.size(); i++) {
       try {
@@ -82,13 +81,13 @@ final class SeparateCreates {
     return response.respond(Status.OK_200);
   }
 
-  private CompletableFuture<JobDraft> read(BatchBody body, int index) {
+  private CompletableFuture<Reply.Stored> propose(BatchBody body, int index) {
     try {
       KeyedJob element = KeyedJob.read(body.text(index));
       String key = LocalNames.key(element.idempotencyKey(), exchange.namespace());
       JobDraft draft = exchange.qualified(JobForm.read(element.json(), key));
       review.check(draft);
-      return CompletableFuture.completedFuture(draft);
+      return scheduling.propose(draft);
     } catch (ProblemException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
