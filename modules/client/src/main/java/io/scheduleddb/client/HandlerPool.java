@@ -47,7 +47,7 @@ final class HandlerPool {
             factory);
     threads.allowCoreThreadTimeOut(true);
     heartbeats = new HeartbeatLoop(requests, held);
-    reports = new ReportQueue(requests);
+    reports = new ReportQueue(requests, () -> !running.isEmpty());
     heartbeats.start();
     reports.start();
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sends the final reports of handlers from its own thread. Reports that arrive during one request
@@ -18,7 +19,15 @@ final class ReportQueue {
 
   private static final long RETRY_PAUSE_MS = 250;
 
+  /**
+   * How long a report waits for those of the handlers that are still running. Short handlers end
+   * almost together, and the first report would otherwise cost a request and a log entry of its
+   * own.
+   */
+  private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
   private final ReportSender sender;
+  private final BooleanSupplier expectsMore;
   private final Duration timeLimit;
   private final Thread thread = new Thread(this::run, "scheduled-db-reports");
   private final Deque<Entry> waiting = new ArrayDeque<>();
@@ -32,7 +41,13 @@ final class ReportQueue {
    */
   private record Entry(LeaseReport report, String execution, Runnable whenAnswered) {}
 
-  ReportQueue(Requests requests) {
+  /**
+   * Creates the queue.
+   *
+   * @param expectsMore returns whether a handler is running
+   */
+  ReportQueue(Requests requests, BooleanSupplier expectsMore) {
+    this.expectsMore = expectsMore;
     sender = new ReportSender(requests, new ConnectionStatus("Reporting outcomes"));
     timeLimit = requests.timeLimit();
   }
@@ -45,7 +60,9 @@ final class ReportQueue {
   synchronized void add(LeaseReport report, String execution, Runnable whenAnswered) {
     waiting.add(new Entry(report, execution, whenAnswered));
     unanswered++;
-    notifyAll();
+    if (waiting.size() == 1 || !expectsMore.getAsBoolean()) {
+      notifyAll();
+    }
   }
 
   synchronized boolean isFull() {
@@ -83,6 +100,10 @@ final class ReportQueue {
   private synchronized List<Entry> take() throws InterruptedException {
     while (waiting.isEmpty()) {
       wait();
+    }
+    long deadline = System.nanoTime() + LINGER_NANOS;
+    while (expectsMore.getAsBoolean() && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }
     List<Entry> entries = new ArrayList<>(waiting);
     waiting.clear();
