@@ -7,6 +7,8 @@ const MAX_ITEMS = 500;
 const MAX_CHARACTERS = 300_000;
 /** A batch that takes longer, for example because it waits for a retry, no longer holds up other items. */
 const SLOW_MS = 100;
+/** An idle batcher sends this many items as two batches, so that the server reads one while it stores the other. */
+const MIN_SPLIT_ITEMS = 32;
 
 /**
  * Combines concurrent items into batches without waiting for more to arrive. Items are combined only if they were added
@@ -46,17 +48,20 @@ export class Batcher<T extends { json: string }> {
         this.#schedule();
       };
       const timer = setTimeout(release, SLOW_MS);
+      const items = this.#take();
       this.#inFlight++;
-      void this.#send(this.#take()).finally(release);
+      void this.#send(items).finally(release);
     }
   }
 
   #take(): T[] {
+    const splits = this.#inFlight === 0 && this.#waiting.length >= MIN_SPLIT_ITEMS;
+    const limit = Math.min(MAX_ITEMS, splits ? Math.ceil(this.#waiting.length / 2) : Infinity);
     let count = 0;
     let characters = 0;
     for (const { json } of this.#waiting) {
       characters += json.length;
-      if (count === MAX_ITEMS || (count > 0 && characters > MAX_CHARACTERS)) {
+      if (count === limit || (count > 0 && characters > MAX_CHARACTERS)) {
         break;
       }
       count++;

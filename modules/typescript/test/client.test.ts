@@ -162,7 +162,7 @@ describe('ScheduledDb', () => {
       jobs.create(LATER, { idempotencyKey: 'order-1' }),
       jobs.create({ delay: 'soon' }),
       jobs.create(LATER, { signal: AbortSignal.abort() }),
-      ...Array.from({ length: 50 }, (_, payload) => jobs.create({ ...LATER, payload })),
+      ...Array.from({ length: 20 }, (_, payload) => jobs.create({ ...LATER, payload })),
     ]);
     assert.deepEqual(repeat, { status: 'fulfilled', value: earlier });
     assert.equal(invalid?.status === 'rejected' && invalid.reason.errors[0].pointer, '/delay');
@@ -172,7 +172,14 @@ describe('ScheduledDb', () => {
       exchanges.map(({ operationId }) => operationId),
       ['createJob', 'createJobs', 'createJob'],
     );
-    assert.equal(await stored(), 51);
+    assert.equal(await stored(), 21);
+  });
+
+  it('many concurrent creates are sent as two batches', async (t) => {
+    const { url, exchanges } = await proxy(t, node().url);
+    const { jobs } = new ScheduledDb(url);
+    await Promise.all(Array.from({ length: 64 }, () => jobs.create(LATER)));
+    assert.deepEqual([exchanges.length, await stored()], [2, 64]);
   });
 
   it('a batch whose response is lost creates each job once', async (t) => {
