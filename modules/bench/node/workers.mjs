@@ -2,7 +2,7 @@
 import { Queue, Worker } from 'bullmq';
 import { startRedis } from './servers.mjs';
 
-const [concurrency, warmup, jobs, rate, seconds] = process.argv.slice(2).map(Number);
+const [concurrency, warmup, jobs, rate, settle, seconds] = process.argv.slice(2).map(Number);
 const BATCH = 2000;
 
 const server = await startRedis();
@@ -50,7 +50,7 @@ async function drain() {
 
 /** Returns the sorted times from due time to handler, in milliseconds. */
 async function lateness() {
-  const count = rate * seconds;
+  const count = rate * (settle + seconds);
   const timestamp = Date.now();
   const ahead = 3000 + Math.floor(count / 2);
   await add(count, (i) => ({ timestamp, delay: ahead + Math.floor((i * 1000) / rate) }));
@@ -62,7 +62,7 @@ async function lateness() {
   await work(count, async (job) => {
     late.push(performance.timeOrigin + performance.now() - timestamp - Number(job.opts.delay));
   });
-  return late.sort((a, b) => a - b);
+  return late.slice(rate * settle).sort((a, b) => a - b);
 }
 
 try {

@@ -9,13 +9,14 @@ import java.util.concurrent.TimeoutException;
 
 /// Compares the Java worker with a BullMQ worker on Redis. The two alternate, each on a new server.
 /// One worker process first drains a full queue of empty jobs, and then receives jobs that become
-/// due at a steady rate.
+/// due at a steady rate. The lateness of the first `--settle` seconds isn't counted.
 final class WorkersScenario {
   private final BenchOptions options;
   private final int concurrency;
   private final int warmup;
   private final int jobs;
   private final int rate;
+  private final int settle;
   private final int seconds;
 
   /// What a worker process measured. The percentiles are of the time from due time to handler.
@@ -45,6 +46,7 @@ final class WorkersScenario {
     warmup = options.number("warmup", 100_000);
     jobs = options.number("jobs", 100_000);
     rate = options.number("rate", 200);
+    settle = options.number("settle", 30);
     seconds = options.number("seconds", 30);
   }
 
@@ -55,7 +57,8 @@ final class WorkersScenario {
     for (int round = 1; round <= options.number("rounds", 3); round++) {
       ours.add(measureJavaWorker());
       theirs.add(
-          Figures.parse(PeerProcess.node("workers.mjs", concurrency, warmup, jobs, rate, seconds)));
+          Figures.parse(
+              PeerProcess.node("workers.mjs", concurrency, warmup, jobs, rate, settle, seconds)));
       text.append(line("round " + round, ours.getLast(), theirs.getLast()));
     }
     return text + line("median", Figures.median(ours), Figures.median(theirs));
@@ -68,7 +71,8 @@ final class WorkersScenario {
       queue.awaitQueued();
       String url = "http://127.0.0.1:" + nodes.ports().getFirst();
       String output =
-          PeerProcess.java("MeasuringWorker", url, concurrency, warmup, jobs, rate, seconds);
+          PeerProcess.java(
+              "MeasuringWorker", url, concurrency, warmup, jobs, rate, settle, seconds);
       if (queue.count("waiting") + queue.count("leased") > 0) {
         throw new IllegalStateException("the worker has left jobs in the queue");
       }

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// The Java worker of `scripts/bench workers`; `node/workers.mjs` does the same with BullMQ. The
 /// arguments are the node's URL, the concurrency, the jobs of the warm-up and of the measurement,
-/// which are already in the queue, and the rate and seconds for measuring lateness. It prints the
-/// jobs per second, and the p50 and p99 of the lateness in milliseconds.
+/// which are already in the queue, and the rate and the seconds of warm-up and measurement for
+/// lateness. It prints the jobs per second, and the p50 and p99 of the lateness in milliseconds.
 public final class MeasuringWorker {
   private final ScheduledDbClient client;
   private final int concurrency;
@@ -29,7 +29,9 @@ public final class MeasuringWorker {
   public static void main(String[] args) throws InterruptedException {
     MeasuringWorker worker = new MeasuringWorker(args[0], Integer.parseInt(args[1]));
     double perSecond = worker.drain(Integer.parseInt(args[2]), Integer.parseInt(args[3]));
-    List<Double> late = worker.lateness(Integer.parseInt(args[4]), Integer.parseInt(args[5]));
+    List<Double> late =
+        worker.lateness(
+            Integer.parseInt(args[4]), Integer.parseInt(args[5]), Integer.parseInt(args[6]));
     System.out.println(perSecond + " " + percentile(late, 50) + " " + percentile(late, 99));
     System.exit(0);
   }
@@ -59,8 +61,8 @@ public final class MeasuringWorker {
   }
 
   /// Returns the sorted times from due time to handler, in milliseconds.
-  private List<Double> lateness(int rate, int seconds) throws InterruptedException {
-    int count = rate * seconds;
+  private List<Double> lateness(int rate, int settle, int seconds) throws InterruptedException {
+    int count = rate * (settle + seconds);
     Instant first = Instant.now().plusMillis(3_000 + count / 2).truncatedTo(ChronoUnit.MILLIS);
     List<CompletableFuture<?>> created = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -84,7 +86,7 @@ public final class MeasuringWorker {
         millis.add(late.take().toNanos() / 1e6);
       }
     }
-    return millis.stream().sorted().toList();
+    return millis.stream().skip((long) rate * settle).sorted().toList();
   }
 
   private Worker.Builder builder() {
