@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 /// the backup. All later log entries have a later term and a higher index.
 public final class BackupRestorer {
   private static final String REASON =
-      "restored from a backup: the cluster before it may have delivered this";
+      "restored from a backup: the previous cluster may have delivered it";
 
   private static final int PAGE = 256;
   private static final long PAGE_BYTES = 4 << 20;

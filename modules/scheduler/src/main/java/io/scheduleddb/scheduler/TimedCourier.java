@@ -143,7 +143,7 @@ final class TimedCourier implements Courier {
 
     private Attempt.Result cut(Instant end, ErrorType why) {
       String text =
-          "the call was to take " + Duration.between(start, response) + " by the test clock";
+          "the call takes " + Duration.between(start, response) + " on the test clock";
       return new Attempt.Result(start, end, 0, null, why, text, null);
     }
 

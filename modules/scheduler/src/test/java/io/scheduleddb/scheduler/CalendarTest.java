@@ -382,7 +382,7 @@ class CalendarTest {
     put(Exclusions.none("No/Where"));
     assertEquals(List.of(in(10)), arrivalsAfter(25));
     assertEquals(JobStatus.PAUSED, simulation.job("a").status());
-    assertTrue(String.valueOf(simulation.job("a").reason()).contains("what it excludes"));
+    assertTrue(String.valueOf(simulation.job("a").reason()).contains("its exclusions"));
   }
 
   @Test

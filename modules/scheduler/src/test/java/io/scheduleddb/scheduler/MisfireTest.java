@@ -77,7 +77,7 @@ class MisfireTest {
           old.stream()
               .allMatch(each -> "older than misfire_max_age PT2M30S".equals(each.reason())));
     }
-    assertEquals("left behind by an outage", missed("FIRE_LAST").getLast().reason());
+    assertEquals("it was due during an outage", missed("FIRE_LAST").getLast().reason());
     assertEquals(in(480), missed("FIRE_LAST").getLast().due());
   }
 

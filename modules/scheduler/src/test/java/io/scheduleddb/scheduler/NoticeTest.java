@@ -228,7 +228,7 @@ class NoticeTest {
     simulation.advance(Duration.ofMinutes(10));
     assertEquals(List.of("failed a 1", "paused a 3"), notifications());
     assertEquals(JobStatus.PAUSED, simulation.job("a").status());
-    assertEquals("3 or more occurrences in a row have failed", simulation.job("a").reason());
+    assertEquals("3 or more executions in a row have failed", simulation.job("a").reason());
     assertEquals(3, simulation.arrivals("a").size());
     simulation.resume("a");
     simulation.advance(Duration.ofMinutes(5));

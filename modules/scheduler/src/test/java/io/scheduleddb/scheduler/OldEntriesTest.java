@@ -17,6 +17,14 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.testkit.store.MemoryJobStore;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Policies.Guarantee;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -109,6 +117,54 @@ class OldEntriesTest {
   void occurrencesMissedAfterAnAdvanceAreNotCountedSinceRelease1() {
     assertEquals(2, countedAfterAnAdvance(LogFormat.RELEASE_0_1));
     assertEquals(1, countedAfterAnAdvance(LogFormat.RELEASE_1_0));
+  }
+
+  /// Returns the reason of an occurrence that a replacement of its job records as missed.
+  private static @Nullable String reasonOfMissed(int format) {
+    MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
+    JobCommand.CreateJob slower = JobSamples.every("r", Duration.ofHours(1), in(0));
+    apply(
+        store,
+        format,
+        List.of(
+            JobSamples.every("r", Duration.ofSeconds(10), in(0)),
+            new JobCommand.ReplaceJob(slower, in(25), List.of(), List.of(), List.of(in(20)))));
+    return store.reader().executions(1, null, 9).stream()
+        .filter(execution -> execution.outcome() == Outcome.MISSED)
+        .findFirst()
+        .orElseThrow()
+        .reason();
+  }
+
+  /// Returns the reason of a job that is paused by its first failure.
+  private static @Nullable String reasonOfPause(int format) {
+    MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
+    Policies policies =
+        new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, null, 1);
+    SlotEntry first =
+        new SlotEntry(Simulation.START.getEpochSecond() / 10 + 1, in(10), 1, in(10), 1);
+    Attempt.Result result =
+        new Attempt.Result(in(10), in(10), 400, null, ErrorType.HTTP_ERROR, "failed", null);
+    apply(
+        store,
+        format,
+        List.of(
+            JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, Bounds.NONE),
+            new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
+            new OccurrenceCommand.RecordAttempt(
+                first,
+                new Attempt(1, "n1", 1, Duration.ZERO, result),
+                new Verdict.Final(Outcome.FAILED, null),
+                false)));
+    return Objects.requireNonNull(store.reader().job(ID)).reason();
+  }
+
+  @Test
+  void storedReasonsKeepTheirOldWordingInOldEntries() {
+    assertEquals("left behind by an outage", reasonOfMissed(LogFormat.RELEASE_1_0));
+    assertEquals("it was due during an outage", reasonOfMissed(LogFormat.RELEASE_1_1));
+    assertEquals("1 or more occurrences in a row have failed", reasonOfPause(LogFormat.RELEASE_1_0));
+    assertEquals("1 or more executions in a row have failed", reasonOfPause(LogFormat.RELEASE_1_1));
   }
 
   @Test

@@ -100,7 +100,7 @@ class OverlapTest {
     assertEquals(
         List.of(Outcome.COMPLETED, Outcome.COMPLETED, Outcome.SKIPPED),
         simulation.outcomes("r").subList(0, 3));
-    assertEquals("an earlier occurrence was still waiting", executed(60).reason());
+    assertEquals("an earlier execution was still waiting", executed(60).reason());
     assertEquals(0, executed(40).attempts().getFirst().lateness().toMillis());
     advanceTo(81);
     assertEquals(in(80), dues().getLast());
@@ -204,7 +204,7 @@ class OverlapTest {
     advanceTo(41);
     assertEquals(List.of(in(20), in(40)), simulation.arrivals("r"));
     assertEquals(Outcome.CANCELLED, outcome(20));
-    assertEquals("replaced by the occurrence of " + in(40), executed(20).reason());
+    assertEquals("replaced by the execution scheduled at " + in(40), executed(20).reason());
     assertEquals(ErrorType.CANCELLED, executed(20).attempts().getFirst().result().errorType());
     assertEquals(Outcome.COMPLETED, outcome(40));
   }

@@ -299,7 +299,7 @@ class QueueTest {
     assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
     assertEquals(in(300), ledger.getFirst().due());
     assertEquals(
-        "an earlier occurrence still waited for queue \"mail\"", ledger.getLast().reason());
+        "an earlier execution was still waiting for queue \"mail\"", ledger.getLast().reason());
     advanceTo(899);
     pause(true);
     advanceTo(1_600);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Jobs whose time zone has been removed from the time zone data.
 class StrandedTest {
   private static final String WHY =
-      "the time-zone data of the node that delivers doesn't know " + MovingZone.ID;
+      "the leader's time zone data does not include " + MovingZone.ID;
 
   @TempDir Path directory;
   private Simulation simulation;

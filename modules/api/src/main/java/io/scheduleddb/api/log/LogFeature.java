@@ -49,7 +49,9 @@ public enum LogFeature {
   /// Successful executions can be purged early.
   EARLY_PURGE(RELEASE_1_1),
   /// A pause skips an occurrence that has waited for an earlier one and hasn't started since.
-  PAUSE_SKIPS_RELEASED(RELEASE_1_1);
+  PAUSE_SKIPS_RELEASED(RELEASE_1_1),
+  /// The reasons that the state machine itself writes have their current wording.
+  REWORDED_REASONS(RELEASE_1_1);
 
   private final int since;
 

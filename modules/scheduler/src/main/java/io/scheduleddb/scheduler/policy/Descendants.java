@@ -119,7 +119,7 @@ final class Descendants {
     edges += more.size();
     if (edges > MAX_EDGES) {
       throw conflict(
-          "can't get other predecessors, because more than %d dependencies follow it"
+          "can't be changed, because more than %d dependencies are downstream of the job"
               .formatted(MAX_EDGES));
     }
     return more;

@@ -123,10 +123,10 @@ public final class DispatchRules {
         return new DispatchDecision.Later(over);
       }
       if (job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE) {
-        return skip(job, entry, Outcome.UNKNOWN, "the node that was to deliver it stopped");
+        return skip(job, entry, Outcome.UNKNOWN, "the node that was delivering it stopped");
       }
       if (job.status() == JobStatus.CANCELLED) {
-        return skip(job, entry, Outcome.UNKNOWN, "cancelled while an attempt was on its way");
+        return skip(job, entry, Outcome.UNKNOWN, "cancelled while a call may have been in flight");
       }
     }
     if (job.status() == JobStatus.CANCELLED) {
@@ -139,7 +139,7 @@ public final class DispatchRules {
     boolean tried = uncertain || (ticket != null && ticket.tried());
     String exclusion = tried ? null : exclusion(entry, job);
     if (exclusion != null) {
-      return skip(job, entry, Outcome.SKIPPED, exclusion + " excludes it since it was planned");
+      return skip(job, entry, Outcome.SKIPPED, "excluded by " + exclusion + " after it was scheduled");
     }
     if (ticket != null && ticket.stage() == QueueTicket.Stage.RETRY && entry.isFirst()) {
       // A worker has released it. The policies were applied when it was first queued.
@@ -222,7 +222,7 @@ public final class DispatchRules {
   private DispatchDecision first(SlotEntry entry, Job job, Instant now) {
     Outcome settled = outcome(entry, job);
     if (settled != null) {
-      return skip(job, entry, settled, "it had its outcome already");
+      return skip(job, entry, settled, "it already had an outcome");
     }
     // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());

@@ -20,7 +20,7 @@ public record MisfireRules(DueTimes dueTimes) {
   /// of a failover, so a failover only delays calls.
   public static final Duration GRACE = Duration.ofSeconds(10);
 
-  public static final String LEFT_BEHIND = "left behind by an outage";
+  public static final String OUTAGE_REASON = "it was due during an outage";
 
   public static boolean isBacklog(Duration late) {
     return late.compareTo(GRACE) > 0;
@@ -81,7 +81,7 @@ public record MisfireRules(DueTimes dueTimes) {
     Misfire policy = job.spec().policies().misfire();
     return policy == Misfire.FIRE_ALL
         ? new DispatchDecision.CatchUp()
-        : missed(entry, job, policy, now, LEFT_BEHIND);
+        : missed(entry, job, policy, now, OUTAGE_REASON);
   }
 
   /// Drops the occurrences up to `until`: all of them, or all but the last. It ignores

@@ -44,7 +44,7 @@ import java.time.Instant;
 /// scheduler evaluates it more than a second late. Occurrences that were due during a pause wait in
 /// the same way.
 public final class OverlapRules {
-  public static final String STILL_OPEN = "an earlier occurrence was still open";
+  public static final String STILL_OPEN = "an earlier execution was still open";
 
   /// If an occurrence is evaluated more than this long after its due time, the scheduler is behind,
   /// and the occurrence counts as backlog instead of as an overlap.
@@ -142,11 +142,11 @@ public final class OverlapRules {
       case SKIP ->
           DispatchDecision.Skip.one(
               Outcome.SKIPPED,
-              "an earlier occurrence " + describeEarlier(entry, job),
+              "an earlier execution " + describeEarlier(entry, job),
               dueTimes.after(job, entry.due(), 0));
       case QUEUE ->
           new DispatchDecision.Defer(
-              "an earlier occurrence was still waiting", dueTimes.after(job, entry.due(), 0));
+              "an earlier execution was still waiting", dueTimes.after(job, entry.due(), 0));
       case REPLACE -> new DispatchDecision.Replace(replacedBy(entry.due()));
       case ALLOW -> new DispatchDecision.Deliver();
     };
@@ -180,7 +180,7 @@ public final class OverlapRules {
         .findFirst()
         .map(open ->
             reader.queues().standing(job.spec().placement(), open.job(), open.due()).ticket())
-        .map(ticket -> "still waited for " + ticket.reason())
+        .map(ticket -> "was still waiting for " + ticket.reason())
         .orElse("was still open");
   }
 
@@ -212,6 +212,6 @@ public final class OverlapRules {
   }
 
   static String replacedBy(Instant due) {
-    return "replaced by the occurrence of " + due;
+    return "replaced by the execution scheduled at " + due;
   }
 }

@@ -43,7 +43,7 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     }
     Instant fitting = before(following, at, spec, result);
     Instant chosen = fitting != null ? fitting : soon(following, failures, spec, result);
-    return new Next(chosen, "not tried again, because the next occurrence starts at " + following);
+    return new Next(chosen, "not retried, because the next execution starts at " + following);
   }
 
   /// Applies the short default policy of five attempts, counting every attempt, even a throttled

@@ -55,7 +55,7 @@ public final class UnknownZones {
   }
 
   private static String reason(JobSpec spec) {
-    return "the time-zone data of the node that delivers doesn't know " + zone(spec);
+    return "the leader's time zone data does not include " + zone(spec);
   }
 
   /// Runs a computation for a user's request that needs the time zone of `spec`.
@@ -72,6 +72,6 @@ public final class UnknownZones {
 
   private static String zone(JobSpec spec) {
     String zone = String.valueOf(spec.schedule().zone());
-    return spec.exclude().isNothing() ? zone : "a zone of the job or of what it excludes";
+    return spec.exclude().isNothing() ? zone : "a zone of the job or of its exclusions";
   }
 }

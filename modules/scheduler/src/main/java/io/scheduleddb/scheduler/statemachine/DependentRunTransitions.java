@@ -33,7 +33,7 @@ final class DependentRunTransitions {
   private static final long UNCOUNTED = 0;
 
   private static final String RESTORED =
-      "restored from a backup: the cluster before it may have delivered this";
+      "restored from a backup: the previous cluster may have delivered it";
 
   private final ApplyContext context;
   private final DependencyStore.Writer store;

@@ -273,7 +273,7 @@ final class LeaseTransitions {
 
   static @Nullable String stopReason(StoredLease lease) {
     return lease.phase() == Phase.REPLACING
-        ? "replaced by a later occurrence"
+        ? "replaced by a later execution"
         : lease.cancelReason();
   }
 }

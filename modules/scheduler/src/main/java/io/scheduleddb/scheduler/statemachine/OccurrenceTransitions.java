@@ -121,9 +121,13 @@ final class OccurrenceTransitions {
     if (command.pauseJob()) {
       return "the receiver answered 410 Gone";
     }
+    String failed =
+        context.has(LogFeature.REWORDED_REASONS)
+            ? " or more executions in a row have failed"
+            : " or more occurrences in a row have failed";
     return command.verdict() instanceof Verdict.Final(Outcome outcome, _)
             && NoticeTransitions.isLastFailure(job, command.entry(), outcome, context)
-        ? job.spec().policies().pauseAfterFailures() + " or more occurrences in a row have failed"
+        ? job.spec().policies().pauseAfterFailures() + failed
         : null;
   }
 

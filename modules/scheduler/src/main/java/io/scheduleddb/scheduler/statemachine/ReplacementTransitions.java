@@ -266,6 +266,10 @@ final class ReplacementTransitions {
   /// recorded as missed.
   private static void settleOverdue(
       Job job, Job after, JobCommand.ReplaceJob replace, ApplyContext context) {
+    String outage =
+        context.has(LogFeature.REWORDED_REASONS)
+            ? MisfireRules.OUTAGE_REASON
+            : "left behind by an outage";
     for (Instant missed : replace.missed()) {
       SlotEntry entry = context.entry(job, missed);
       if (entry != null && !mayHaveStarted(entry, replace, context)) {
@@ -273,7 +277,7 @@ final class ReplacementTransitions {
       }
       if (isAhead(job, missed, replace)
           || (entry != null && !mayHaveStarted(entry, replace, context))) {
-        String reason = job.missedAt(missed) == null ? MisfireRules.LEFT_BEHIND : Pause.REASON;
+        String reason = job.missedAt(missed) == null ? outage : Pause.REASON;
         context.occurrences().pass(job.number(), missed, Outcome.MISSED, reason);
       }
     }

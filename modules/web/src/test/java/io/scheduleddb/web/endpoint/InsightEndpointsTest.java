@@ -79,7 +79,7 @@ final class InsightEndpointsTest {
             + "\"occurrences\":[{\"scheduled_at\":\"2026-06-01T01:00:00.000Z\","
             + "\"local_time\":\"2026-06-01T01:00:00.000+00:00\",\"called_at\":[],"
             + "\"outcome\":\"missed\",\"recorded_at\":\"2026-06-01T02:00:00.000Z\","
-            + "\"reason\":\"left behind by an outage\"},";
+            + "\"reason\":\"it was due during an outage\"},";
     assertTrue(played.body().contains(start), played.body());
     String completed =
         "\"called_at\":[\"2026-06-01T03:00:00.000Z\"],\"outcome\":\"completed\","
