@@ -25,7 +25,7 @@ COPY --from=build /src/target/scheduled-db /opt/scheduled-db
 
 ARG VERSION=unversioned
 LABEL org.opencontainers.image.title="Scheduled-DB" \
-      org.opencontainers.image.description="A replicated scheduler of HTTP calls" \
+      org.opencontainers.image.description="A replicated job scheduler for webhooks and workers" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="${VERSION}"
 # LANG keeps non-ASCII text intact in the log.

@@ -7,7 +7,7 @@
   <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Scheduled-DB</name>
-  <description>A database of jobs: a replicated scheduler of HTTP calls</description>
+  <description>A replicated job scheduler for webhooks and workers</description>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>

@@ -7,7 +7,7 @@ import { type Handler, JobFailure, JobStoppedError, type LeasedJob } from './lea
 const PROGRESS_DELAY_MS = 1000;
 const MAX_CHECKPOINT_BYTES = 4096;
 const MAX_MESSAGE_CHARACTERS = 1024;
-/** The server keeps only the first kilobyte of a result, so a longer one needn't be sent in full. */
+/** The server keeps only the first kilobyte of a result, so a longer one can be truncated. */
 const MAX_RESULT_CHARACTERS = 16_384;
 
 export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'saveCheckpoint'>;

@@ -78,7 +78,7 @@ final class DependenciesScenario {
       Arrivals arrivals = new Arrivals(sink, others, due);
       return String.format(
           Locale.ROOT,
-          "fan-out     %s lateness of %d other jobs, beside %d of %d calls in %d fan-outs%n            %s%n",
+          "fan-out     %s lateness of %d other jobs, during %d of %d calls in %d fan-outs%n            %s%n",
           arrivals.lateness().millis(),
           others,
           released.arrivals(),

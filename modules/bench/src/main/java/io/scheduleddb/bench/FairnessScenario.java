@@ -54,7 +54,7 @@ final class FairnessScenario {
       Arrivals arrivals = new Arrivals(sink, jobs, due);
       return String.format(
           Locale.ROOT,
-          "fairness    %s (%d jobs at %d/s, beside %s)%n            %s%n",
+          "fairness    %s (%d jobs at %d/s, alongside %s)%n            %s%n",
           arrivals.lateness().millis(),
           jobs,
           rate,

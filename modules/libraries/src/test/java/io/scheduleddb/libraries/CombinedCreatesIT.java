@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks against a real node that a combined create can't be told from a single one.
+/// Checks against a real node that a combined create behaves exactly like a single one.
 @Timeout(180)
 class CombinedCreatesIT {
   private static final String ADMIN = "the-key-of-the-administrator";

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The testable parts of the Kubernetes manual: `k8s/README.md` and the pages beside it.
+/// The testable parts of the Kubernetes manual: `k8s/README.md` and the pages next to it.
 record Readme(Map<String, String> pages) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)(?: (\\w+))?\\n(.*?)^```$");
 

@@ -55,9 +55,9 @@ public final class Main {
             - is standard input. With --paused, no call is made until "deliveries resume".
         scheduled-db restore --check FILE
             Check a backup; show what it contains and what a restore would deliver again.
-        scheduled-db audit verify [--server URL] [--key-file FILE] [--ca-file FILE] [--known LINE]
+        scheduled-db audit verify [--server URL] [--key-file FILE] [--ca-file FILE] [--known VALUE]
                                   [settings]
-            Verify that the audit log is unmodified. LINE is the value printed by an earlier check.
+            Verify that the audit log is unmodified. VALUE was printed by an earlier check.
         scheduled-db health [--server URL] [--ca-file FILE] [settings]
             Show the health of a node. Exit code 0: ready; 1: not ready; 69: not reachable.
         scheduled-db dev [--port PORT] [--now INSTANT] [settings]
@@ -262,7 +262,7 @@ public final class Main {
 
   private static String help() {
     StringBuilder help =
-        new StringBuilder("scheduled-db: a job scheduler that makes HTTP calls on time.\n\n");
+        new StringBuilder("scheduled-db: a replicated job scheduler for webhooks and workers.\n\n");
     help.append("Client commands (see COMMAND --help for details):\n");
     help.append(new CommandLineClient().summary());
     help.append("\nOperator commands:\n").append(COMMANDS);

@@ -90,9 +90,7 @@ public final class FailureCommands {
       cursor = JsonFields.text(response, "next_cursor");
     } while (!cursor.isEmpty());
     String summary =
-        dryRun
-            ? CountText.of(taken, "execution") + " would be redelivered"
-            : CountText.of(taken, "run") + " called again";
+        CountText.of(taken, "execution") + (dryRun ? " would be redelivered" : " redelivered");
     invocation.terminal().out().println(summary);
     if (left > 0) {
       String skipped = left + (dryRun ? " would be skipped" : " skipped");

@@ -53,7 +53,7 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     }
   }
 
-  /// Returns whether the last configuration had one voter, so that startup needn't wait for others.
+  /// Returns whether the last configuration had one voter, so that startup can skip waiting.
   public boolean isAlone() {
     LogEntryProto entry = configuration();
     if (entry == null) {

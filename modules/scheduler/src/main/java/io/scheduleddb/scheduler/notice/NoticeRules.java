@@ -37,7 +37,7 @@ public record NoticeRules(NamespaceName namespace, List<JobNotices> levels, JobN
     return select(effective, failures);
   }
 
-  /// Returns the recipient in the form of `Notice.Place.url`, or null if nobody is notified.
+  /// Returns the recipient in the form of `Notice.Place.url`, or null if there is none.
   public @Nullable String address(boolean failures) {
     NoticeRule rule = rule(failures);
     NoticeDestination destination = rule == null || !rule.isCalled() ? null : rule.destination();

@@ -23,7 +23,7 @@ final class OccurrenceEvents {
   /// An occurrence has received its outcome.
   ///
   /// @param concluded true if an attempt or a policy decided on this very occurrence, and false if
-  ///   it was dropped by an operation on its job, or passed over together with others
+  ///   it was dropped by an operation on its job, or skipped together with others
   record Ended(
       long job,
       Instant due,

@@ -58,7 +58,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
       return null;
     }
     Instant last = context.dependencies().lastEnded(node.job());
-    // Without a history, the status still tells how the job ended.
+    // Without a history, the status still shows how the job ended.
     Outcome status = Objects.requireNonNullElse(node.status().outcome(), Outcome.CANCELLED);
     return last != null ? recorded(edge, last) : new PredecessorResult(edge.name(), status, null);
   }

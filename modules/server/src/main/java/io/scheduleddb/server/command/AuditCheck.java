@@ -18,21 +18,21 @@ final class AuditCheck {
     this.known = known == null ? null : AuditCheckpoint.parse(known);
   }
 
-  /// Checks the next lines, newest first.
+  /// Checks the next records, newest first.
   ///
-  /// @throws CommandFailedException if a line breaks the hash chain
-  void read(List<AuditRecord> lines) {
-    for (AuditRecord line : lines) {
+  /// @throws CommandFailedException if a record breaks the hash chain
+  void read(List<AuditRecord> records) {
+    for (AuditRecord record : records) {
       AuditRecord next = oldest;
       if (next == null) {
-        newest = line;
-      } else if (next.number() != line.number() + 1 || !next.follows(line.hash())) {
-        throw changed("line " + next.number() + " doesn't follow line " + line.number());
+        newest = record;
+      } else if (next.number() != record.number() + 1 || !next.follows(record.hash())) {
+        throw changed("record " + next.number() + " doesn't follow record " + record.number());
       }
-      if (known != null && line.number() == known.number() && !line.hash().equals(known.hash())) {
-        throw changed("line " + line.number() + " now has the hash " + line.hash());
+      if (known != null && record.number() == known.number() && !record.hash().equals(known.hash())) {
+        throw changed("record " + record.number() + " now has the hash " + record.hash());
       }
-      oldest = line;
+      oldest = record;
       count++;
     }
   }
@@ -42,19 +42,19 @@ final class AuditCheck {
         CommandFailedException.BAD_DATA, "the audit log was changed: " + how);
   }
 
-  /// Returns the report, after all lines have been read.
+  /// Returns the report, after all records have been read.
   ///
-  /// @param cutoff the retention cutoff; lines older than this may have been purged
-  /// @throws CommandFailedException if a line is missing or modified
+  /// @param cutoff the retention cutoff; records older than this may have been purged
+  /// @throws CommandFailedException if a record is missing or modified
   String result(Instant cutoff) {
     if (known != null && known.number() > (newest == null ? 0 : newest.number())) {
-      throw changed("line " + known.number() + " is missing");
+      throw changed("record " + known.number() + " is missing");
     }
     if (newest == null || oldest == null) {
       return "The audit log is empty.\n";
     }
     if (oldest.number() == 1 && !oldest.follows("")) {
-      throw changed("line 1 doesn't match its hash");
+      throw changed("record 1 doesn't match its hash");
     }
     String comparison = known == null ? "" : compare(known, oldest, cutoff);
     boolean isAnchored =
@@ -62,9 +62,9 @@ final class AuditCheck {
     String caveat =
         isAnchored
             ? ""
-            : "The content of line %d can't be verified, because the line before it is gone.\n"
+            : "The content of record %d can't be verified, because the record before it is gone.\n"
                 .formatted(oldest.number());
-    return "%d lines, from %d to %d: the hash chain is intact.\n%s%sTo compare later: --known %s\n"
+    return "%d records, from %d to %d: the hash chain is intact.\n%s%sTo compare later: --known %s\n"
         .formatted(
             count,
             oldest.number(),
@@ -80,26 +80,26 @@ final class AuditCheck {
       if (times != null && oldest.number() > times.oldest()) {
         requireExpired(times.oldest(), times.oldestAt(), cutoff);
       }
-      return "Line " + known.number() + " is unchanged.\n";
+      return "Record " + known.number() + " is unchanged.\n";
     }
     if (times == null) {
       throw new CommandFailedException(
           CommandFailedException.BAD_DATA,
-          ("line %d of the audit log is missing, and --known has no time to show that AUDIT_RETENTION"
-                  + " explains it; if the line is older than that, verify without --known and store the new value")
+          ("record %d of the audit log is missing, and --known has no time to show that AUDIT_RETENTION"
+                  + " explains it; if the record is older than that, verify without --known and store the new value")
               .formatted(known.number()));
     }
     requireExpired(known.number(), times.newestAt(), cutoff);
     if (oldest.number() == known.number() + 1 && !oldest.follows(known.hash())) {
-      throw changed("line " + oldest.number() + " doesn't follow line " + known.number());
+      throw changed("record " + oldest.number() + " doesn't follow record " + known.number());
     }
-    return "Line " + known.number() + " is no longer retained and can't be compared.\n";
+    return "Record " + known.number() + " is no longer retained and can't be compared.\n";
   }
 
   private static void requireExpired(long number, Instant at, Instant cutoff) {
     if (!at.isBefore(cutoff)) {
       throw changed(
-          "line %d of %s is missing, but AUDIT_RETENTION removes only lines from before %s"
+          "record %d of %s is missing, but AUDIT_RETENTION removes only records from before %s"
               .formatted(number, at, cutoff));
     }
   }

@@ -8,18 +8,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The value that the operator stores outside the cluster after a check, and passes to the next
-/// check as `--known`. It includes timestamps, which show whether a missing line was old enough to
+/// check as `--known`. It includes timestamps, which show whether a missing record was old enough to
 /// be purged. The log's own timestamps can't show that, because anyone who can rewrite the log can
 /// change them too.
 ///
-/// @param number the number of the newest line
-/// @param hash the hash of the newest line
+/// @param number the number of the newest record
+/// @param hash the hash of the newest record
 /// @param times null in the short form `NUMBER:HASH`
 record AuditCheckpoint(long number, String hash, @Nullable Times times) {
   private static final Pattern TEXT =
       Pattern.compile("(\\d{1,18}):([0-9a-f]{64})(?:@(\\d{1,12}),(\\d{1,18})@(\\d{1,12}))?");
 
-  /// When the newest and the oldest line were written, in whole seconds.
+  /// When the newest and the oldest record were written, in whole seconds.
   record Times(Instant newestAt, long oldest, Instant oldestAt) {}
 
   static AuditCheckpoint of(AuditRecord newest, AuditRecord oldest) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// `scheduled-db audit verify`: verifies the hash chain of the audit log. With `--known`, it also
-/// verifies that the line from an earlier check is unchanged.
+/// verifies that the record from an earlier check is unchanged.
 public final class AuditCommand {
   private static final String KNOWN = "--known";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class AuditCheckTest {
   private static final Instant AT = Instant.parse("2026-05-04T08:15:00.120Z");
 
-  /// The time before which lines may have been purged.
+  /// The time before which records may have been purged.
   private Instant cutoff = AT;
 
   private static AuditEntry entry(String subject) {
@@ -26,11 +26,11 @@ class AuditCheckTest {
     return new AuditEntry(request, subject, AuditEntry.Result.DONE, 1);
   }
 
-  /// Returns a log, newest line first.
-  private static List<AuditRecord> log(int lines) {
+  /// Returns a log, newest record first.
+  private static List<AuditRecord> log(int records) {
     List<AuditRecord> log = new ArrayList<>();
     @Nullable AuditRecord last = null;
-    for (int i = 1; i <= lines; i++) {
+    for (int i = 1; i <= records; i++) {
       last = AuditRecord.after(last, AT.plusSeconds(i), entry("job-" + i));
       log.addFirst(last);
     }
@@ -54,11 +54,11 @@ class AuditCheckTest {
     List<AuditRecord> log = log(5);
     String last = "5:" + log.getFirst().hash();
     assertEquals(
-        "5 lines, from 1 to 5: the hash chain is intact.\nTo compare later: --known %s\n"
+        "5 records, from 1 to 5: the hash chain is intact.\nTo compare later: --known %s\n"
             .formatted(last + "@1777882505,1@1777882501"),
         check(null, log));
-    assertTrue(check(last, log).contains("Line 5 is unchanged."));
-    assertTrue(check(null, log.subList(0, 2)).startsWith("2 lines, from 4 to 5"), "purged");
+    assertTrue(check(last, log).contains("Record 5 is unchanged."));
+    assertTrue(check(null, log.subList(0, 2)).startsWith("2 records, from 4 to 5"), "purged");
     assertEquals("The audit log is empty.\n", check(null, List.of()));
   }
 
@@ -67,26 +67,26 @@ class AuditCheckTest {
     List<AuditRecord> log = log(5);
     for (int i = 0; i < 5; i++) {
       List<AuditRecord> changed = new ArrayList<>(log);
-      AuditRecord line = log.get(i);
-      changed.set(i, new AuditRecord(line.number(), AT, entry("other"), line.hash()));
-      assertTrue(refusal(null, changed).startsWith("the audit log was changed: "), "line " + i);
+      AuditRecord record = log.get(i);
+      changed.set(i, new AuditRecord(record.number(), AT, entry("other"), record.hash()));
+      assertTrue(refusal(null, changed).startsWith("the audit log was changed: "), "record " + i);
     }
     List<AuditRecord> shorter = new ArrayList<>(log);
     shorter.remove(2);
-    assertEquals("the audit log was changed: line 4 doesn't follow line 2", refusal(null, shorter));
+    assertEquals("the audit log was changed: record 4 doesn't follow record 2", refusal(null, shorter));
   }
 
   @Test
-  void detectsARewrittenLogWithAKnownLine() {
+  void detectsARewrittenLogWithAKnownRecord() {
     String known = "5:" + log(5).getFirst().hash();
-    assertEquals("the audit log was changed: line 5 is missing", refusal(known, log(4)));
+    assertEquals("the audit log was changed: record 5 is missing", refusal(known, log(4)));
     List<AuditRecord> anew = new ArrayList<>();
     @Nullable AuditRecord last = null;
     for (int i = 1; i <= 6; i++) {
       last = AuditRecord.after(last, AT, entry("another"));
       anew.addFirst(last);
     }
-    assertTrue(refusal(known, anew).contains("line 5 now has the hash"));
+    assertTrue(refusal(known, anew).contains("record 5 now has the hash"));
     assertThrows(InvalidSettingException.class, () -> new AuditCheck("5"));
   }
 
@@ -96,23 +96,23 @@ class AuditCheckTest {
   }
 
   @Test
-  void aMissingKnownLineIsAcceptedOnlyAfterItsRetention() {
+  void aMissingKnownRecordIsAcceptedOnlyAfterItsRetention() {
     String known = checkpoint(log(6));
     List<AuditRecord> rest = log(12).subList(0, 4);
-    assertTrue(refusal(known, rest).contains("line 6 of 2026-05-04T08:15:06Z is missing"));
+    assertTrue(refusal(known, rest).contains("record 6 of 2026-05-04T08:15:06Z is missing"));
     cutoff = AT.plusSeconds(7);
-    assertTrue(check(known, rest).contains("Line 6 is no longer retained"));
+    assertTrue(check(known, rest).contains("Record 6 is no longer retained"));
   }
 
   @Test
-  void backdatingARewrittenLogDoesNotExplainTheMissingLine() {
+  void backdatingARewrittenLogDoesNotExplainTheMissingRecord() {
     List<AuditRecord> forged = new ArrayList<>();
     AuditRecord last = log(8).getFirst();
     for (int i = 0; i < 3; i++) {
       last = AuditRecord.after(last, Instant.EPOCH, entry("another"));
       forged.addFirst(last);
     }
-    assertTrue(refusal(checkpoint(log(6)), forged).contains("line 6 of "));
+    assertTrue(refusal(checkpoint(log(6)), forged).contains("record 6 of "));
     assertTrue(refusal("6:" + log(6).getFirst().hash(), forged).contains("--known has no time"));
   }
 
@@ -120,20 +120,20 @@ class AuditCheckTest {
   void detectsLinesThatWereRemovedFromTheStartTooEarly() {
     String known = checkpoint(log(6));
     List<AuditRecord> rest = log(12).subList(0, 11);
-    assertTrue(refusal(known, rest).contains("line 1 of "));
+    assertTrue(refusal(known, rest).contains("record 1 of "));
     cutoff = AT.plusSeconds(2);
     String report = check(known, rest);
     assertTrue(
-        report.contains("Line 6 is unchanged") && report.contains("line 2 can't be verified"),
+        report.contains("Record 6 is unchanged") && report.contains("record 2 can't be verified"),
         report);
   }
 
   @Test
-  void theLineAfterAnExpiredKnownLineMustFollowIt() {
+  void theRecordAfterAnExpiredKnownRecordMustFollowIt() {
     cutoff = AT.plusSeconds(7);
     AuditRecord seventh = log(7).getFirst();
     AuditRecord changed = new AuditRecord(7, seventh.at(), entry("other"), seventh.hash());
     assertTrue(
-        refusal(checkpoint(log(6)), List.of(changed)).contains("line 7 doesn't follow line 6"));
+        refusal(checkpoint(log(6)), List.of(changed)).contains("record 7 doesn't follow record 6"));
   }
 }

@@ -43,7 +43,7 @@ public final class RollupTable implements StatisticsStore.Writer {
   private final Map<Key, ExecutionTotals> changes = new HashMap<>();
 
   /// The rows that were written last. The next transaction usually updates the same ones, and
-  /// needn't read them again.
+  /// doesn't need to read them again.
   private Map<Key, ExecutionTotals> written = Map.of();
 
   private record Key(long namespace, long spanMillis, long start) {

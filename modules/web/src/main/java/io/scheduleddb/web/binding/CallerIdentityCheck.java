@@ -109,7 +109,7 @@ public record CallerIdentityCheck(
     return new ProblemException(
         Problem.field(
             pointer,
-            "would pass for a call from namespace \"%s\", but the job is in \"%s\": %s"
+            "could be mistaken for a call from namespace \"%s\", but the job is in \"%s\": %s"
                 .formatted(claimed, own, advice)));
   }
 
@@ -138,7 +138,7 @@ public record CallerIdentityCheck(
     if (!allowed && !keeps(draft, JobSchema.WEBHOOK_URL, JobSchema.OIDC_AUDIENCE)) {
       throw BoundJobs.forbidden(
           isBound
-              ? "it covers only some jobs, but a token for oidc_audience speaks for the whole namespace"
+              ? "it covers only some jobs, but a token for oidc_audience represents the whole namespace"
               : ("the oidc_audience \"%s\" must have the origin of webhook_url, unless TOKEN_AUDIENCES"
                       + " assigns it to namespace \"%s\"")
                   .formatted(audience, namespace));
