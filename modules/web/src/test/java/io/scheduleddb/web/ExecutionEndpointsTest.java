@@ -83,6 +83,15 @@ final class ExecutionEndpointsTest {
   }
 
   @Test
+  void aWorkerJobWaitsForAWorkerUnlessItsQueueCanBeTheCause() {
+    admin.expect(201, "POST", "/jobs", "{'id':'w','delay':'0s','queue':'q','handler':'h'}");
+    admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'worker'");
+    admin.expect(200, "GET", "/jobs/w/executions/" + NOW, "", "'waiting_for':'worker'");
+    admin.expect(200, "POST", "/queues/q/pause", "");
+    admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'queue'");
+  }
+
+  @Test
   void filtersApplyToOpenAndFinishedExecutions() {
     createAll();
     assertEquals(List.of("running:running", "done:completed"), list("status=running,completed"));

@@ -22,6 +22,8 @@ public sealed interface ExecutionProgress {
   enum Obstacle {
     /// Its queue or concurrency key.
     QUEUE,
+    /// A worker, in a queue that isn't paused and has no limits.
+    WORKER,
     /// The end of another execution of its job.
     EARLIER_EXECUTION,
     JOB_PAUSED,

@@ -94,7 +94,9 @@ record OpenExecutionLister(
           case UNTIMED -> store.byStart(search, after, Instant.MAX);
         };
     for (Match match : scan.matches()) {
-      Open open = new Open(match.entry(), Objects.requireNonNull(seen.get(match.entry())), 0);
+      SlotEntry entry = match.entry();
+      ExecutionProgress progress = Objects.requireNonNull(seen.get(entry));
+      Open open = new Open(entry, ProgressRules.refined(progress, entry, reader.queues()), 0);
       found.add(snapshot(match.id(), open, List.of()));
     }
     return scan.next();

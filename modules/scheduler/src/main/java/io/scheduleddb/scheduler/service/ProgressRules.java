@@ -8,6 +8,10 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Queue;
 import java.time.Instant;
 
 /// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't
@@ -27,6 +31,22 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
           new Waiting(
               status == JobStatus.PAUSED ? Obstacle.JOB_PAUSED : Obstacle.EARLIER_EXECUTION);
     };
+  }
+
+  /// Narrows a wait for the queue to a wait for a worker if nothing else can be the cause. This
+  /// reads the store, so [#of] leaves it out for the entries that a search only examines.
+  static ExecutionProgress refined(
+      ExecutionProgress progress, SlotEntry entry, QueueStore.Reader queues) {
+    if (!(progress instanceof Waiting(Obstacle obstacle)) || obstacle != Obstacle.QUEUE) {
+      return progress;
+    }
+    QueueTicket ticket = queues.standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
+    if (ticket == null || ticket.stage() != QueueTicket.Stage.READY) {
+      return progress;
+    }
+    Queue queue = queues.queue(ticket.placement().name());
+    boolean isLimited = queue != null && (queue.paused() || queue.isLimited());
+    return isLimited ? progress : new Waiting(Obstacle.WORKER);
   }
 
   private ExecutionProgress due(SlotEntry entry, JobId id) {

@@ -80,7 +80,8 @@ public record ReplicatedExecutionService(
     }
     int limit =
         Math.max(entry.cause().before() + job.spec().retry().maxAttempts(), entry.attempt());
-    Open open = new Open(entry, rules().of(entry, job.id(), job.status()), limit);
+    ExecutionProgress progress = rules().of(entry, job.id(), job.status());
+    Open open = new Open(entry, ProgressRules.refined(progress, entry, reader().queues()), limit);
     return OpenExecutionLister.snapshot(job.id(), open, attempts);
   }
 
