@@ -3,7 +3,7 @@ info:
   title: Scheduled-DB
   version: 1.0.0
   description: |
-    A replicated scheduler for HTTP calls.
+    A replicated job scheduler for webhooks and workers.
 
     **Routing and consistency.** Any node accepts any request, and forwards writes to the leader. Every response has the
     header `Scheduled-Db-Index`. If you send that value back in the same header, the node waits until it has applied the
@@ -518,7 +518,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
         '200':
-          description: The job was cancelled. No call starts after this response
+          description: The job was cancelled. No call or lease starts after this response
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -2307,9 +2307,9 @@ paths:
       description: |
         Any node can create a backup while it keeps serving, one backup at a time. By default, the backup contains every
         write that was acknowledged before the request. It includes all jobs and their secrets, so the request needs the
-        cluster token. The file records its origin (in the table `backup_label`) and a digest of its content.
-        `scheduled-db restore FILE` creates a new cluster from it. A `HEAD` request only checks whether a backup could
-        be requested.
+        scope `admin` or the cluster token. The file records its origin (in the table `backup_label`) and a digest of
+        its content. `scheduled-db restore FILE` creates a new cluster from it. A `HEAD` request only checks whether a
+        backup could be requested.
       security: [{apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/consistency'}
@@ -2992,8 +2992,8 @@ components:
       description: |
         If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9
         s and so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its
-        next scheduled time, and a job with a `concurrency_key` gets five attempts within seconds. If any field other
-        than `on` is set, the others take the defaults listed here
+        next scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds. If
+        any field other than `on` is set, the others take the defaults listed here
       type: object
       additionalProperties: false
       properties:
@@ -3238,7 +3238,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
     ExecutionStatus:
       type: string
@@ -3258,7 +3258,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         attempts_limit: {type: integer, format: int32, description: The number of an open execution's last possible attempt}
         request: {$ref: '#/components/schemas/AttemptRequest'}

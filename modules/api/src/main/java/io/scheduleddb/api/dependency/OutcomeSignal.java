@@ -5,8 +5,8 @@ import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// News about a job that hasn't reached all of its dependents yet. A signal is identified by
-/// `graph`, `due` and `job`, so a newer outcome replaces an older one.
+/// A job's outcome or status change that hasn't reached all of its dependents yet. A signal is
+/// identified by `graph`, `due` and `job`, so a newer outcome replaces an older one.
 ///
 /// @param graph as in [DependentRun]
 /// @param due as in [DependentRun]

@@ -67,7 +67,7 @@ public final class RedeliveryTransitions {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
-      // An execution that was skipped for a predecessor follows when that one is redelivered.
+      // An execution that was skipped because of a predecessor runs when that is redelivered.
       if (job != null
           && same
           && rejectionReason(job, each.due(), context) == null

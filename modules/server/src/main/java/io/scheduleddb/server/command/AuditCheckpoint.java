@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The value that the operator stores outside the cluster after a check, and passes to the next
-/// check as `--known`. It includes timestamps, which show whether a missing record was old enough to
-/// be purged. The log's own timestamps can't show that, because anyone who can rewrite the log can
-/// change them too.
+/// check as `--known`. It includes timestamps, which show whether a missing record was old enough
+/// to be purged. The log's own timestamps can't show that, because anyone who can rewrite the log
+/// can change them too.
 ///
 /// @param number the number of the newest record
 /// @param hash the hash of the newest record

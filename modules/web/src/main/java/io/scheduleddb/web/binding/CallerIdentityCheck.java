@@ -89,7 +89,7 @@ public record CallerIdentityCheck(
     }
   }
 
-  /// Returns a namespace that a body claims but the caller may not speak for, or null. A
+  /// Returns a namespace that a body claims but the caller may not use, or null. A
   /// `namespace` member that means something else, such as a Kubernetes namespace, is allowed.
   private @Nullable NamespaceName foreignNamespace(BodyClaim claim, NamespaceName own) {
     for (NamespaceName claimed : claim.namespaces()) {

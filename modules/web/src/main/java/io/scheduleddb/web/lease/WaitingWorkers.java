@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// there are. One signal may stand for many executions, so a poll that gets leases passes it on. A
 /// poll listens for signals before it looks for work, and therefore misses none.
 public final class WaitingWorkers {
-  /// How often every queue is signalled anyway. This covers work that appears without a signal, as
+  /// How often every queue is signaled anyway. This covers work that appears without a signal, as
   /// when the node installs a snapshot, and a signal whose poll failed.
   private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
