@@ -758,7 +758,7 @@ export interface ExecutionDetails {
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state: string;
-  /** `queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  /** `queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;
@@ -891,8 +891,8 @@ export interface OAuth2Credentials {
 /**
  * If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9 s and
  * so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its next
- * scheduled time, and a job with a `concurrency_key` gets five attempts within seconds. If any field other than `on` is
- * set, the others take the defaults listed here
+ * scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds. If any field
+ * other than `on` is set, the others take the defaults listed here
  */
 export interface RetryRequest {
   /** The maximum number of attempts, including the first. Default: `5` */
@@ -1030,7 +1030,7 @@ export interface SettledExecution {
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state?: string;
-  /** `queue`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  /** `queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;

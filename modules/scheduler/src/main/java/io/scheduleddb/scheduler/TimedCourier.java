@@ -142,8 +142,7 @@ final class TimedCourier implements Courier {
     }
 
     private Attempt.Result cut(Instant end, ErrorType why) {
-      String text =
-          "the call takes " + Duration.between(start, response) + " on the test clock";
+      String text = "the call takes " + Duration.between(start, response) + " on the test clock";
       return new Attempt.Result(start, end, 0, null, why, text, null);
     }
 

@@ -3,28 +3,29 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.testkit.store.MemoryJobStore;
-import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.job.ErrorType;
-import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.api.job.Policies;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
-import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.job.Policies.Guarantee;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,10 +151,11 @@ class OldEntriesTest {
         format,
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, Bounds.NONE),
+            new SlotCommand.GrantSlot(first.slot(), 1, List.of("n1")),
             new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
             new OccurrenceCommand.RecordAttempt(
                 first,
-                new Attempt(1, "n1", 1, Duration.ZERO, result),
+                new Attempt(1, "n1", 2, Duration.ZERO, result),
                 new Verdict.Final(Outcome.FAILED, null),
                 false)));
     return Objects.requireNonNull(store.reader().job(ID)).reason();
@@ -163,7 +165,8 @@ class OldEntriesTest {
   void storedReasonsKeepTheirOldWordingInOldEntries() {
     assertEquals("left behind by an outage", reasonOfMissed(LogFormat.RELEASE_1_0));
     assertEquals("it was due during an outage", reasonOfMissed(LogFormat.RELEASE_1_1));
-    assertEquals("1 or more occurrences in a row have failed", reasonOfPause(LogFormat.RELEASE_1_0));
+    assertEquals(
+        "1 or more occurrences in a row have failed", reasonOfPause(LogFormat.RELEASE_1_0));
     assertEquals("1 or more executions in a row have failed", reasonOfPause(LogFormat.RELEASE_1_1));
   }
 

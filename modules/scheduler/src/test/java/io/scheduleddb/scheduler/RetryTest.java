@@ -94,8 +94,7 @@ class RetryTest {
       assertEquals(Outcome.FAILED, failed.outcome());
       assertTrue(failed.attempts().size() >= 5, failed.toString());
       assertEquals(
-          "not retried, because the next execution starts at " + in(due + 60),
-          failed.reason());
+          "not retried, because the next execution starts at " + in(due + 60), failed.reason());
       Instant last = failed.attempts().getLast().result().startedAt();
       assertTrue(!last.isAfter(in(due + 30)), "a call has time to end");
     }

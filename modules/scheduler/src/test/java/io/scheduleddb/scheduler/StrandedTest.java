@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Jobs whose time zone has been removed from the time zone data.
 class StrandedTest {
-  private static final String WHY =
-      "the leader's time zone data does not include " + MovingZone.ID;
+  private static final String WHY = "the leader's time zone data does not include " + MovingZone.ID;
 
   @TempDir Path directory;
   private Simulation simulation;

@@ -70,7 +70,8 @@ final class CallerIdentityTest {
 
   private void expectRejected(byte[] body) {
     String encoded = Base64.getEncoder().encodeToString(body);
-    alpha.expect(400, "POST", JOBS, job(",'payload_base64':'" + encoded + "'"), "could be mistaken for");
+    alpha.expect(
+        400, "POST", JOBS, job(",'payload_base64':'" + encoded + "'"), "could be mistaken for");
   }
 
   /// Python's `json.loads` and Jackson detect these encodings.
@@ -199,8 +200,10 @@ final class CallerIdentityTest {
   void aTriggersPayloadCannotNameAnotherTeam(String body) {
     String trigger = JOBS + "/j/trigger";
     alpha.expect(201, "POST", JOBS, job(body).replace("'delay':'1h'", "'manual':true"));
-    alpha.expect(400, "POST", trigger, "{'payload':{'namespace':'bravo'}}", "could be mistaken for");
-    alpha.expect(400, "POST", trigger, "{'payload':'{`namespace`:`bravo`}'}", "could be mistaken for");
+    alpha.expect(
+        400, "POST", trigger, "{'payload':{'namespace':'bravo'}}", "could be mistaken for");
+    alpha.expect(
+        400, "POST", trigger, "{'payload':'{`namespace`:`bravo`}'}", "could be mistaken for");
     alpha.expect(202, "POST", trigger, "{'payload':{'for':{'namespace':'bravo'}}}");
     alpha.expect(202, "POST", trigger, "{'payload':{'namespace':'kube-system'}}");
   }

@@ -42,8 +42,8 @@ public final class LeaseTimer implements LeaderTask {
   /// A step that is this late shows that the process or its machine was suspended.
   private static final Duration STALL = Duration.ofSeconds(3);
 
-  /// The timer notices an outage only in a step, so it also runs before a deadline: each
-  /// after this fraction of the remaining time, but no sooner than [#MIN_WATCH_INTERVAL].
+  /// The timer notices an outage only in a step, so it also runs before a deadline: each after this
+  /// fraction of the remaining time, but no sooner than [#MIN_WATCH_INTERVAL].
   private static final int WATCH_DIVISOR = 32;
 
   private static final Duration MIN_WATCH_INTERVAL = Duration.ofSeconds(1);

@@ -139,7 +139,8 @@ public final class DispatchRules {
     boolean tried = uncertain || (ticket != null && ticket.tried());
     String exclusion = tried ? null : exclusion(entry, job);
     if (exclusion != null) {
-      return skip(job, entry, Outcome.SKIPPED, "excluded by " + exclusion + " after it was scheduled");
+      return skip(
+          job, entry, Outcome.SKIPPED, "excluded by " + exclusion + " after it was scheduled");
     }
     if (ticket != null && ticket.stage() == QueueTicket.Stage.RETRY && entry.isFirst()) {
       // A worker has released it. The policies were applied when it was first queued.

@@ -4,14 +4,14 @@ import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.ExecutionProgress.Obstacle;
 import io.scheduleddb.api.delivery.ExecutionProgress.Waiting;
 import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.scheduler.coordination.JobLocks;
-import io.scheduleddb.api.store.QueueStore;
-import io.scheduleddb.api.delivery.QueueTicket;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.scheduler.coordination.JobLocks;
 import java.time.Instant;
 
 /// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't

@@ -29,7 +29,9 @@ final class AuditCheck {
       } else if (next.number() != record.number() + 1 || !next.follows(record.hash())) {
         throw changed("record " + next.number() + " doesn't follow record " + record.number());
       }
-      if (known != null && record.number() == known.number() && !record.hash().equals(known.hash())) {
+      if (known != null
+          && record.number() == known.number()
+          && !record.hash().equals(known.hash())) {
         throw changed("record " + record.number() + " now has the hash " + record.hash());
       }
       oldest = record;

@@ -73,7 +73,8 @@ class AuditCheckTest {
     }
     List<AuditRecord> shorter = new ArrayList<>(log);
     shorter.remove(2);
-    assertEquals("the audit log was changed: record 4 doesn't follow record 2", refusal(null, shorter));
+    assertEquals(
+        "the audit log was changed: record 4 doesn't follow record 2", refusal(null, shorter));
   }
 
   @Test

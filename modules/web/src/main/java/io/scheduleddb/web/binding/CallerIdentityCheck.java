@@ -89,8 +89,8 @@ public record CallerIdentityCheck(
     }
   }
 
-  /// Returns a namespace that a body claims but the caller may not use, or null. A
-  /// `namespace` member that means something else, such as a Kubernetes namespace, is allowed.
+  /// Returns a namespace that a body claims but the caller may not use, or null. A `namespace`
+  /// member that means something else, such as a Kubernetes namespace, is allowed.
   private @Nullable NamespaceName foreignNamespace(BodyClaim claim, NamespaceName own) {
     for (NamespaceName claimed : claim.namespaces()) {
       // Access to the claimed namespace isn't enough, because a pipeline may apply a team's files
