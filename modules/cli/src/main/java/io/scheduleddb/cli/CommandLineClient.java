@@ -132,8 +132,14 @@ public final class CommandLineClient {
               : e.getMessage();
       terminal.say(PROGRAM + ": " + message);
       StringWriter hints = new StringWriter();
-      if (!UnmatchedArgumentException.printSuggestions(e, new PrintWriter(hints, true))) {
-        String command = e.getCommandLine().getCommandSpec().qualifiedName();
+      String command = e.getCommandLine().getCommandSpec().qualifiedName();
+      String hint =
+          e instanceof UnmatchedArgumentException unmatched
+              ? CommandHints.of(command, unmatched.getUnmatched().getFirst())
+              : null;
+      if (hint != null) {
+        hints.append(hint).append('\n');
+      } else if (!UnmatchedArgumentException.printSuggestions(e, new PrintWriter(hints, true))) {
         hints.append("Run ").append(command).append(" --help for usage.\n");
       }
       if (e.getCommandLine().getParent() == null) {

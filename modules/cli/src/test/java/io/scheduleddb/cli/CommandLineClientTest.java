@@ -171,13 +171,21 @@ class CommandLineClientTest extends CommandLineTest {
     assertEquals(64, run("jobs", "lst"));
     assertTrue(err().contains("Did you mean") && err().contains("jobs list"), this::err);
     assertEquals(64, run("jobs", "pause"));
-    assertEquals(64, run("jobs", "explain", "a"));
-    assertEquals("scheduled-db: missing argument: expected ID TIME; see --help\n", err());
+    assertEquals(64, run("jobs", "explain"));
+    assertEquals("scheduled-db: missing argument: expected ID [TIME]; see --help\n", err());
     assertEquals(65, run("apply", "-f", "/no/such/file.yaml"));
     assertEquals("scheduled-db: file not found: /no/such/file.yaml\n", err());
     environment.put("SCHEDULED_DB_URL", "127.0.0.1:1");
     assertEquals(69, run("jobs", "list"));
     assertEquals("", out());
+  }
+
+  @Test
+  void aFamiliarWordThatIsNotACommandLeadsToTheRightOne() {
+    assertEquals(64, run("jobs", "run", "a"));
+    assertTrue(err().endsWith("Did you mean: scheduled-db jobs trigger ID?\n"), this::err);
+    assertEquals(64, run("executions", "list"));
+    assertTrue(err().contains("Did you mean: scheduled-db jobs history ID, or"), this::err);
   }
 
   @Test

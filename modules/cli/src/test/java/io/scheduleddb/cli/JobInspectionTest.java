@@ -85,6 +85,44 @@ class JobInspectionTest extends CommandLineTest {
   }
 
   @Test
+  void explainWithoutATimePrefersAnOpenExecutionThenTheLastThenTheFirst() {
+    String open = "GET /executions?job=a&status=open&limit=1";
+    responses.put(open, "{\"executions\":[]}");
+    responses.put("GET /jobs/a/status", "{}");
+    assertEquals(64, runInNewYork("jobs", "explain", "a"));
+    assertTrue(err().contains("specify a TIME"), this::err);
+
+    responses.put("GET /jobs/a/status", "{\"next_due\":\"2026-12-26T08:00:00Z\"}");
+    assertExplainsByDefault("2026-12-26T08:00:00Z");
+    responses.put(
+        "GET /jobs/a/status",
+        "{\"next_due\":\"2026-12-26T08:00:00Z\",\"scheduled_at\":\"2026-12-24T08:00:00Z\"}");
+    assertExplainsByDefault("2026-12-24T08:00:00Z");
+    responses.put(open, "{\"executions\":[{\"scheduled_at\":\"2026-12-23T08:00:00Z\"}]}");
+    assertExplainsByDefault("2026-12-23T08:00:00Z");
+  }
+
+  private void assertExplainsByDefault(String at) {
+    explains(at, "open");
+    assertEquals(0, runInNewYork("jobs", "explain", "a"), this::err);
+    assertEquals(at + "\n", out());
+  }
+
+  @Test
+  void anOverdueJobIsDescribedAsDueNow() {
+    responses.put("GET /jobs/a", JOB);
+    responses.put(
+        "GET /jobs/a/next?count=5",
+        """
+        {"next":[{"scheduled_at":"2026-12-24T08:00:00Z","local_time":"2026-12-24T09:00:00+01:00"},
+         {"scheduled_at":"2026-12-25T08:00:00Z","local_time":"2026-12-25T09:00:00+01:00"}]}\
+        """);
+    responses.put("GET /jobs/a/executions?limit=5", "{\"executions\":[]}");
+    assertEquals(0, runInNewYork("jobs", "get", "a"), this::err);
+    assertTrue(out().contains("+01:00   due now\n") && out().contains("+01:00   in 8h"), this::out);
+  }
+
+  @Test
   void explainPrefersTheJobsZoneAndFallsBackToTheZoneOfTheTables() {
     explains("2026-12-24T02:00:00Z", "not_due");
     explains("2026-12-24T08:00:00Z", "failed");

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
@@ -9,6 +10,7 @@ import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `jobs explain`, which accepts a time in any form that another command prints.
@@ -18,25 +20,48 @@ final class ExplainCommand {
   static CommandSpec command() {
     return CommandBuilder.named("explain", "Explain why a job did or didn't run at a given time.")
         .arguments(
-            "ID TIME",
-            "job ID, and a time in the job's time zone or as another command printed it",
-            2,
+            "ID [TIME]",
+            "job ID, and a time in the job's time zone or as another command printed it (default:"
+                + " that of an open execution, or else of the last or the first one)",
+            1,
             4)
         .printing()
-        .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'")
+        .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'", "scheduled-db jobs explain invoice-42")
         .runsAgainstServer(ExplainCommand::run);
   }
 
   private static int run(Invocation invocation) {
     List<String> words = invocation.arguments();
     String time = String.join(" ", words.subList(1, words.size()));
-    JsonObject explanation = explanation(JobIds.of(words.getFirst()), time, invocation);
+    String id = JobIds.of(words.getFirst());
+    JsonObject explanation =
+        words.size() == 1
+            ? fetch(id, defaultTime(id, invocation), invocation)
+            : explanation(id, time, invocation);
     if (invocation.format().isTable()) {
       print(explanation, invocation.terminal());
     } else {
       ResultPrinter.document(invocation.format(), explanation, invocation.terminal().out());
     }
     return 0;
+  }
+
+  /// Returns the scheduled time of an open execution, or else of the last or the first one.
+  private static String defaultTime(String id, Invocation invocation) {
+    JsonObject status = invocation.server().get(RequestUrl.of("jobs", id, "status")).body();
+    RequestUrl open = RequestUrl.of("executions").with("job", id).with("status", "open");
+    List<JsonObject> executions =
+        JsonFields.objects(invocation.server().get(open.with("limit", 1)).body(), "executions");
+    return Stream.of(
+            executions.isEmpty() ? "" : JsonFields.text(executions.getFirst(), "scheduled_at"),
+            JsonFields.text(status, "scheduled_at"),
+            JsonFields.text(status, "next_due"))
+        .filter(time -> !time.isEmpty())
+        .findFirst()
+        .orElseThrow(() ->
+            CliException.usage(
+                "job \"%s\" has no execution and no scheduled time; specify a TIME, or see what it waits for with jobs graph"
+                    .formatted(id)));
   }
 
   /// A time without an offset is in the job's time zone. However, users also copy times from

@@ -156,8 +156,8 @@ final class JobDescription {
       terminal
           .out()
           .printf(
-              "%-13s%s   in %s%n",
-              i == 0 ? "Next runs:" : "", JobReadCommands.localTime(next.get(i)), in);
+              "%-13s%s   %s%n",
+              i == 0 ? "Next runs:" : "", JobReadCommands.localTime(next.get(i)), in.equals("now") ? "due now" : "in " + in);
     }
   }
 
