@@ -133,6 +133,7 @@ final class CreateRefusalTest {
         row("payload", text(262_143), "262144 bytes"),
         row("timeout", "\"0s\"", "between"),
         row("timeout", "\"61m\"", "between"),
+        row("timeout", "\"2h\"", "for longer work, use work_timeout"),
         row("retry", "3", "an object"),
         row("retry", "{\"max_attempts\":0}", "/max_attempts", "from 1 to 100"),
         row("retry", "{\"max_attempts\":101}", "/max_attempts", "from 1 to 100"),

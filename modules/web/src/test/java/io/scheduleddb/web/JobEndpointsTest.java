@@ -69,7 +69,7 @@ final class JobEndpointsTest {
     assertEquals(409, other.statusCode());
     assertEquals(
         "{\"type\":\"/problems/conflict\",\"title\":\"The request conflicts with the state of the"
-            + " resource\",\"status\":409,\"detail\":\"job \\\"a\\\" already exists with different content\","
+            + " resource\",\"status\":409,\"detail\":\"job \\\"a\\\" already exists with different content; replace it, or use another ID\","
             + "\"instance\":\"/jobs\"}",
         other.body());
   }

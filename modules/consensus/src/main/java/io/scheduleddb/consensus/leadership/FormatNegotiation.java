@@ -121,7 +121,7 @@ public final class FormatNegotiation {
     List<String> outdatedNodes =
         members.stream().filter(each -> reported.getOrDefault(each, needed) < needed).toList();
     if (!outdatedNodes.isEmpty()) {
-      return notUpgraded(names(outdatedNodes), needed);
+      return notUpgraded(names(outdatedNodes), outdatedNodes.size() > 1, needed);
     }
     List<String> silent = members.stream().filter(each -> !reported.containsKey(each)).toList();
     return silent.isEmpty() || System.nanoTime() - termStartNanos < FIRST_RESPONSE_TIMEOUT.toNanos()
@@ -143,15 +143,15 @@ public final class FormatNegotiation {
       return null;
     }
     return known.term == term
-        ? notUpgraded(node, needed)
+        ? notUpgraded(node, false, needed)
         : Problem.of(Problem.Kind.UNAVAILABLE, "the leader has not reported its version yet");
   }
 
-  private static Problem notUpgraded(String nodes, int needed) {
+  private static Problem notUpgraded(String nodes, boolean several, int needed) {
     return Problem.of(
         Problem.Kind.NOT_UPGRADED,
-        "%s runs a version that doesn't support this request (log format %d); upgrade it, then retry"
-            .formatted(nodes, needed));
+        "%s %s a version that doesn't support this request (log format %d); upgrade %s, then retry"
+            .formatted(nodes, several ? "run" : "runs", needed, several ? "them" : "it"));
   }
 
   private static String names(List<String> peers) {

@@ -14,6 +14,7 @@ import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.LocalInstants;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
+import io.scheduleddb.web.json.TimeParser;
 import io.scheduleddb.web.json.TimeValue;
 import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
@@ -55,12 +56,26 @@ public final class JobForm {
       hasZeroTimeout = true;
       return;
     }
+    if (field == JobSchema.TIMEOUT) {
+      refuseLongTimeout(in);
+    }
     values.set(field, JobValueReader.read(field.type(), in));
     if (field == JobSchema.MANUAL && !values.get(JobSchema.MANUAL, true)) {
       values.set(JobSchema.MANUAL, null);
     }
     if (field == JobSchema.INTERVAL) {
       interval = in.text();
+    }
+  }
+
+  /// Points a user who needs more time than a call can take to the fields that allow it.
+  private static void refuseLongTimeout(JsonInput in) {
+    if (JobSchema.TIMEOUT.type() instanceof FieldType.Span(Duration min, Duration max)
+        && in.event() == Event.VALUE_STRING
+        && TimeParser.duration(in.text()).compareTo(max) > 0) {
+      throw new InvalidFieldException(
+          "must be between %s and %s; for longer work, use work_timeout with a handler or with completion: callback"
+              .formatted(min, max));
     }
   }
 
