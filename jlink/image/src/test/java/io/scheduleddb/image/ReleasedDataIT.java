@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +30,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedDataIT {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
 
-  /// Keep the aging test data from being purged.
-  private static final Map<String, String> SETTINGS =
-      Map.of("EXECUTION_HISTORY_RETENTION", "87840h");
+  /// Keeps the aging test data from being purged.
+  private static final String RETENTION = "87840h";
+
+  /// A node extends an overdue lease when it starts, to give the holder time to report.
+  private static final Pattern LEASE_EXPIRY = Pattern.compile(".* leases? (\\d+ )?expires_at");
 
   @TempDir private Path folder;
 
@@ -48,8 +52,17 @@ class ReleasedDataIT {
     return releases().stream().filter(name -> !development.contains(name)).toList();
   }
 
-  private ServerProcess node() {
-    return new ServerProcess(NodeUnderTest.IMAGE, folder, NodePlace.onLoopback("n1"), SETTINGS);
+  /// Creates a node with the keys that `scripts/keep-data` uses.
+  private ServerProcess node() throws Exception {
+    Path admin = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator");
+    Path secrets = Files.writeString(folder.resolve("secrets.key"), "%064d".formatted(1));
+    Map<String, String> settings =
+        Map.of(
+            "EXECUTION_HISTORY_RETENTION", RETENTION,
+            "AUDIT_RETENTION", RETENTION,
+            "ADMIN_KEY_FILE", admin.toString(),
+            "SECRETS_KEY_FILE", secrets.toString());
+    return new ServerProcess(NodeUnderTest.IMAGE, folder, NodePlace.onLoopback("n1"), settings);
   }
 
   @ParameterizedTest
@@ -91,6 +104,36 @@ class ReleasedDataIT {
     }
     assertTrue(responses.size() > 50, "answers are missing");
     assertEquals(List.of(), differences, node::lastOutput);
+    Path lease = RELEASED.resolve(release).resolve("lease.txt");
+    if (Files.exists(lease)) {
+      assertWorkContinues(api, Files.readString(lease).strip());
+    }
+  }
+
+  /// Finishes the work that was open when the data was saved; see `requests/format-18.txt`.
+  private static void assertWorkContinues(ApiClient api, String token) throws Exception {
+    assertEquals(200, api.post("/deliveries/resume", "{}").status());
+    assertEquals(Map.of("page", 4.0), lease(api, "resume").get("checkpoint"));
+
+    Response failed = api.post("/leases/" + token + "/fail", "{\"retry_after\":\"1h\"}");
+    assertEquals(true, failed.json().get("applied"), failed::body);
+    assertTrue(api.post("/jobs/leased/retry", "{}").isOk());
+    Map<String, @Nullable Object> third = lease(api, "export");
+    assertEquals(3.0, third.get("attempt"));
+    assertEquals(Map.of("page", 2.0), third.get("checkpoint"));
+
+    assertTrue(api.post("/leases/" + third.get("token") + "/complete", "{\"result\":4}").isOk());
+    List<Map<String, @Nullable Object>> after = Json.objects(lease(api, "report"), "after");
+    assertEquals(List.of("completed", "leased"), after.stream().map(it -> it.get("job_id")).toList());
+    assertEquals(4.0, after.getLast().get("result"));
+  }
+
+  private static Map<String, @Nullable Object> lease(ApiClient api, String handler) throws Exception {
+    String poll = "{\"handlers\":[\"%s\"],\"wait\":\"15s\"}".formatted(handler);
+    Response response = api.post("/queues/exports/leases", poll);
+    List<Map<String, @Nullable Object>> leases = Json.objects(response.json(), "leases");
+    assertEquals(1, leases.size(), response::body);
+    return leases.getFirst();
   }
 
   /// Records where `now` lacks or changes a value of `then`.
@@ -105,7 +148,7 @@ class ReleasedDataIT {
       for (int i = 0; i < old.size(); i++) {
         compare(place + " " + i, old.get(i), young.get(i), differences);
       }
-    } else if (!Objects.equals(then, now)) {
+    } else if (!Objects.equals(then, now) && !LEASE_EXPIRY.matcher(place).matches()) {
       differences.add(place + ": " + then + " is now " + now);
     }
   }

@@ -2,6 +2,7 @@ package io.scheduleddb.image;
 
 import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
@@ -14,39 +15,80 @@ import io.scheduleddb.testkit.cluster.TestAuthority;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import io.scheduleddb.testkit.trial.Trial;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Upgrades a cluster of the first release as in `docs/upgrading.md`, and tests both rollback
-/// procedures of `docs/operating.md`. It needs that release's image, which `scripts/soak upgrade`
-/// builds.
+/// Upgrades a cluster of each earlier release as in `docs/upgrading.md`, and tests both rollback
+/// procedures of `docs/operating.md`. It needs the builds of those releases, which
+/// `scripts/soak upgrade` makes.
 @Timeout(600)
 class UpgradeIT {
   private static final String ADMIN = "the-key-of-the-administrator";
   private static final Path NEW = NodeUnderTest.IMAGE;
-  private static final Path OLD =
-      Path.of(Objects.requireNonNull(System.getProperty("soak.released"), "see scripts/soak"));
 
   private final Network network = Network.loopback();
 
   @TempDir private Path folder;
 
+  @ParameterizedTest
+  @EnumSource
+  void servesOldClientsAndRefusesNewFeaturesUntilTheLastNodeIsUpgraded(Release release)
+      throws Exception {
+    try (ServerCluster cluster = cluster(release.image(), optionalKeys())) {
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
+      ServerProcess first = cluster.node(1);
+      ServerProcess last = cluster.node(3);
+      ReleasedRequests.assertServed(release, leader, "-before");
+      try (NewFeatures features = new NewFeatures(release, leader);
+          ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
+          Trial trial = trial(cluster)) {
+        clients.awaitRound();
+        Clusters.restart(cluster, trial, first, () -> first.use(NEW));
+
+        Clusters.lead(cluster, last);
+        ReleasedRequests.assertServed(release, first, "-old-leader");
+        features.assertRefused(first, "n3");
+        clients.awaitRound();
+
+        Clusters.lead(cluster, first);
+        ReleasedRequests.assertServed(release, last, "-new-leader");
+        features.assertRefused(first, "n2, n3");
+        features.assertUnknown(last);
+        clients.awaitRound();
+
+        Clusters.restart(cluster, trial, cluster.node(2), () -> cluster.node(2).use(NEW));
+        features.assertRefused(cluster.node(2), "n3");
+        clients.awaitRound();
+
+        Clusters.restart(cluster, trial, last, () -> last.use(NEW));
+        features.assertAccepted(last);
+        ReleasedRequests.assertServed(release, last, "-after");
+        clients.awaitRound();
+        clients.finish();
+        Clusters.assertAllServed(trial);
+      }
+      assertReplicasAgree(cluster);
+    }
+  }
+
   @Test
-  void upgradesUnderLoadAndThenTurnsOnKeysTlsAndNamespaces() throws Exception {
+  void upgradesTheFirstReleaseAndThenTurnsOnKeysTlsAndNamespaces() throws Exception {
     Path admin = Files.writeString(folder.resolve("admin.key"), ADMIN);
     Map<String, String> keys = Map.of("ADMIN_KEY_FILE", admin.toString(), "AUTH", "optional");
     Map<String, String> tls = new HashMap<>(new TestAuthority(folder.resolve("ca")).certify("all"));
     tls.put("ADMIN_KEY_FILE", admin.toString());
     try (Receiver receiver = new Receiver()) {
       String key;
-      try (ServerCluster cluster = cluster(OLD, Map.of())) {
+      try (ServerCluster cluster = cluster(Release.V0_1.image(), Map.of())) {
         Clusters.create(cluster.form(WAIT_TIMEOUT), "old");
         try (Trial trial = trial(cluster)) {
           for (ServerProcess node : cluster.nodes()) {
@@ -58,7 +100,7 @@ class UpgradeIT {
           Clusters.assertAllServed(trial);
         }
         ApiClient api = cluster.node(1).api();
-        assertEquals(1, new Operator(api).contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
+        assertReplicasAgree(cluster);
         key = createKey(api, "default");
         String soon =
             "{\"id\":\"soon\",\"delay\":\"5s\",\"webhook_url\":\"%s\"}"
@@ -80,31 +122,41 @@ class UpgradeIT {
     }
   }
 
-  @Test
-  void rollsBackUnderLoadWhileOneNodeIsStillOld() throws Exception {
-    try (ServerCluster cluster = cluster(OLD, Map.of())) {
+  @ParameterizedTest
+  @EnumSource
+  void rollsBackUnderLoadWhileOneNodeIsStillOld(Release release) throws Exception {
+    try (ServerCluster cluster = cluster(release.image(), optionalKeys())) {
       cluster.form(WAIT_TIMEOUT);
       List<ServerProcess> upgraded = cluster.others(cluster.node(3));
-      try (Trial trial = trial(cluster)) {
+      try (ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
+          Trial trial = trial(cluster)) {
+        clients.awaitRound();
         for (ServerProcess node : upgraded) {
           Clusters.restart(cluster, trial, node, () -> node.use(NEW));
         }
-        Clusters.lead(cluster, cluster.node(3));
+        Clusters.lead(cluster, cluster.node(1));
+        ReleasedRequests.assertServed(release, cluster.node(1), "-new-leader");
+        clients.awaitRound();
+        String[] lead = {"cluster", "lead", "n3", "--server", cluster.node(1).url()};
+        cluster.node(1).set("SCHEDULED_DB_KEY", ServerCluster.TOKEN);
+        assertEquals(0, cluster.node(1).run(WAIT_TIMEOUT, lead), cluster.node(1)::lastOutput);
         for (ServerProcess node : upgraded) {
-          Clusters.restart(cluster, trial, node, () -> node.use(OLD).wipe());
+          Clusters.restart(cluster, trial, node, () -> node.use(release.image()).wipe());
           cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
         }
+        clients.awaitRound();
+        clients.finish();
         Clusters.assertAllServed(trial);
       }
-      Operator operator = new Operator(cluster.node(1).api());
-      assertEquals(1, operator.contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
+      assertReplicasAgree(cluster);
     }
   }
 
-  @Test
-  void rollsBackFromABackupOnceAllNodesAreUpgraded() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void rollsBackFromABackupOnceAllNodesAreUpgraded(Release release) throws Exception {
     String backup = folder.resolve("backup.db").toString();
-    try (ServerCluster cluster = cluster(OLD, Map.of())) {
+    try (ServerCluster cluster = cluster(release.image(), Map.of())) {
       ServerProcess first = cluster.node(1);
       cluster.form(WAIT_TIMEOUT);
       String before = Clusters.create(first, "old").body();
@@ -114,14 +166,31 @@ class UpgradeIT {
       Clusters.create(cluster.form(WAIT_TIMEOUT), "new");
       stop(cluster);
 
-      assertNotEquals(0, first.use(OLD).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
-      cluster.nodes().forEach(node -> node.use(OLD).wipe());
+      assertNotEquals(0, first.use(release.image()).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
+      cluster.nodes().forEach(node -> node.use(release.image()).wipe());
       assertEquals(0, first.run(WAIT_TIMEOUT, "restore", backup), first::lastOutput);
       cluster.awaitMembers(WAIT_TIMEOUT, List.of(first.start()));
       cluster.others(first).forEach(ServerProcess::start);
       cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
       assertEquals(before, cluster.node(3).api().get("/jobs/old").body());
       assertEquals(404, cluster.node(3).api().get("/jobs/new").status());
+    }
+  }
+
+  /// Returns the settings for API keys, the audit log and secrets. Release 0.1 ignores them.
+  private Map<String, String> optionalKeys() throws IOException {
+    return Map.of(
+        "AUTH", "optional",
+        "ADMIN_KEY_FILE", Files.writeString(folder.resolve("admin.key"), ADMIN).toString(),
+        "SECRETS_KEY_FILE", Files.writeString(folder.resolve("secrets.key"), "1".repeat(64)).toString());
+  }
+
+  private static void assertReplicasAgree(ServerCluster cluster) throws Exception {
+    Operator operator = new Operator(cluster.node(1).api());
+    assertEquals(1, operator.contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
+    for (ServerProcess node : cluster.nodes()) {
+      // A node that differs would rebuild itself, and then agree with the others.
+      assertFalse(node.output().contains("replicas-differ"), node::output);
     }
   }
 
