@@ -50,7 +50,8 @@ final class ReleasedClients implements AutoCloseable {
       startJava("old-java", release.javaClient());
       startJava(
           "new-java",
-          Path.of(ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
+          Path.of(
+              ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
       String program = release.image().resolve("bin/scheduled-db").toString();
       start("old-cli", "sh", SOURCES.resolve("cli-load.sh").toString(), program);
     }

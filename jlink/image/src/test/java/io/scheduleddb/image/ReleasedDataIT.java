@@ -58,10 +58,14 @@ class ReleasedDataIT {
     Path secrets = Files.writeString(folder.resolve("secrets.key"), "%064d".formatted(1));
     Map<String, String> settings =
         Map.of(
-            "EXECUTION_HISTORY_RETENTION", RETENTION,
-            "AUDIT_RETENTION", RETENTION,
-            "ADMIN_KEY_FILE", admin.toString(),
-            "SECRETS_KEY_FILE", secrets.toString());
+            "EXECUTION_HISTORY_RETENTION",
+            RETENTION,
+            "AUDIT_RETENTION",
+            RETENTION,
+            "ADMIN_KEY_FILE",
+            admin.toString(),
+            "SECRETS_KEY_FILE",
+            secrets.toString());
     return new ServerProcess(NodeUnderTest.IMAGE, folder, NodePlace.onLoopback("n1"), settings);
   }
 
@@ -124,11 +128,13 @@ class ReleasedDataIT {
 
     assertTrue(api.post("/leases/" + third.get("token") + "/complete", "{\"result\":4}").isOk());
     List<Map<String, @Nullable Object>> after = Json.objects(lease(api, "report"), "after");
-    assertEquals(List.of("completed", "leased"), after.stream().map(it -> it.get("job_id")).toList());
+    assertEquals(
+        List.of("completed", "leased"), after.stream().map(it -> it.get("job_id")).toList());
     assertEquals(4.0, after.getLast().get("result"));
   }
 
-  private static Map<String, @Nullable Object> lease(ApiClient api, String handler) throws Exception {
+  private static Map<String, @Nullable Object> lease(ApiClient api, String handler)
+      throws Exception {
     String poll = "{\"handlers\":[\"%s\"],\"wait\":\"15s\"}".formatted(handler);
     Response response = api.post("/queues/exports/leases", poll);
     List<Map<String, @Nullable Object>> leases = Json.objects(response.json(), "leases");

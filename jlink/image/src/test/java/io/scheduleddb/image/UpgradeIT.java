@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Upgrades a cluster of each earlier release as in `docs/upgrading.md`, and tests both rollback
-/// procedures of `docs/operating.md`. It needs the builds of those releases, which
-/// `scripts/soak upgrade` makes.
+/// procedures of `docs/operating.md`. It needs the builds of those releases, which `scripts/soak
+/// upgrade` makes.
 @Timeout(600)
 class UpgradeIT {
   private static final String ADMIN = "the-key-of-the-administrator";
@@ -166,7 +166,8 @@ class UpgradeIT {
       Clusters.create(cluster.form(WAIT_TIMEOUT), "new");
       stop(cluster);
 
-      assertNotEquals(0, first.use(release.image()).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
+      assertNotEquals(
+          0, first.use(release.image()).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
       cluster.nodes().forEach(node -> node.use(release.image()).wipe());
       assertEquals(0, first.run(WAIT_TIMEOUT, "restore", backup), first::lastOutput);
       cluster.awaitMembers(WAIT_TIMEOUT, List.of(first.start()));
@@ -182,7 +183,8 @@ class UpgradeIT {
     return Map.of(
         "AUTH", "optional",
         "ADMIN_KEY_FILE", Files.writeString(folder.resolve("admin.key"), ADMIN).toString(),
-        "SECRETS_KEY_FILE", Files.writeString(folder.resolve("secrets.key"), "1".repeat(64)).toString());
+        "SECRETS_KEY_FILE",
+            Files.writeString(folder.resolve("secrets.key"), "1".repeat(64)).toString());
   }
 
   private static void assertReplicasAgree(ServerCluster cluster) throws Exception {

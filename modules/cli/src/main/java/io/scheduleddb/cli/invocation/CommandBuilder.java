@@ -157,7 +157,8 @@ public final class CommandBuilder {
           "missing argument: expected " + arguments.paramLabel() + "; see --help");
     }
     if (given.size() > maxArguments) {
-      throw CliException.usage("unexpected argument \"" + given.get(maxArguments) + "\"; see --help");
+      throw CliException.usage(
+          "unexpected argument \"" + given.get(maxArguments) + "\"; see --help");
     }
   }
 

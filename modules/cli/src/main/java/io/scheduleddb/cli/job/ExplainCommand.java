@@ -1,10 +1,10 @@
 package io.scheduleddb.cli.job;
 
-import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.invocation.TimeArgument;
+import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.Terminal;
@@ -26,7 +26,9 @@ final class ExplainCommand {
             1,
             4)
         .printing()
-        .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'", "scheduled-db jobs explain invoice-42")
+        .examples(
+            "scheduled-db jobs explain nightly-report '2026-12-24 02:00'",
+            "scheduled-db jobs explain invoice-42")
         .runsAgainstServer(ExplainCommand::run);
   }
 

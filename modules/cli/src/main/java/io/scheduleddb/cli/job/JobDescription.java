@@ -157,7 +157,9 @@ final class JobDescription {
           .out()
           .printf(
               "%-13s%s   %s%n",
-              i == 0 ? "Next runs:" : "", JobReadCommands.localTime(next.get(i)), in.equals("now") ? "due now" : "in " + in);
+              i == 0 ? "Next runs:" : "",
+              JobReadCommands.localTime(next.get(i)),
+              in.equals("now") ? "due now" : "in " + in);
     }
   }
 

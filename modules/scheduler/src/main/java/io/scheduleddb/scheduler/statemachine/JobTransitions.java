@@ -90,7 +90,9 @@ final class JobTransitions {
         ? new Reply.Stored(job, false)
         : refused(
             Problem.Kind.CONFLICT,
-            "job \"" + job.id() + "\" already exists with different content; replace it, or use another ID");
+            "job \""
+                + job.id()
+                + "\" already exists with different content; replace it, or use another ID");
   }
 
   static Reply cancel(JobCommand.CancelJob cancel, ApplyContext context) {
