@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.simulation;
 import io.scheduleddb.api.Invariant;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,11 @@ final class WholeMillisCheck {
       case Instant instant -> check(instant.getNano(), instant);
       case Duration span -> check(span.getNano(), span);
       case Collection<?> several -> several.forEach(WholeMillisCheck::check);
-      case Record whole -> PARTS.get(whole.getClass()).forEach(each -> check(part(whole, each)));
+      case Record whole -> {
+        for (Method accessor : PARTS.get(whole.getClass())) {
+          check(part(whole, accessor));
+        }
+      }
       case null, default -> {}
     }
   }
@@ -47,7 +52,12 @@ final class WholeMillisCheck {
   }
 
   private static boolean mayHoldTime(Class<?> type) {
-    return !type.isPrimitive() && !type.isEnum() && type != String.class;
+    if (type.isRecord()) {
+      return !PARTS.get(type).isEmpty();
+    }
+    return type == Instant.class
+        || type == Duration.class
+        || !Modifier.isFinal(type.getModifiers());
   }
 
   private static void check(int nanos, Object what) {

@@ -93,6 +93,9 @@ final class DependencyTables implements DependencyStore.Reader {
 
   @Override
   public List<Dependency> dependents(long predecessor, long after, int limit) {
+    if (edges.isEmpty()) {
+      return List.of();
+    }
     return edges.tailMap(after, false).values().stream()
         .flatMap(List::stream)
         .filter(edge -> edge.predecessor() == predecessor)

@@ -8,9 +8,7 @@ record MapChange<K, V>(Map<K, V> map, K key, @Nullable V before, @Nullable V aft
 
   /// Puts a value, or removes the key if `after` is null, and returns the change.
   static <K, V> MapChange<K, V> make(Map<K, V> map, K key, @Nullable V after) {
-    MapChange<K, V> change = new MapChange<>(map, key, map.get(key), after);
-    change.redo();
-    return change;
+    return new MapChange<>(map, key, after == null ? map.remove(key) : map.put(key, after), after);
   }
 
   void undo() {

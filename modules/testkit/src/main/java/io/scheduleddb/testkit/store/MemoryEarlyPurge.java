@@ -66,7 +66,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
 
   @Override
   public void markNewIfUnused() {
-    if (tables.numbers.equals(Map.of(Tables.ONLY, 0L))) {
+    if (tables.numbers.size() == 1 && tables.numbers.containsValue(0L)) {
       writer.set(tables.newCluster, Tables.ONLY, true);
     }
   }

@@ -72,7 +72,7 @@ final class MemoryLedger {
     return new LedgerEntry(
         it.job(),
         job.id(),
-        MemoryReader.execution(
+        MemoryExecutions.execution(
             tables,
             it.job(),
             it.due(),

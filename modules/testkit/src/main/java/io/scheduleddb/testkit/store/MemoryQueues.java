@@ -133,7 +133,12 @@ final class MemoryQueues implements QueueStore.Writer {
   }
 
   static int count(Tables tables, Predicate<QueueTicket> which, int limit) {
-    return (int) tables.turns.values().stream().filter(which).limit(limit).count();
+    // This runs for nearly every call, so it uses a loop, which is faster than a stream.
+    int count = 0;
+    for (QueueTicket ticket : tables.turns.values()) {
+      count += which.test(ticket) ? 1 : 0;
+    }
+    return Math.min(count, limit);
   }
 
   static Predicate<QueueTicket> in(String queue, Stage stage) {

@@ -44,7 +44,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -152,49 +151,12 @@ final class MemoryReader implements JobStore.Reader {
 
   @Override
   public List<Execution> executions(long job, @Nullable Instant before, int limit) {
-    return store.committed(tables -> executions(tables, job, before, limit));
+    return store.committed(tables -> MemoryExecutions.of(tables, job, before, limit));
   }
 
   @Override
   public List<Attempt> attempts(long job, Instant due) {
     return store.committed(tables -> List.copyOf(tables.attempts(job, due, due).values()));
-  }
-
-  private static List<Execution> executions(
-      Tables tables, long job, @Nullable Instant before, int limit) {
-    if (!tables.jobs.containsKey(job)) {
-      return List.of();
-    }
-    Instant end = before == null ? Instant.MAX : before.minusMillis(1);
-    Map<Instant, List<Attempt>> attempts = new TreeMap<>();
-    tables
-        .attempts(job, Instant.MIN, end)
-        .forEach((key, attempt) ->
-            attempts.computeIfAbsent(key.occurrence().due(), _ -> new ArrayList<>()).add(attempt));
-    TreeSet<Instant> dues = new TreeSet<>(attempts.keySet());
-    Tables.of(job, tables.ledger)
-        .headMap(new Occurrence(job, end), true)
-        .keySet()
-        .forEach(occurrence -> dues.add(occurrence.due()));
-    Tables.of(job, tables.pending).headMap(new Occurrence(job, end), true).values().stream()
-        .filter(MemoryReader::isRepair)
-        .forEach(entry -> dues.add(entry.due()));
-    return dues.descendingSet().stream()
-        .limit(limit)
-        .map(due -> execution(tables, job, due, attempts.getOrDefault(due, List.of())))
-        .toList();
-  }
-
-  static Execution execution(Tables tables, long job, Instant due, List<Attempt> attempts) {
-    Occurrence occurrence = new Occurrence(job, due);
-    Ending ending = tables.ledger.get(occurrence);
-    if (ending != null) {
-      return new Execution(
-          due, ending.outcome(), ending.recordedAt(), ending.reason(), attempts, ending.origin());
-    }
-    SlotEntry open = tables.pending.get(occurrence);
-    SlotEntry.Origin origin = open == null ? SlotEntry.Origin.SCHEDULED : open.cause().origin();
-    return new Execution(due, null, null, null, attempts, origin);
   }
 
   private static Optional<JobStore.PauseEnd> end(Job job) {
