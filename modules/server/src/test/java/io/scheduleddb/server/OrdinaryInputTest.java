@@ -3,13 +3,8 @@ package io.scheduleddb.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.service.CallSettings;
-import io.scheduleddb.api.service.NodeServices;
-import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.checker.ManualTable;
-import io.scheduleddb.testkit.simulation.SimulatedLog;
 import io.scheduleddb.web.RestServer;
-import io.scheduleddb.web.WebOptions;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,26 +30,7 @@ class OrdinaryInputTest {
 
   @BeforeAll
   static void start() {
-    rest =
-        RestServer.start(
-            new WebOptions(
-                "127.0.0.1",
-                0,
-                "n",
-                "v",
-                WebOptions.Access.open(null),
-                Path.of("target"),
-                null,
-                WebOptions.Limits.DEFAULT,
-                null,
-                List::of,
-                WebOptions.Browsers.DEFAULT),
-            Tracing.NONE);
-    var log = new SimulatedLog(_ -> null, _ -> 0, () -> false);
-    var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
-    rest.serve(
-        new NodeServices(
-            services, log, null, null, null, SimulateTest.FROZEN_CLOCK, CallSettings.NONE));
+    rest = LoglessServer.start(directory, SimulateTest.FROZEN_CLOCK);
     client = HttpClient.newHttpClient();
   }
 

@@ -2,14 +2,9 @@ package io.scheduleddb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.api.service.CallSettings;
-import io.scheduleddb.api.service.NodeServices;
-import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.testkit.checker.OpenApiValidator;
 import io.scheduleddb.testkit.cluster.Json;
-import io.scheduleddb.testkit.simulation.SimulatedLog;
 import io.scheduleddb.web.RestServer;
-import io.scheduleddb.web.WebOptions;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -39,27 +34,8 @@ class SimulationTableTest {
             .map(line -> line.split(" *\\| *", -1))
             .toList();
     assertEquals(12, rows.size());
-    var log = new SimulatedLog(_ -> null, _ -> 0, () -> false);
-    try (RestServer rest =
-            RestServer.start(
-                new WebOptions(
-                    "127.0.0.1",
-                    0,
-                    "n",
-                    "v",
-                    WebOptions.Access.open(null),
-                    Path.of("target"),
-                    null,
-                    WebOptions.Limits.DEFAULT,
-                    null,
-                    List::of,
-                    WebOptions.Browsers.DEFAULT),
-                Tracing.NONE);
+    try (RestServer rest = LoglessServer.start(directory, InstantSource.system());
         HttpClient client = HttpClient.newHttpClient()) {
-      var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
-      rest.serve(
-          new NodeServices(
-              services, log, null, null, null, InstantSource.system(), CallSettings.NONE));
       URI file = URI.create("http://127.0.0.1:" + rest.port() + "/openapi.yaml");
       var contract =
           new OpenApiValidator(

@@ -14,7 +14,6 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import java.io.IOException;
@@ -48,11 +47,7 @@ class BackupFormatTest {
 
   @BeforeEach
   void backUp() throws IOException {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE);
+    store = StoreSamples.open(directory.resolve("a.db"));
     store.write(writer -> {
       for (int i = 0; i < 30; i++) {
         writer.insert(StoreSamples.once(writer.nextNumber(NamespaceName.DEFAULT)), null);
@@ -100,9 +95,7 @@ class BackupFormatTest {
   void aBackupWithoutItsLabelOpensAsAStore() throws Exception {
     BackupFormat.unlabel(backup);
     assertRefused("not a backup");
-    try (SqliteJobStore restored =
-            SqliteJobStore.open(
-                StorageOptions.of(backup), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+    try (SqliteJobStore restored = StoreSamples.open(backup);
         var mine = store.freeze();
         var its = restored.freeze()) {
       assertEquals(POSITION, restored.applied());

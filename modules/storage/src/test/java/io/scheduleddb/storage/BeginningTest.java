@@ -13,7 +13,6 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,11 +35,7 @@ class BeginningTest {
 
   @BeforeEach
   void fill() {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("s.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE);
+    store = StoreSamples.open(directory.resolve("s.db"));
     store.write(writer -> {
       for (int i = 1; i <= 9; i++) {
         writer.insert(StoreSamples.labelled(i, Map.of("a", "b")), null);

@@ -9,7 +9,6 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -39,11 +38,7 @@ class ConcurrencyTest {
   @Test
   void readersNeverMakeTheWriterFail() throws InterruptedException {
     AtomicBoolean done = new AtomicBoolean();
-    try (JobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("scheduled.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE)) {
+    try (JobStore store = StoreSamples.open(directory.resolve("scheduled.db"))) {
       List<Thread> readers = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         readers.add(
@@ -81,11 +76,7 @@ class ConcurrencyTest {
     Path copy = directory.resolve("copy.db");
     AtomicBoolean done = new AtomicBoolean();
     Set<Integer> seen = ConcurrentHashMap.newKeySet();
-    try (JobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("scheduled.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE)) {
+    try (JobStore store = StoreSamples.open(directory.resolve("scheduled.db"))) {
       store.copyTo(copy);
       store.write(writer -> {
         for (int i = 0; i < 500; i++) {
@@ -125,9 +116,7 @@ class ConcurrencyTest {
   void aTransactionTakesTheWriteLockBeforeItReads() throws Exception {
     Path file = directory.resolve("scheduled.db");
     CountDownLatch hasRead = new CountDownLatch(1);
-    try (JobStore store =
-            SqliteJobStore.open(
-                StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+    try (JobStore store = StoreSamples.open(file);
         Connection other = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement lock = other.createStatement();
         ExecutorService executor = Executors.newSingleThreadExecutor()) {

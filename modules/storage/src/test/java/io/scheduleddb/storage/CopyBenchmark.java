@@ -4,7 +4,6 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +38,7 @@ final class CopyBenchmark implements Runnable {
     Path file = Path.of(arguments[0]);
     Path copy = Path.of(file + ".copy");
     Files.deleteIfExists(copy);
-    try (JobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE)) {
+    try (JobStore store = StoreSamples.open(file)) {
       CopyBenchmark load =
           new CopyBenchmark(store, Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
       Thread writing = Thread.ofPlatform().start(load);

@@ -73,8 +73,7 @@ class CopyTest {
   @TempDir Path directory;
 
   private SqliteJobStore open(String name) {
-    return SqliteJobStore.open(
-        StorageOptions.of(directory.resolve(name)), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+    return StoreSamples.open(directory.resolve(name));
   }
 
   /// Puts rows in every table.

@@ -40,11 +40,6 @@ class DurabilityTest {
     file = directory.resolve("scheduled.db");
   }
 
-  private static SqliteJobStore open(Path file) {
-    return SqliteJobStore.open(
-        StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
-  }
-
   private static void fill(SqliteJobStore store) {
     store.write(writer -> {
       writer.insert(once(writer.nextNumber(NamespaceName.DEFAULT)), null);
@@ -71,15 +66,15 @@ class DurabilityTest {
   }
 
   private SqliteStorageException refused() {
-    return assertThrows(SqliteStorageException.class, () -> open(file).close());
+    return assertThrows(SqliteStorageException.class, () -> StoreSamples.open(file).close());
   }
 
   @Test
   void allDataSurvivesClosing() {
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       fill(store);
     }
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       assertFilled(store);
     }
   }
@@ -87,12 +82,12 @@ class DurabilityTest {
   @Test
   void allDataSurvivesACrash() throws IOException {
     Path copy = directory.resolve("crashed.db");
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       fill(store);
       Files.copy(file, copy);
       Files.copy(Path.of(file + "-wal"), Path.of(copy + "-wal"));
     }
-    try (SqliteJobStore store = open(copy)) {
+    try (SqliteJobStore store = StoreSamples.open(copy)) {
       assertFilled(store);
     }
   }
@@ -100,7 +95,7 @@ class DurabilityTest {
   @Test
   void aTruncatedTransactionIsDiscardedCompletely() throws IOException {
     Path copy = directory.resolve("crashed.db");
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       fill(store);
       byte[] whole = Files.readAllBytes(Path.of(file + "-wal"));
       store.write(writer -> {
@@ -113,14 +108,14 @@ class DurabilityTest {
       int secondBegins = Arrays.mismatch(whole, log);
       Files.write(Path.of(copy + "-wal"), Arrays.copyOf(log, secondBegins + 5000));
     }
-    try (SqliteJobStore store = open(copy)) {
+    try (SqliteJobStore store = StoreSamples.open(copy)) {
       assertFilled(store);
     }
   }
 
   @Test
   void aCheckpointSucceedsDuringARead() throws SQLException, IOException {
-    try (SqliteJobStore store = open(file);
+    try (SqliteJobStore store = StoreSamples.open(file);
         Connection reading = plain();
         Statement statement = reading.createStatement();
         ResultSet rows = statement.executeQuery("SELECT 1 FROM meta UNION ALL SELECT 2")) {
@@ -133,19 +128,19 @@ class DurabilityTest {
   @Test
   void aCheckpointMovesTheLogIntoTheDatabase() throws IOException {
     Path copy = directory.resolve("moved.db");
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       fill(store);
       store.checkpoint();
       Files.copy(file, copy);
     }
-    try (SqliteJobStore store = open(copy)) {
+    try (SqliteJobStore store = StoreSamples.open(copy)) {
       assertFilled(store);
     }
   }
 
   @Test
   void aNewerSchemaIsRefused() throws SQLException {
-    open(file).close();
+    StoreSamples.open(file).close();
     change("PRAGMA user_version = 99");
     assertTrue(refused().getMessage().contains("has schema 99, written by a newer version"));
   }
@@ -170,7 +165,7 @@ class DurabilityTest {
 
   @Test
   void aTruncatedDatabaseIsRefused() throws IOException {
-    open(file).close();
+    StoreSamples.open(file).close();
     byte[] whole = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(whole, whole.length / 2));
     assertTrue(refused().isCorrupt());
@@ -178,7 +173,7 @@ class DurabilityTest {
 
   @Test
   void damageThatAReadFindsIsReported() throws IOException {
-    open(file).close();
+    StoreSamples.open(file).close();
     List<String> reported = new ArrayList<>();
     try (SqliteJobStore store =
         SqliteJobStore.open(
@@ -231,7 +226,7 @@ class DurabilityTest {
 
   @Test
   void aFullDiskIsRecognized() {
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       SqliteStorageException failure = SqliteStorageException.of("insert", file, fullDisk());
       assertTrue(failure.isFull());
       fill(store);
@@ -253,7 +248,7 @@ class DurabilityTest {
 
   @Test
   void readsFailOnceTheStoreIsClosed() {
-    SqliteJobStore store = open(file);
+    SqliteJobStore store = StoreSamples.open(file);
     store.close();
     assertThrows(IllegalStateException.class, () -> store.reader().counts());
   }

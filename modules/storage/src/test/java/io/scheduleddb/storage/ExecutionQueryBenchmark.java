@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,11 +33,7 @@ public final class ExecutionQueryBenchmark {
 
   public static void main(String[] arguments) {
     int jobs = Integer.parseInt(arguments[1]);
-    try (SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(Path.of(arguments[0])),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE)) {
+    try (SqliteJobStore store = StoreSamples.open(Path.of(arguments[0]))) {
       fill(store, jobs);
       query(store.reader());
       for (int batch : List.of(1, 8, 64)) {

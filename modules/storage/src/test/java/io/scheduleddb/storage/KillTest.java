@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +47,7 @@ class KillTest {
 
   /// All jobs are pending, or all are paused, and change together.
   private static int changesIn(Path file, long seed) {
-    try (SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       var counts = store.reader().counts();
       long pending = counts.get(JobStatus.PENDING);
       long paused = counts.get(JobStatus.PAUSED);
@@ -73,11 +70,7 @@ class KillTest {
   private static void makeSources(Path directory) {
     for (String name : List.of("pending", "paused")) {
       boolean pauses = name.equals("paused");
-      try (SqliteJobStore store =
-          SqliteJobStore.open(
-              StorageOptions.of(directory.resolve(name + "-source.db")),
-              StoreSamples.NO_FAILURE,
-              Telemetry.Store.NONE)) {
+      try (SqliteJobStore store = StoreSamples.open(directory.resolve(name + "-source.db"))) {
         store.write(writer -> {
           for (int i = 1; i <= JOBS; i++) {
             writer.insert(
@@ -98,11 +91,7 @@ class KillTest {
 
     public static void main(String[] arguments) throws IOException {
       Path directory = Path.of(arguments[0]);
-      try (SqliteJobStore store =
-          SqliteJobStore.open(
-              StorageOptions.of(directory.resolve("scheduled.db")),
-              StoreSamples.NO_FAILURE,
-              Telemetry.Store.NONE)) {
+      try (SqliteJobStore store = StoreSamples.open(directory.resolve("scheduled.db"))) {
         for (int i = 0; ; i++) {
           Path copy = directory.resolve("incoming.db");
           Files.deleteIfExists(copy);

@@ -11,7 +11,6 @@ import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.Schema;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,11 +42,6 @@ class OlderSchemaTest {
     }
   }
 
-  private static SqliteJobStore open(Path file) {
-    return SqliteJobStore.open(
-        StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
-  }
-
   private static Job old(JobStore store) {
     return Objects.requireNonNull(store.reader().job(new JobId("old")));
   }
@@ -61,7 +55,7 @@ class OlderSchemaTest {
   @Test
   void isMigratedWhenItIsOpened() throws Exception {
     assertEquals("1\n", Dump.ask(old, "PRAGMA user_version"));
-    try (SqliteJobStore store = open(old)) {
+    try (SqliteJobStore store = StoreSamples.open(old)) {
       assertEquals(new LogPosition(3, 17), store.applied());
       assertNull(old(store).trace());
       assertEquals(2, store.reader().executions(old(store).number(), null, 10).size());
@@ -82,7 +76,7 @@ class OlderSchemaTest {
   /// A leader with schema 1 sends such a copy to an upgraded node.
   @Test
   void aCopyWithAnOlderSchemaReplacesAStore() {
-    try (SqliteJobStore store = open(directory.resolve("new.db"))) {
+    try (SqliteJobStore store = StoreSamples.open(directory.resolve("new.db"))) {
       store.replaceWith(old);
       assertEquals(new LogPosition(3, 17), store.applied());
       assertEquals("{\"n\":1}", old(store).spec().target().payload());
@@ -107,7 +101,7 @@ class OlderSchemaTest {
         contents.label());
     assertEquals(new LogPosition(3, 17), contents.position());
     BackupFormat.unlabel(old);
-    try (SqliteJobStore store = open(old)) {
+    try (SqliteJobStore store = StoreSamples.open(old)) {
       assertEquals("{\"n\":1}", old(store).spec().target().payload());
     }
   }
@@ -116,8 +110,8 @@ class OlderSchemaTest {
   @Test
   void replicasWithAndWithoutTheTraceAreEqual() throws IOException {
     Path other = Files.copy(old, directory.resolve("other.db"));
-    try (SqliteJobStore keeps = open(old);
-        SqliteJobStore passesOver = open(other)) {
+    try (SqliteJobStore keeps = StoreSamples.open(old);
+        SqliteJobStore passesOver = StoreSamples.open(other)) {
       TraceContext trace = TraceContext.parse(StoreSamples.TRACEPARENT);
       keeps.write(writer ->
           insert(writer, StoreSamples.traced(writer.nextNumber(NamespaceName.DEFAULT), trace)));

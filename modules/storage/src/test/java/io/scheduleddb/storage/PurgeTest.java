@@ -15,7 +15,6 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.JobStore.Writer;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -32,11 +31,7 @@ class PurgeTest {
 
   @BeforeEach
   void open() {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE);
+    store = StoreSamples.open(directory.resolve("a.db"));
   }
 
   @AfterEach

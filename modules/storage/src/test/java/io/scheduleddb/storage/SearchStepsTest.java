@@ -15,7 +15,6 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.schedule.JobExclusions;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.table.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
 import java.nio.file.Path;
@@ -63,11 +62,7 @@ class SearchStepsTest {
   @Test
   void unselectiveFiltersTakeSeveralStepsAndMissNothing() {
     List<Job> all = IntStream.rangeClosed(1, JOBS).mapToObj(SearchStepsTest::job).toList();
-    try (SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE)) {
+    try (SqliteJobStore store = StoreSamples.open(directory.resolve("a.db"))) {
       store.write(writer -> {
         all.forEach(job -> writer.insert(job, null));
         return true;
@@ -105,11 +100,7 @@ class SearchStepsTest {
 
   @Test
   void aNamespaceWithManySearchesLeavesReadersToOthers() throws InterruptedException {
-    try (SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE)) {
+    try (SqliteJobStore store = StoreSamples.open(directory.resolve("a.db"))) {
       Semaphore running = new Semaphore(0);
       Semaphore finish = new Semaphore(0);
       List<Thread> searches = new ArrayList<>();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -19,10 +18,7 @@ class SpaceReclaimerTest {
   @TempDir Path directory;
 
   private SqliteJobStore open() {
-    return SqliteJobStore.open(
-        StorageOptions.of(directory.resolve("a.db")),
-        StoreSamples.NO_FAILURE,
-        Telemetry.Store.NONE);
+    return StoreSamples.open(directory.resolve("a.db"));
   }
 
   private static void add(SqliteJobStore store, int jobs) {

@@ -9,7 +9,6 @@ import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -26,11 +25,7 @@ class SpecRoundTripTest {
 
   @BeforeEach
   void open() {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE);
+    store = StoreSamples.open(directory.resolve("a.db"));
   }
 
   @AfterEach

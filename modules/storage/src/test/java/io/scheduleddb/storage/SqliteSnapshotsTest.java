@@ -10,7 +10,6 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.Snapshots;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,9 +42,7 @@ class SqliteSnapshotsTest {
 
   @BeforeEach
   void fill() {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(database()), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+    store = StoreSamples.open(database());
     store.write(writer -> {
       for (int i = 0; i < 30; i++) {
         writer.insert(StoreSamples.once(writer.nextNumber(NamespaceName.DEFAULT)), null);

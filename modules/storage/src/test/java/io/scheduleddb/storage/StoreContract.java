@@ -3,7 +3,6 @@ package io.scheduleddb.storage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.Writer;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -36,11 +35,7 @@ abstract class StoreContract {
   void openStore() {
     store =
         switch (adapter) {
-          case SQLITE ->
-              SqliteJobStore.open(
-                  StorageOptions.of(directory.resolve("state/scheduled.db")),
-                  StoreSamples.NO_FAILURE,
-                  Telemetry.Store.NONE);
+          case SQLITE -> StoreSamples.open(directory.resolve("state/scheduled.db"));
           case MEMORY -> new MemoryJobStore(new MemoryJobStore.Files());
         };
   }

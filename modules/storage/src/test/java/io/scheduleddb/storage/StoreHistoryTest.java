@@ -15,7 +15,6 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.JobStore.Writer;
-import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Random;
@@ -61,15 +60,12 @@ class StoreHistoryTest {
   /// content.
   private static void run(Path file, long seed, boolean disturbed) {
     Random random = new Random(seed);
-    SqliteJobStore store =
-        SqliteJobStore.open(StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+    SqliteJobStore store = StoreSamples.open(file);
     for (int i = 1; i <= TRANSACTIONS; i++) {
       LogPosition position = new LogPosition(1, i);
       if (disturbed && i % 50 == 0) {
         store.close();
-        store =
-            SqliteJobStore.open(
-                StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+        store = StoreSamples.open(file);
       }
       if (disturbed && i % 7 == 0) {
         fail(store, i);

@@ -20,6 +20,8 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.telemetry.Telemetry;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +44,11 @@ public final class StoreSamples {
   static final String TRACEPARENT = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
   private StoreSamples() {}
+
+  /// Opens a store with the default options. A failure of the store fails the test.
+  public static SqliteJobStore open(Path file) {
+    return SqliteJobStore.open(StorageOptions.of(file), NO_FAILURE, Telemetry.Store.NONE);
+  }
 
   static Target target(String payload) {
     return new Target.Http(

@@ -30,7 +30,6 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.UsageMigration;
 import io.scheduleddb.testkit.store.MemoryJobStore;
@@ -54,10 +53,7 @@ class UsageStoreTest {
   @TempDir Path directory;
 
   private SqliteJobStore open() {
-    return SqliteJobStore.open(
-        StorageOptions.of(directory.resolve("a.db")),
-        StoreSamples.NO_FAILURE,
-        Telemetry.Store.NONE);
+    return StoreSamples.open(directory.resolve("a.db"));
   }
 
   @Test

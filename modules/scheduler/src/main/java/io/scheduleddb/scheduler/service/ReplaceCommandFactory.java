@@ -83,28 +83,13 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
       return spec;
     }
     JobSpec same = spec.with(stored.spec().schedule());
-    Instant start = start(same.schedule());
+    Instant start = JobSchema.ANCHOR.of(same);
     Schedule requested =
         start == null ? spec.schedule() : new ScheduleParser(draft, start).schedule();
     boolean alike =
         withoutDefaults(requested).equals(withoutDefaults(same.schedule()))
             && Objects.equals(ScheduleCalculator.dst(spec), ScheduleCalculator.dst(same));
     return alike ? same : spec;
-  }
-
-  /// Returns the schedule's anchor, or null if it has none.
-  private static @Nullable Instant start(Schedule schedule) {
-    return switch (schedule) {
-      case Schedule.Every every -> every.anchor();
-      case Schedule.EveryPeriod every -> every.anchor();
-      case Schedule.Recurrence rule -> rule.anchor();
-      case Schedule.Once _,
-          Schedule.FixedDelay _,
-          Schedule.Cron _,
-          Schedule.After _,
-          Schedule.Manual _ ->
-          null;
-    };
   }
 
   private static Schedule withoutDefaults(Schedule schedule) {

@@ -10,12 +10,10 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.schema.JobSpecCodec;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.ChildJvm;
 import io.scheduleddb.storage.Dump;
 import io.scheduleddb.storage.SpecSamples;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.storage.StoreSamples;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Schema;
@@ -66,19 +64,14 @@ class OldSpecMigrationTest {
         name);
   }
 
-  private static SqliteJobStore open(Path file) {
-    return SqliteJobStore.open(
-        StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
-  }
-
   private static List<JobSpec> specs(Path file) {
-    try (SqliteJobStore store = open(file)) {
+    try (SqliteJobStore store = StoreSamples.open(file)) {
       return store.reader().jobs(JobFilter.ALL, 0, 1000).stream().map(job -> job.spec()).toList();
     }
   }
 
   private static String hash(Path file) {
-    try (SqliteJobStore store = open(file);
+    try (SqliteJobStore store = StoreSamples.open(file);
         FrozenState frozen = store.freeze()) {
       return frozen.hash();
     }
@@ -222,7 +215,7 @@ class OldSpecMigrationTest {
   void aCopyThatCannotBeMigratedDoesNotReplaceTheStore() throws Exception {
     Path copy = old("copy.db");
     Dump.run(copy, "UPDATE spec SET kind = 99 WHERE number = 30");
-    try (SqliteJobStore store = open(old("a.db"))) {
+    try (SqliteJobStore store = StoreSamples.open(old("a.db"))) {
       assertThrows(IllegalStateException.class, () -> store.replaceWith(copy));
       assertEquals(SpecSamples.all().size(), store.reader().jobs(JobFilter.ALL, 0, 1000).size());
       store.replaceWith(old("good.db"));
@@ -268,7 +261,7 @@ class OldSpecMigrationTest {
     private Opening() {}
 
     public static void main(String[] arguments) {
-      open(Path.of(arguments[0])).close();
+      StoreSamples.open(Path.of(arguments[0])).close();
     }
   }
 }

@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.FrozenState;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.Dump;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.storage.StoreSamples;
 import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
@@ -28,8 +26,7 @@ class SchemaTest {
   @BeforeEach
   void make() {
     file = directory.resolve("a.db");
-    SqliteJobStore.open(StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE)
-        .close();
+    StoreSamples.open(file).close();
   }
 
   @Test
@@ -53,9 +50,7 @@ class SchemaTest {
 
   @Test
   void aFrozenStateReportsItsSchema() throws SQLException {
-    try (SqliteJobStore store =
-            SqliteJobStore.open(
-                StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
+    try (SqliteJobStore store = StoreSamples.open(file);
         FrozenState before = store.freeze()) {
       Dump.run(file, "PRAGMA user_version = 7");
       try (FrozenState after = store.freeze()) {

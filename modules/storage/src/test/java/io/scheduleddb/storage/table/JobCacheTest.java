@@ -10,9 +10,7 @@ import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.JobStore.Writer;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.storage.StoreSamples;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,11 +28,7 @@ final class JobCacheTest {
 
   @BeforeEach
   void open() {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE);
+    store = StoreSamples.open(directory.resolve("a.db"));
     write(writer -> writer.insert(once(1), null));
     assertSeesWhatIsStored();
   }

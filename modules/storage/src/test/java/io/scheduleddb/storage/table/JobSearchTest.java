@@ -13,9 +13,7 @@ import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.storage.StoreSamples;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,11 +44,7 @@ class JobSearchTest {
   void everyFilterFindsWhatAScanFinds() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
-    try (var store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            StoreSamples.NO_FAILURE,
-            Telemetry.Store.NONE)) {
+    try (var store = StoreSamples.open(directory.resolve("a.db"))) {
       List<Job> all = fill(store, random);
       for (int i = 0; i < 200; i++) {
         JobFilter filter = filter(random);

@@ -15,7 +15,6 @@ import java.util.Set;
 /// Parses the job fields that describe the HTTP request.
 public final class CallFields {
   static final int MAX_HEADERS = 64;
-  static final int MAX_HEADER_VALUE = HeaderCheck.MAX_VALUE_BYTES;
   static final int MAX_PAYLOAD_BYTES = 256 << 10;
 
   private static final Set<String> METHODS =

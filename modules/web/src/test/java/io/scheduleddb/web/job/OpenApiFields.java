@@ -3,6 +3,7 @@ package io.scheduleddb.web.job;
 import static java.util.stream.Collectors.joining;
 
 import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.job.HeaderCheck;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -82,7 +83,7 @@ final class OpenApiFields {
       case FieldType.OAuth _ -> reference("OAuth2Credentials");
       case FieldType.Notice _ -> reference("NoticeRule");
       case FieldType.Span _, FieldType.Method _, FieldType.Bytes _ -> type("string");
-      case FieldType.Headers _ -> texts(CallFields.MAX_HEADERS, CallFields.MAX_HEADER_VALUE);
+      case FieldType.Headers _ -> texts(CallFields.MAX_HEADERS, HeaderCheck.MAX_VALUE_BYTES);
       case FieldType.Labels _ -> texts(LabelFields.MAX_LABELS, LabelFields.MAX_VALUE);
       case FieldType.Json _ -> new LinkedHashMap<>();
       case FieldType.Causes _ ->
