@@ -185,9 +185,10 @@ public final class DataDirectory implements AutoCloseable {
       Path path, DurableProperties file, Properties stored, Map<String, String> fixed) {
     fixed.forEach((name, value) -> {
       if (!value.equals(file.require(stored, name))) {
+        String original = stored.getProperty(name);
         throw new InvalidSettingException(
-            "%s: \"%s\", but the data in %s was created with \"%s\", which can't be changed"
-                .formatted(name, value, path, stored.getProperty(name)));
+            "%s: \"%s\", but the data in %s was created with \"%s\", which can't be changed; to use this data, set %s=%s"
+                .formatted(name, value, path, original, name, original));
       }
     });
   }

@@ -62,6 +62,7 @@ class DataDirectoryTest {
       assertTrue(
           message.contains(flag.substring(flag.indexOf('=') + 1)) || flag.contains("20s"), message);
       assertTrue(message.contains(directory.toString()), message);
+      assertTrue(message.endsWith("set NODE_ID=n1") || !flag.contains("node-id"), message);
     }
     DataDirectory.open(with("--slot-gap=PT10S")).close();
   }
