@@ -24,6 +24,7 @@ final class LeaseSamples {
     LeaseId id = new LeaseId(7, time, 2, 4_711);
     Verdict retry = new Verdict.Retry(time.plusSeconds(5));
     Verdict end = new Verdict.Final(Outcome.TIMEOUT, "no time left");
+    Instant decidedAt = time.plusMillis(20);
     Duration minute = Duration.ofMinutes(1);
     all.put("set-lease-key", new LeaseCommand.SetLeaseKey("a2V5"));
     all.put(
@@ -41,8 +42,8 @@ final class LeaseSamples {
                 new LeaseCommand.Report(
                     id, new LeaseReport.Fail(null, true, null, null, null), end),
                 new LeaseCommand.Report(id, new LeaseReport.Release(minute, "3"), null))));
-    all.put("expire-lease", new LeaseCommand.ExpireLease(id, time, 3, retry));
-    all.put("expire-lease-final", new LeaseCommand.ExpireLease(id, time, 3, end));
+    all.put("expire-lease", new LeaseCommand.ExpireLease(id, time, 3, decidedAt, retry));
+    all.put("expire-lease-final", new LeaseCommand.ExpireLease(id, time, 3, decidedAt, end));
     all.put("extend-lease", new LeaseCommand.ExtendLease(id, time));
     all.put("expire-waiting", new LeaseCommand.ExpireWaiting());
     Attempt accepted =

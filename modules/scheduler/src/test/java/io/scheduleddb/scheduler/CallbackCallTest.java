@@ -9,6 +9,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
@@ -201,5 +202,42 @@ class CallbackCallTest {
             .map(attempt -> attempt.result().errorType())
             .limit(1)
             .toList());
+  }
+
+  /// Replaces the job during its call, whose response is then lost. A heartbeat opens the lease.
+  private void openEarlyAfter(JobCommand.CreateJob... replacements) {
+    call(202, Duration.ofSeconds(10));
+    for (JobCommand.CreateJob other : replacements) {
+      simulation.apply(
+          new JobCommand.ReplaceJob(other, simulation.now(), List.of(), List.of(), List.of()));
+    }
+    leases.report(token(), LeaseFixture.HEARTBEAT);
+    simulation.crash();
+  }
+
+  private Instant expiresAt() {
+    return simulation.store().reader().leases().lease(1, DUE).timing().expiresAt();
+  }
+
+  @Test
+  void anEarlyLeaseHasTheTimeoutsOfItsCallIfTheJobNoLongerHasACallback() {
+    openEarlyAfter(JobSamples.once("job", DUE), JobSamples.once("job", DUE, "http://b.test/"));
+    assertEquals(simulation.now().plusSeconds(60), expiresAt());
+  }
+
+  @Test
+  void anEarlyLeaseIsNotShortenedByTheTimeoutsOfAReplacement() {
+    Target impatient =
+        new Target.Http(
+            "http://a.test/",
+            "POST",
+            List.of(),
+            null,
+            Target.Body.ENVELOPE,
+            Duration.ofSeconds(30),
+            Target.Proof.NONE,
+            new LeaseTerms(Duration.ofSeconds(20), Duration.ofSeconds(5)));
+    openEarlyAfter(LeaseFixture.with(impatient, QueuePlacement.NONE, JobSamples.once("job", DUE)));
+    assertEquals(simulation.now().plusSeconds(60), expiresAt());
   }
 }

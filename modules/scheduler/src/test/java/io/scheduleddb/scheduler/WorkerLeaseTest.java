@@ -356,4 +356,45 @@ class WorkerLeaseTest {
         new ManualRunCommand.CancelOccurrence(first.job(), first.due(), "enough", List.of()));
     assertEquals(new ReportResult.Ended(Outcome.CANCELLED), workers.report(first, COMPLETE));
   }
+
+  @Test
+  void anExpiryThatTheLogRefusedIsNotAppliedAfterTheOutage() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    workers.advance(59);
+    // The majority is lost right before the deadline, and the fence closes only after it.
+    simulation.logBehavior = () -> new Simulation.LogBehavior(false, false, Duration.ZERO);
+    workers.advance(2);
+    simulation.confirmed = () -> false;
+    workers.advance(20);
+    simulation.confirmed = () -> true;
+    simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
+    workers.advance(59);
+    assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
+  }
+
+  @Test
+  void aLeaseOutlastsAPeriodInWhichTheLogRefusesCommandsAndThenExpires() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    simulation.logBehavior = () -> new Simulation.LogBehavior(false, false, Duration.ZERO);
+    workers.advance(80);
+    simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
+    workers.advance(59);
+    assertEquals(List.of(), simulation.store().reader().attempts(1, lease.due()));
+    workers.advance(5);
+    assertEquals(ErrorType.LEASE_EXPIRED, workers.attempts("a").getFirst().result().errorType());
+  }
+
+  @Test
+  void anExpiryThatWaitedForTheLogThroughASuspensionIsStale() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    workers.advance(59);
+    simulation.sleep(Duration.ofSeconds(1));
+    simulation.scheduler().step(simulation.now());
+    simulation.sleep(Duration.ofSeconds(20));
+    workers.advance(59);
+    assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
+  }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +46,14 @@ public sealed interface LeaseCommand extends Command {
   /// Fails the attempt of a lease, unless a heartbeat has moved its end since the leader read it.
   ///
   /// @param term the leader's term. A later leader gives the holder more time
-  record ExpireLease(LeaseId lease, Instant expiresAt, long term, Verdict verdict)
-      implements LeaseCommand {}
+  /// @param decidedAt when the leader found the lease overdue
+  record ExpireLease(
+      LeaseId lease, Instant expiresAt, long term, Instant decidedAt, Verdict verdict)
+      implements LeaseCommand {
+    /// The command is stale if it reaches the log later than this after `decidedAt`. The holder's
+    /// reports couldn't be logged in the meantime either.
+    public static final Duration MAX_AGE = Duration.ofSeconds(2);
+  }
 
   /// Postpones the end of a lease whose holder may have been unable to reach the cluster.
   record ExtendLease(LeaseId lease, Instant until) implements LeaseCommand {}
@@ -71,12 +78,14 @@ public sealed interface LeaseCommand extends Command {
                   out.time(2, it.expiresAt());
                   OccurrenceCommand.Types.writeVerdict(out, it.verdict());
                   out.number(7, it.term());
+                  out.time(8, it.decidedAt());
                 })
                 .read(in ->
                     new ExpireLease(
                         in.message(1, LeaseReportCodec::readId),
                         in.time(2),
                         in.number(7),
+                        in.time(8),
                         ProtoFields.required(OccurrenceCommand.Types.readVerdict(in), "verdict"))),
             define(104, ExtendLease.class)
                 .write((out, it) -> {

@@ -33,7 +33,13 @@ public interface PastSpecStore {
     /// @param index the log index of the replacement
     /// @param inFlight whether an attempt may have started that isn't recorded yet
     void keep(Job job, long index, Instant now, boolean inFlight);
+
+    /// Returns the job's newest past spec that was replaced before the log index `index`, or null.
+    @Nullable Replaced before(long job, long index);
   }
+
+  /// A past spec, with the log index and the time of its replacement.
+  record Replaced(JobSpec spec, long index, Instant at) {}
 
   /// Read operations. Thread-safe.
   interface Reader {

@@ -15,10 +15,10 @@ import io.scheduleddb.scheduler.policy.RetryRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// No lease may expire because the cluster was unavailable. So a lease expires only after this
 /// leader has been able to take reports for a whole `heartbeat_timeout`. An overdue lease is
 /// extended until then instead, which also keeps it from hiding other leases from this timer.
+///
+/// Commands are never resent, because an outage may have begun since they were computed. If the log
+/// doesn't apply one in time, that counts as an outage, and the timer decides again.
 public final class LeaseTimer implements LeaderTask {
   private static final int BATCH_SIZE = 256;
 
@@ -39,7 +42,8 @@ public final class LeaseTimer implements LeaderTask {
   /// The time to report after an outage, for a lease without a `heartbeat_timeout`.
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(1);
 
-  /// A step that is this late shows that the process or its machine was suspended.
+  /// A step that is this late shows that the process or its machine was suspended. A command that
+  /// takes this long shows that the log was unavailable.
   private static final Duration STALL = Duration.ofSeconds(3);
 
   /// The timer notices an outage only in a step, so it also runs before a deadline: each after this
@@ -52,7 +56,10 @@ public final class LeaseTimer implements LeaderTask {
   private final CommandSender commandSender;
   private final DeliveryFence fence;
   private final LeaseRetryRules retries;
-  private final Set<Overdue> sent = new HashSet<>();
+
+  /// When the command for each overdue lease was sent.
+  private final Map<Overdue, Instant> sent = new HashMap<>();
+
   private long term;
   private Instant availableSince = Instant.MIN;
   private Instant next = Instant.MIN;
@@ -135,12 +142,15 @@ public final class LeaseTimer implements LeaderTask {
         reader.leases().expiring(BATCH_SIZE).stream()
             .filter(lease -> !lease.timing().expiresAt().isAfter(now))
             .toList();
-    sent.retainAll(overdue.stream().map(Overdue::new).collect(Collectors.toSet()));
+    sent.keySet().retainAll(overdue.stream().map(Overdue::new).collect(Collectors.toSet()));
+    if (sent.values().removeIf(at -> Duration.between(at, now).abs().compareTo(STALL) > 0)) {
+      availableSince = now;
+    }
     for (StoredLease lease : overdue) {
-      Command command = sent.contains(new Overdue(lease)) ? null : command(lease, now);
+      Command command = sent.containsKey(new Overdue(lease)) ? null : command(lease, now);
       if (command != null) {
-        sent.add(new Overdue(lease));
-        commandSender.send(command);
+        sent.put(new Overdue(lease), now);
+        commandSender.sendOnce(command);
       }
     }
     return now.plus(APPLY_POLL);
@@ -161,7 +171,11 @@ public final class LeaseTimer implements LeaderTask {
     return job == null || entry == null
         ? null
         : new LeaseCommand.ExpireLease(
-            lease.id(), lease.timing().expiresAt(), term, retries.expired(job.spec(), entry, now));
+            lease.id(),
+            lease.timing().expiresAt(),
+            term,
+            now,
+            retries.expired(job.spec(), entry, now));
   }
 
   private Instant expireWaiting(Instant now) {

@@ -99,9 +99,7 @@ final class LeaseTransitions {
     String node = grant == null || grant.owners().isEmpty() ? "" : grant.owners().getFirst();
     StoredLease.Holder holder =
         new StoredLease.Holder(node, job.spec().placement().name(), null, null, null, true);
-    LeaseTerms terms =
-        Objects.requireNonNullElse(
-            job.spec().target().lease(), new LeaseTerms(LeaseTerms.DEFAULT_WORK_TIMEOUT, null));
+    LeaseTerms terms = EarlyLeaseTerms.of(job, entry, context);
     StoredLease.Timing timing =
         StoredLease.Timing.starting(context.now(), terms, Duration.ZERO, Duration.ZERO);
     StoredLease lease = create(job, entry, context.position().index(), holder, timing, context);
@@ -145,8 +143,8 @@ final class LeaseTransitions {
     return new Reply.Done();
   }
 
-  /// Applies the terms of a call to the lease that a heartbeat has opened early. That lease got its
-  /// terms from the job, which may have been replaced since the call started.
+  /// Applies the terms of a call to the lease that a heartbeat has opened early. That lease may
+  /// have longer timeouts; see [EarlyLeaseTerms].
   private static StoredLease.Timing withTerms(StoredLease.Timing early, LeaseTerms terms) {
     if (early.terms().equals(terms)) {
       return early;
@@ -202,7 +200,8 @@ final class LeaseTransitions {
     StoredLease lease = open(expire.lease(), context);
     if (lease == null
         || !lease.timing().expiresAt().equals(expire.expiresAt())
-        || expire.term() < context.position().term()) {
+        || expire.term() < context.position().term()
+        || context.now().isAfter(expire.decidedAt().plus(LeaseCommand.ExpireLease.MAX_AGE))) {
       return new Reply.Stale();
     }
     StoredLease.Timing timing = lease.timing();

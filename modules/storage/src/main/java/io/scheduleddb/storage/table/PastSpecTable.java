@@ -25,6 +25,9 @@ public final class PastSpecTable implements PastSpecStore.Writer {
   private static final String FIRST_AFTER =
       CheckedTables.PAST_SPEC.select()
           + " WHERE job = ? AND until_index > ? ORDER BY until_index LIMIT 1";
+  private static final String LAST_BEFORE =
+      CheckedTables.PAST_SPEC.select()
+          + " WHERE job = ? AND until_index < ? ORDER BY until_index DESC LIMIT 1";
   private static final String KEYS =
       "SELECT until_index, replaced_at FROM past_spec WHERE job = ? ORDER BY until_index";
   private static final String DELETE =
@@ -90,6 +93,18 @@ public final class PastSpecTable implements PastSpecStore.Writer {
     }
   }
 
+  @Override
+  public PastSpecStore.@Nullable Replaced before(long job, long index) {
+    PastSpec past =
+        mayHaveRows
+            ? session.sql(LAST_BEFORE).number(job).number(index).first(PastSpecTable::read)
+            : null;
+    return past == null
+        ? null
+        : new PastSpecStore.Replaced(
+            JobSpecCodec.read(past.body), past.key.untilIndex, past.key.replacedAt);
+  }
+
   private boolean mayBeUsed(long job, long since) {
     return Boolean.TRUE.equals(
         session
@@ -134,13 +149,12 @@ public final class PastSpecTable implements PastSpecStore.Writer {
   }
 
   private static @Nullable PastSpec firstAfter(Session session, long job, long index) {
-    return session
-        .sql(FIRST_AFTER)
-        .number(job)
-        .number(index)
-        .first(row ->
-            new PastSpec(
-                readKey(row.verify(CheckedTables.PAST_SPEC).skip(1)), row.number(), row.bytes()));
+    return session.sql(FIRST_AFTER).number(job).number(index).first(PastSpecTable::read);
+  }
+
+  private static PastSpec read(Row row) {
+    return new PastSpec(
+        readKey(row.verify(CheckedTables.PAST_SPEC).skip(1)), row.number(), row.bytes());
   }
 
   private List<Key> keys(long job) {

@@ -2,7 +2,6 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -109,27 +108,11 @@ final class LeaseHistory implements SimulationObserver {
     cluster.randomFaults().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     holders.becomeReliable();
-    int maxRounds = MAX_DRAIN_ROUNDS;
     // A node that is down returns within 20 seconds.
-    for (int round = 0; round < maxRounds && (round < 5 || hasWork()); round++) {
-      if (hasLeaseWithDefaultTerms()) {
-        maxRounds = round + MAX_DRAIN_ROUNDS;
-      }
+    for (int round = 0; round < MAX_DRAIN_ROUNDS && (round < 5 || hasWork()); round++) {
       users.resumeAll();
       cluster.advance(Duration.ofSeconds(5));
     }
-  }
-
-  /// Returns whether a lease is within the default `work_timeout` of an hour. A heartbeat opens
-  /// such a lease if its job no longer has a callback and the response to its call is never
-  /// recorded.
-  private boolean hasLeaseWithDefaultTerms() {
-    return recorder
-        .catchUp()
-        .open()
-        .anyMatch(lease ->
-            lease.terms.workTimeout().equals(LeaseTerms.DEFAULT_WORK_TIMEOUT)
-                && lease.deadline().isAfter(cluster.now()));
   }
 
   private boolean hasWork() {

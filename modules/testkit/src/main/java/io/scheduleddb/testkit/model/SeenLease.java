@@ -6,6 +6,10 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the log's commands and replies say about one lease. All times are those of log entries.
@@ -28,6 +32,8 @@ public final class SeenLease {
     }
   }
 
+  private static final Duration ENDLESS = Duration.ofDays(365);
+
   public final LeaseId id;
   public final JobSpec spec;
   public final Instant startedAt;
@@ -35,8 +41,12 @@ public final class SeenLease {
   /// The poll that took the lease; null for a callback.
   public final @Nullable LeaseRequest request;
 
-  /// A lease that a report has opened early gets the terms of its call when that is recorded.
+  /// The terms of the poll or the call.
   public LeaseTerms terms;
+
+  /// Until its call is recorded, a lease that a report has opened early may have the terms of any
+  /// other callback that its job has had.
+  public List<LeaseTerms> otherTerms = List.of();
 
   public State state = State.OPEN;
   public Instant lastSignOfLife;
@@ -46,9 +56,6 @@ public final class SeenLease {
 
   /// The earliest time of the execution's next lease.
   public Instant notAgainBefore = Instant.MIN;
-
-  /// The deadline that the leader had read when it decided to expire the lease.
-  public Instant expiredAsOf = Instant.MAX;
 
   public boolean cancelled;
 
@@ -68,8 +75,23 @@ public final class SeenLease {
 
   /// Returns when the lease expires if the cluster stays available.
   public Instant deadline() {
-    Instant end = startedAt.plus(terms.workTimeout());
-    Duration silence = terms.heartbeatTimeout();
+    return deadline(terms.workTimeout(), terms.heartbeatTimeout());
+  }
+
+  /// Like [#deadline], with the longest timeouts that the lease may have.
+  public Instant latestDeadline() {
+    List<LeaseTerms> all = Stream.concat(Stream.of(terms), otherTerms.stream()).toList();
+    List<Duration> silences =
+        all.stream()
+            .map(each -> Objects.requireNonNullElse(each.heartbeatTimeout(), ENDLESS))
+            .toList();
+    return deadline(
+        Collections.max(all.stream().map(LeaseTerms::workTimeout).toList()),
+        Collections.max(silences));
+  }
+
+  private Instant deadline(Duration work, @Nullable Duration silence) {
+    Instant end = startedAt.plus(work);
     return silence == null || lastSignOfLife.plus(silence).isAfter(end)
         ? end
         : lastSignOfLife.plus(silence);

@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -25,8 +26,11 @@ import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the committed log, maintains a [LeaseModel] and passes the events to the checkers.
@@ -37,6 +41,12 @@ public final class LeaseRecorder {
   private final ReferenceReplica replica;
   private final Outages outages;
   private final List<LeasePromise> promises;
+
+  /// The terms of each job's callbacks, by the log index at which they were stored.
+  private final Map<Long, TreeMap<Long, LeaseTerms>> callbackTerms = new HashMap<>();
+
+  /// The fence of the latest call of each callback's attempt.
+  private final Map<LeaseId, Long> callFences = new HashMap<>();
 
   /// Creates a recorder.
   ///
@@ -76,6 +86,10 @@ public final class LeaseRecorder {
     trace.note(cluster.now(), "call", call.job(), call.due(), call.attempt(), call.fence(), takes);
     if (job != null) {
       ExecutionKey key = new ExecutionKey(job.number(), call.due());
+      if (call.callback() != null) {
+        callFences.merge(
+            new LeaseId(job.number(), call.due(), call.attempt(), 0), call.fence(), Math::max);
+      }
       promises.forEach(promise -> promise.called(key, call, cluster.now(), takes));
     }
   }
@@ -104,6 +118,11 @@ public final class LeaseRecorder {
   }
 
   private void applied(Command command, Reply reply, long index) {
+    if (reply instanceof Reply.Stored(Job job, _)
+        && job.spec().target() instanceof Target.Http http
+        && http.lease() != null) {
+      callbackTerms.computeIfAbsent(job.number(), _ -> new TreeMap<>()).put(index, http.lease());
+    }
     switch (command) {
       case LeaseCommand.TakeLeases take -> taken(take.request(), (Reply.LeasesTaken) reply, index);
       case LeaseCommand.ReportLeases(var reports) -> {
@@ -113,7 +132,6 @@ public final class LeaseRecorder {
       }
       case LeaseCommand.ExpireLease expire -> {
         SeenLease lease = Objects.requireNonNull(model.find(expire.lease()), "an unknown lease");
-        lease.expiredAsOf = expire.expiresAt();
         promises.forEach(promise -> promise.expired(lease));
         lease.state = State.EXPIRED;
         lease.notAgainBefore = expire.verdict() instanceof Verdict.Retry(var at) ? at : Instant.MIN;
@@ -125,6 +143,7 @@ public final class LeaseRecorder {
           begin(id, terms, null);
         } else if (early != null && verdict instanceof Verdict.Leased(var terms)) {
           early.terms = terms;
+          early.otherTerms = List.of();
         } else if (early != null) {
           early.state = State.DROPPED;
         }
@@ -144,8 +163,15 @@ public final class LeaseRecorder {
   }
 
   private LeaseTerms termsOf(long job) {
-    LeaseTerms fallback = new LeaseTerms(LeaseTerms.DEFAULT_WORK_TIMEOUT, null);
-    return Objects.requireNonNullElse(model.job(job).spec().target().lease(), fallback);
+    return Objects.requireNonNull(model.job(job).spec().target().lease(), "a job without leases");
+  }
+
+  /// Begins the lease of a callback whose call isn't recorded, with the terms of that call.
+  private void beginEarly(LeaseId id) {
+    TreeMap<Long, LeaseTerms> terms = Objects.requireNonNull(callbackTerms.get(id.job()));
+    long fence = Objects.requireNonNull(callFences.get(id), "a report without a call");
+    begin(id, Objects.requireNonNull(terms.floorEntry(fence)).getValue(), null);
+    Objects.requireNonNull(model.find(id)).otherTerms = List.copyOf(terms.values());
   }
 
   private void begin(LeaseId id, LeaseTerms terms, @Nullable LeaseRequest request) {
@@ -162,7 +188,7 @@ public final class LeaseRecorder {
         result instanceof ReportResult.Extended || result instanceof ReportResult.Accepted;
     if (counts && !id.isOfWorker() && model.find(id) == null) {
       // The report has overtaken the record of its call, or completes a call that was given up.
-      begin(id, termsOf(id.job()), null);
+      beginEarly(id);
     }
     promises.forEach(promise -> promise.reported(report, result));
     SeenLease lease = model.find(id);

@@ -7,7 +7,6 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
 import io.scheduleddb.testkit.model.Outages;
 import io.scheduleddb.testkit.model.SeenLease;
-import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +42,7 @@ final class LeasesSurvive extends LeasePromise {
     check(lease.isOpen(), "a lease expired after it had ended", lease);
     check(!model.now.isBefore(lease.deadline()), "a lease expired early", lease, model.now);
     check(
-        !calm || model.now.isBefore(lease.deadline().plus(TOLERANCE)),
+        !calm || model.now.isBefore(lease.latestDeadline().plus(TOLERANCE)),
         "a lease expired late",
         lease);
     Duration grace = Objects.requireNonNullElse(lease.terms.heartbeatTimeout(), DEFAULT_GRACE);
@@ -56,12 +55,8 @@ final class LeasesSurvive extends LeasePromise {
         electedAfter);
     for (Outages.Outage outage : outages.all()) {
       Instant noticed = outage.from().plus(SHORTEST_OUTAGE);
-      // An expiry that was decided before an outage can reach the log after it.
-      boolean wasOverdue =
-          lease.expiredAsOf.isBefore(outage.from().plusMillis(SimulationSettings.CLOCK_OFF_MS));
       boolean relevant =
-          !wasOverdue
-              && noticed.isBefore(outage.to())
+          noticed.isBefore(outage.to())
               && noticed.isBefore(model.now)
               && outage.to().isAfter(surelyHeld);
       check(

@@ -59,6 +59,15 @@ record MemoryPastSpecs(Tables tables, MemoryWriter writer) implements PastSpecSt
     writer.set(tables.pastSpecs, job.number(), List.copyOf(specs));
   }
 
+  @Override
+  public PastSpecStore.@Nullable Replaced before(long job, long index) {
+    return tables.pastSpecs.getOrDefault(job, List.of()).reversed().stream()
+        .filter(past -> past.untilIndex < index)
+        .findFirst()
+        .map(past -> new PastSpecStore.Replaced(past.spec, past.untilIndex, past.replacedAt))
+        .orElse(null);
+  }
+
   /// Removes the oldest specs of a job, up to the first that an attempt may have used.
   void removeUnused(long job) {
     List<PastSpec> specs = tables.pastSpecs.get(job);
