@@ -207,6 +207,12 @@ final class SqliteReader implements JobStore.Reader {
   }
 
   @Override
+  public boolean hasOpenOccurrencesBefore(long job, Instant due, int count) {
+    // Several statements run only near the limit, where an entry more or less doesn't matter.
+    return ask(session -> new SlotTable(session).hasOpenOccurrences(job, due, count));
+  }
+
+  @Override
   public boolean hasPrecedence(long job, Instant due, Instant now) {
     return ask(session -> new SlotTable(session).hasPrecedence(job, due, now));
   }

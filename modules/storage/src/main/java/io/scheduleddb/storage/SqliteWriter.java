@@ -339,6 +339,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public boolean hasOpenOccurrences(long job, int count) {
+    return slots.hasOpenOccurrences(job, null, count);
+  }
+
+  @Override
   public boolean hasEntries(long slot) {
     return slots.hasEntries(slot);
   }

@@ -48,10 +48,13 @@ public enum LogFeature {
   CALL_CLAIMS(RELEASE_1_1),
   /// Successful executions can be purged early.
   EARLY_PURGE(RELEASE_1_1),
-  /// A pause skips an occurrence that has waited for an earlier one and hasn't started since.
+  /// A pause skips an occurrence that has waited for an earlier one or for its predecessors and
+  /// hasn't started since.
   PAUSE_SKIPS_RELEASED(RELEASE_1_1),
   /// The reasons that the state machine itself writes have their current wording.
-  REWORDED_REASONS(RELEASE_1_1);
+  REWORDED_REASONS(RELEASE_1_1),
+  /// A job's open occurrences are limited.
+  OPEN_OCCURRENCE_LIMIT(RELEASE_1_1);
 
   private final int since;
 

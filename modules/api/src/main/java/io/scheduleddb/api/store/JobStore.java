@@ -134,6 +134,10 @@ public interface JobStore extends AutoCloseable {
     /// @param from null to start with the oldest
     List<SlotEntry> entries(long job, @Nullable Instant from, int limit);
 
+    /// Returns whether a job has at least `count` open occurrences, without reading them.
+    /// Redeliveries and backfills don't count.
+    boolean hasOpenOccurrences(long job, int count);
+
     boolean hasEntries(long slot);
 
     @Nullable Grant grant(long slot);
@@ -288,6 +292,9 @@ public interface JobStore extends AutoCloseable {
     /// Returns whether an occurrence of the job before `due` still has an entry. Redeliveries and
     /// backfills ([SlotEntry.Origin#isRepair]) don't count.
     boolean hasOpenOccurrenceBefore(long job, Instant due);
+
+    /// Like [#hasOpenOccurrenceBefore], for at least `count` occurrences.
+    boolean hasOpenOccurrencesBefore(long job, Instant due, int count);
 
     /// Returns whether a redelivery or backfill must wait at `now`. It waits for any scheduled or
     /// triggered occurrence that is due, and for any earlier redelivery or backfill that isn't

@@ -46,6 +46,12 @@ import java.time.Instant;
 public final class OverlapRules {
   public static final String STILL_OPEN = "an earlier execution was still open";
 
+  /// The maximum number of a job's open occurrences, not counting redeliveries and backfills. It is
+  /// limited because a pause, replacement or cancel handles all of them in one transaction.
+  public static final int MAX_OPEN = 10_000;
+
+  public static final String TOO_MANY_OPEN = "the job already had " + MAX_OPEN + " open executions";
+
   /// If an occurrence is evaluated more than this long after its due time, the scheduler is behind,
   /// and the occurrence counts as backlog instead of as an overlap.
   private static final Duration ON_TIME_TOLERANCE = Duration.ofSeconds(1);
@@ -67,7 +73,7 @@ public final class OverlapRules {
     Overlap overlap = entry.cause().overlapOr(policies.overlap());
     boolean once = !job.spec().schedule().recurring() && wanted == null;
     if (once || overlap == Overlap.ALLOW) {
-      return new DispatchDecision.Deliver();
+      return withinLimit(entry, job);
     }
     if (entry.cause().origin().isRepair()) {
       return reader.hasPrecedence(job.number(), entry.due(), now)
@@ -87,6 +93,23 @@ public final class OverlapRules {
     // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());
     return overlapping(entry, job, overlap, Duration.between(entry.due(), nominal), now);
+  }
+
+  /// Decides on an occurrence that may overlap others. Only a schedule is limited here; the state
+  /// machine limits triggers, replacements and dependent jobs. An occurrence that must be delivered
+  /// however late it is waits, which keeps its job from advancing.
+  private DispatchDecision withinLimit(SlotEntry entry, Job job) {
+    Schedule schedule = job.spec().schedule();
+    if (!schedule.recurring()
+        || !schedule.hasInstants()
+        || entry.cause().origin() != Origin.SCHEDULED
+        || !reader.hasOpenOccurrencesBefore(job.number(), entry.due(), MAX_OPEN)) {
+      return new DispatchDecision.Deliver();
+    }
+    return job.spec().policies().misfire() == Misfire.FIRE_ALL || job.missedAt(entry.due()) != null
+        ? new DispatchDecision.Wait()
+        : DispatchDecision.Skip.one(
+            Outcome.SKIPPED, TOO_MANY_OPEN, dueTimes.after(job, entry.due(), 0));
   }
 
   /// Makes a dependent job wait while an occurrence with a later scheduled time is running. That

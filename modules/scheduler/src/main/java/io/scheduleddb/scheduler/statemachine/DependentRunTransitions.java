@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.policy.ReleaseRules;
 import io.scheduleddb.scheduler.policy.ReleaseRules.Decision;
 import java.time.Instant;
@@ -196,6 +197,10 @@ final class DependentRunTransitions {
             : after.recurring() && signaled.isRepair() ? signaled : Origin.SCHEDULED;
     if (origin.isRepair() && RedeliveryTransitions.isFull(job, context)) {
       skip(run, "the job has too many open redeliveries and backfills", false);
+      return;
+    }
+    if (!origin.isRepair() && OpenOccurrenceLimit.isReached(job, context)) {
+      skip(run, OverlapRules.TOO_MANY_OPEN, false);
       return;
     }
     Instant start =

@@ -294,6 +294,7 @@ final class OccurrenceTransitions {
         && !GrantTransitions.mayHaveStarted(entry, context)) {
       context.occurrences().remove(entry);
     }
+    PauseTransitions.missUnblocked(job, null, context);
     Job after = job.moved(JobStatus.PAUSED, next, context.now()).because(reason).with(null);
     context.writer().update(job, after);
     OneTimeOverlapTransitions.paused(after, context);

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +45,7 @@ final class PauseTransitions {
       RedeliveryTransitions.hold(job, pause.inFlight(), context);
       QueueTicketTransitions.skipWaiting(job, pause.inFlight(), context);
       QueueTicketTransitions.skipReleased(job, pause.inFlight(), context);
+      missUnblocked(job, pause.inFlight(), context);
       dropNext(job, pause.inFlight(), context);
     }
     Job after =
@@ -56,6 +58,27 @@ final class PauseTransitions {
       context.effects().add(new Inbox.Message.Paused(pause.pause().until()));
     }
     return new Reply.Changed(after);
+  }
+
+  /// Records the unblocked occurrences of a recurring dependent job as missed, unless they may have
+  /// started. They aren't the job's next occurrence, so nothing else would keep them from starting
+  /// during the pause, for example when their `delay` ends.
+  ///
+  /// @param inFlight the due times of the calls in flight, or null if they are unknown
+  static void missUnblocked(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
+    if (!context.has(LogFeature.PAUSE_SKIPS_RELEASED)
+        || !(job.spec().schedule() instanceof Schedule.After after && after.recurring())) {
+      return;
+    }
+    for (SlotEntry open : context.entries(job)) {
+      boolean mayBeInFlight =
+          inFlight == null
+              ? GrantTransitions.mayHaveBegun(open, context)
+              : inFlight.contains(open.due());
+      if (!mayBeInFlight && QueueTicketTransitions.isAboutToStart(open, context)) {
+        context.occurrences().drop(open, Outcome.MISSED, Pause.REASON);
+      }
+    }
   }
 
   /// Removes the entry of the next occurrence, unless the current leader or an earlier one may have

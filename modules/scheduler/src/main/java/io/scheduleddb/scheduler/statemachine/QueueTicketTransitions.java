@@ -194,17 +194,25 @@ final class QueueTicketTransitions {
       return;
     }
     for (SlotEntry open : context.entries(job)) {
-      QueueTicket ticket = context.ticket(open);
-      if (open.state() instanceof Timed
-          && (ticket == null || (ticket.stage() == Stage.AHEAD && !ticket.tried()))
-          && open.isFirst()
-          && open.cause().origin() == Origin.SCHEDULED
+      if (isAboutToStart(open, context)
           && !open.due().equals(job.nextDue())
-          && !inFlight.contains(open.due())
-          && !GrantTransitions.mayHaveStarted(open, context)) {
+          && !inFlight.contains(open.due())) {
         context.occurrences().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
       }
     }
+  }
+
+  /// Returns whether a scheduled occurrence waits only for its start time, hasn't joined its queue,
+  /// and can't have been started by an earlier leader.
+  static boolean isAboutToStart(SlotEntry open, ApplyContext context) {
+    if (!(open.state() instanceof Timed)
+        || !open.isFirst()
+        || open.cause().origin() != Origin.SCHEDULED) {
+      return false;
+    }
+    QueueTicket ticket = context.ticket(open);
+    return (ticket == null || (ticket.stage() == Stage.AHEAD && !ticket.tried()))
+        && !GrantTransitions.mayHaveStarted(open, context);
   }
 
   /// Requeues the waiting occurrences of a job whose queue or key has changed. An attempt in flight

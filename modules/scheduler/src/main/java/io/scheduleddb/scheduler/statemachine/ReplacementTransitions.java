@@ -105,6 +105,9 @@ final class ReplacementTransitions {
   }
 
   private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
+    if (exceedsOpenLimit(job, replace, context)) {
+      return OpenOccurrenceLimit.refusal(job);
+    }
     if (!replace.job().spec().schedule().hasInstants()) {
       return new Reply.Stored(switchSchedule(job, replace, null, context), false);
     }
@@ -133,6 +136,18 @@ final class ReplacementTransitions {
       context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
     }
     return new Reply.Stored(after, false);
+  }
+
+  /// Returns whether a new schedule would add an occurrence to a job that has too many.
+  private static boolean exceedsOpenLimit(
+      Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
+    Schedule schedule = replace.job().spec().schedule();
+    if (!schedule.hasInstants() || !OpenOccurrenceLimit.isReached(job, context)) {
+      return false;
+    }
+    SlotEntry pending = context.entry(job, job.nextDue());
+    boolean adds = pending == null || isKept(pending, replace, context);
+    return adds && (!schedule.recurring() || OpenOccurrenceLimit.isFarExceeded(job, context));
   }
 
   /// Stores the new spec, and settles the occurrences of the old schedule.

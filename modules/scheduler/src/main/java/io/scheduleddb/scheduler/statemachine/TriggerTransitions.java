@@ -66,6 +66,8 @@ final class TriggerTransitions {
         return skip(job, trigger, context);
       }
       context.occurrences().remove(pending);
+    } else if (OpenOccurrenceLimit.isReached(job, context)) {
+      return OpenOccurrenceLimit.refusal(job);
     }
     Instant due =
         DependencyTransitions.reserve(job, afterStarted(job, trigger.at(), context), context);

@@ -163,7 +163,10 @@ public final class WorkerTransitions {
       QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
       if (ticket != null) {
         QueueTicket changed = ticket.with(work(after, entry, context));
-        context.writer().queues().put(ticket.stage() == Stage.KEY ? changed : changed.holdingKey());
+        changed = ticket.stage() == Stage.KEY ? changed : changed.holdingKey();
+        if (!changed.equals(ticket)) {
+          context.writer().queues().put(changed);
+        }
         context.free(ticket.placement());
       }
     }

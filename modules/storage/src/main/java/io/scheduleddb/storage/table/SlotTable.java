@@ -43,6 +43,13 @@ public final class SlotTable {
   private static final String ANY = "SELECT 1 FROM slot_entry WHERE slot = ? LIMIT 1";
   private static final String OPEN_BEFORE =
       "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND origin < 2 LIMIT 1";
+  private static final String NTH_BEFORE =
+      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? LIMIT 1 OFFSET ?";
+  private static final String REPAIRS_BEFORE =
+      """
+      SELECT count(*) FROM slot_entry INDEXED BY slot_entry_repair
+      WHERE job = ? AND origin >= 2 AND due < ?\
+      """;
   private static final String PRECEDENCE =
       """
       SELECT 1 FROM slot_entry
@@ -135,6 +142,25 @@ public final class SlotTable {
 
   public boolean hasOpenOccurrenceBefore(long job, Instant due) {
     return session.sql(OPEN_BEFORE).number(job).instant(due).first(Row::number) != null;
+  }
+
+  /// Returns whether at least `count` of the job's entries before `due` are neither redeliveries
+  /// nor backfills. Those are counted separately, because the index of occurrences lacks the
+  /// origin.
+  ///
+  /// @param due null for all entries
+  public boolean hasOpenOccurrences(long job, @Nullable Instant due, int count) {
+    long before = due == null ? Long.MAX_VALUE : due.toEpochMilli();
+    if (!hasEntries(job, before, count)) {
+      return false;
+    }
+    Long repairs = session.sql(REPAIRS_BEFORE).number(job).number(before).first(Row::number);
+    return repairs == null || repairs == 0 || hasEntries(job, before, count + repairs);
+  }
+
+  private boolean hasEntries(long job, long before, long count) {
+    return session.sql(NTH_BEFORE).number(job).number(before).number(count - 1).first(Row::number)
+        != null;
   }
 
   public boolean hasPrecedence(long job, Instant due, Instant now) {

@@ -74,6 +74,10 @@ final class DependenciesHistory {
     if (after != null && !disturbed) {
       promise.checkCall(call, after);
     }
+    SimulatedNode leader = cluster.leader();
+    if (after != null && leader != null) {
+      promise.checkPause(call, leader.reader());
+    }
     promise.responded(call, success);
     return new SimulatedCourier.Response(success ? 200 : 400, millis(2_000));
   }
@@ -177,7 +181,7 @@ final class DependenciesHistory {
   private JobDraft dependent(String id, List<String> predecessors) {
     AfterOutcome outcome =
         random.nextBoolean() ? AfterOutcome.COMPLETED : AfterOutcome.values()[random.nextInt(3)];
-    Duration delay = random.nextInt(4) == 0 ? millis(2_000) : Duration.ZERO;
+    Duration delay = random.nextInt(4) == 0 ? millis(disturbed ? 12_000 : 2_000) : Duration.ZERO;
     dependencies.put(id, new Schedule.After(predecessors, outcome, delay, null));
     JobValues job =
         values(id)

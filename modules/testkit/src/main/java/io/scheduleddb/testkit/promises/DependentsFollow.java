@@ -2,12 +2,17 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// A dependent job runs once for each run of its predecessors, only if their outcomes allow it, and
 /// never waits forever. The expectations come from the receiver's responses and the ledger.
 public final class DependentsFollow extends Promise {
+  /// How far beyond the log's time a deposed leader may start calls, rounded up.
+  private static final Duration PAUSE_MARGIN = Duration.ofSeconds(3);
+
   /// The responses that the receiver has given, by job and run.
   private final Map<Run, Set<Boolean>> successes = new HashMap<>();
 
@@ -66,6 +74,29 @@ public final class DependentsFollow extends Promise {
                 .anyMatch(each -> responses(each, call).contains(false)),
         "a job ran although no predecessor failed",
         call);
+  }
+
+  /// Checks that a paused recurring dependent job doesn't start an execution that was planned for
+  /// well after the pause began. Call this before [#responded].
+  public void checkPause(Courier.Delivery call, JobStore.Reader store) {
+    Job job = store.job(call.job());
+    SlotEntry entry = job == null ? null : store.openExecutions().entry(job.number(), call.due());
+    if (job == null || entry == null || job.status() != JobStatus.PAUSED || !call.recurring()) {
+      return;
+    }
+    // An attempt that an earlier leader may have started continues, and can be queued or parked
+    // first, which gives it a later start time.
+    boolean mayHaveWaited =
+        job.spec().placement().waits() || job.spec().policies().overlap() == Overlap.QUEUE;
+    check(
+        mayHaveWaited
+            || !entry.isFirst()
+            || entry.cause().origin() != SlotEntry.Origin.SCHEDULED
+            || !(entry.state() instanceof OccurrenceState.Timed)
+            || entry.at().isBefore(job.updatedAt().plus(PAUSE_MARGIN)),
+        "a paused dependent job started an execution",
+        call,
+        entry);
   }
 
   private Set<Boolean> responses(String job, Courier.Delivery call) {

@@ -259,6 +259,14 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
+  public boolean hasOpenOccurrencesBefore(long job, Instant due, int count) {
+    return entries(job).stream()
+            .filter(entry -> !isRepair(entry) && entry.due().isBefore(due))
+            .count()
+        >= count;
+  }
+
+  @Override
   public boolean hasPrecedence(long job, Instant due, Instant now) {
     return open(
         job,

@@ -239,6 +239,12 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public boolean hasOpenOccurrences(long job, int count) {
+    return entries(job).stream().filter(entry -> !entry.cause().origin().isRepair()).count()
+        >= count;
+  }
+
+  @Override
   public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
     return Tables.of(job, tables().pending).values().stream()
         .filter(entry -> from == null || entry.due().toEpochMilli() >= from.toEpochMilli())

@@ -1,0 +1,110 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Pausing a dependent job whose executions are unblocked but haven't started.
+class DependentPauseTest {
+  private static final PauseCommand PAUSE =
+      new PauseCommand.PauseJob(new JobId("second"), null, List.of());
+
+  @TempDir Path directory;
+  private Simulation simulation;
+
+  @BeforeEach
+  void boot() {
+    simulation = new Simulation(directory, 1);
+  }
+
+  @AfterEach
+  void close() {
+    simulation.close();
+  }
+
+  private void createRecurring() {
+    simulation.apply(JobSamples.every("first", Duration.ofSeconds(20), Simulation.START));
+  }
+
+  private void follow(String id, String predecessor, int delaySeconds) {
+    JobValues job =
+        new JobValues()
+            .set(JobSchema.ID, id)
+            .set(JobSchema.WEBHOOK_URL, "http://" + id + ".test/")
+            .set(JobSchema.AFTER, List.of(predecessor))
+            .set(JobSchema.DELAY, Duration.ofSeconds(delaySeconds))
+            .set(JobSchema.OVERLAP_POLICY, Overlap.ALLOW);
+    simulation.ask(jobs -> jobs.create(new JobDraft(job, null, null, NamespaceName.DEFAULT)));
+  }
+
+  private void advanceTo(int seconds) {
+    simulation.advance(Duration.between(simulation.now(), Simulation.in(seconds)));
+  }
+
+  @Test
+  void anExecutionThatWaitsForItsDelayIsMissed() {
+    createRecurring();
+    follow("second", "first", 10);
+    follow("third", "second", 0);
+    advanceTo(25);
+    simulation.apply(PAUSE);
+    advanceTo(35);
+    assertEquals(List.of(), simulation.arrivals("second"));
+    simulation.resume("second");
+    advanceTo(55);
+    assertEquals(List.of(Outcome.MISSED, Outcome.COMPLETED), simulation.outcomes("second"));
+    assertEquals(List.of(Outcome.SKIPPED, Outcome.COMPLETED), simulation.outcomes("third"));
+  }
+
+  @Test
+  void aCallInFlightContinues() {
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(5));
+    createRecurring();
+    follow("second", "first", 0);
+    advanceTo(27);
+    simulation.apply(PAUSE);
+    advanceTo(35);
+    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("second"));
+  }
+
+  @Test
+  void anAutomaticPauseStopsTheExecutionsThatWaitForTheirDelay() {
+    simulation.receiver =
+        call ->
+            new SimulatedCourier.Response(
+                call.job().value().equals("second") ? 410 : 200, Duration.ZERO);
+    createRecurring();
+    follow("second", "first", 30);
+    advanceTo(75);
+    assertEquals(
+        List.of(Outcome.FAILED, Outcome.MISSED, Outcome.MISSED), simulation.outcomes("second"));
+  }
+
+  @Test
+  void aOneTimeJobRunsWhenItIsResumed() {
+    simulation.apply(JobSamples.once("first", Simulation.in(20)));
+    follow("second", "first", 10);
+    advanceTo(25);
+    simulation.apply(PAUSE);
+    advanceTo(35);
+    assertEquals(List.of(), simulation.arrivals("second"));
+    simulation.resume("second");
+    advanceTo(40);
+    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("second"));
+  }
+}
