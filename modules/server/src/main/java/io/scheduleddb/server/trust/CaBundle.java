@@ -12,6 +12,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,10 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
     private final List<Path> sources = new ArrayList<>();
     private int skipped;
 
+    /// The base64 texts that have been parsed. A directory usually has each certificate several
+    /// times: in its own file, in a link to that file, and in the bundle.
+    private final Set<String> parsed = new HashSet<>();
+
     /// Adds a file or the files in a directory, and returns whether they have any certificate.
     boolean addSource(Path source) {
       int found = 0;
@@ -104,9 +109,13 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
     /// rejects one. Decoding the base64 here is much faster at startup than leaving it to the
     /// certificate factory.
     private boolean addCertificate(String base64) {
+      if (parsed.contains(base64)) {
+        return true;
+      }
       try {
         InputStream in = new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64));
         certificates.add(CertificateFactory.getInstance("X.509").generateCertificate(in));
+        parsed.add(base64);
         return true;
       } catch (CertificateException | IllegalArgumentException e) {
         skipped++;

@@ -8,6 +8,7 @@ import java.security.Security;
 import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,10 @@ public final class SystemTrust {
           + CaBundle.FILE_VARIABLE;
 
   /// Null if the operator has chosen a Java trust store.
-  private final @Nullable CaBundle bundle;
+  private final @Nullable CompletableFuture<CaBundle> loading;
 
-  private SystemTrust(@Nullable CaBundle bundle) {
-    this.bundle = bundle;
+  private SystemTrust(@Nullable CompletableFuture<CaBundle> loading) {
+    this.loading = loading;
   }
 
   /// Loads and installs the certificates. Must be called before TLS is first used.
@@ -39,9 +40,16 @@ public final class SystemTrust {
     if (System.getProperty(STORE_PROPERTY) != null) {
       return new SystemTrust(null);
     }
-    CaBundle bundle = CaBundle.load(environment, CaBundle.SYSTEM_FILES);
-    register(bundle::certificates);
-    return new SystemTrust(bundle);
+    Supplier<CaBundle> load = () -> CaBundle.load(environment, CaBundle.SYSTEM_FILES);
+    // Parsing takes a tenth of the startup time. Without a setting to reject, nothing waits for it.
+    CompletableFuture<CaBundle> loading =
+        environment.containsKey(CaBundle.FILE_VARIABLE)
+                || environment.containsKey(CaBundle.DIRECTORY_VARIABLE)
+            ? CompletableFuture.completedFuture(load.get())
+            : CompletableFuture.supplyAsync(
+                load, Thread.ofPlatform().name("ca-loader").daemon()::start);
+    register(() -> loading.join().certificates());
+    return new SystemTrust(loading);
   }
 
   /// Like [#install], but loads the certificates only when TLS is first used, which suits CLI
@@ -67,6 +75,7 @@ public final class SystemTrust {
 
   /// Logs where the certificates are from, and warns if there are none.
   public void log() {
+    CaBundle bundle = loading == null ? null : loading.join();
     if (bundle == null) {
       Event.of("ca-certificates")
           .with("source", System.getProperty(STORE_PROPERTY))
