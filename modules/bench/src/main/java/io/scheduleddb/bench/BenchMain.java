@@ -45,6 +45,7 @@ public final class BenchMain {
       case "dependencies" -> new DependenciesScenario(options).measure();
       case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
+      case "overlays" -> new OverlaysScenario(options).measure();
       case "lateness" -> scenarios.lateness().toString();
       case "light" ->
           "light       CPU server %.1f s%n".formatted(LightLoadScenario.cpuSeconds(options.cold()));
