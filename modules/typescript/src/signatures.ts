@@ -1,4 +1,4 @@
-// Signatures according to Standard Webhooks 1.0.0: `v1` is HMAC-SHA256, and `v1a` is Ed25519.
+// Signatures according to Standard Webhooks 1.0: `v1` is HMAC-SHA256, and `v1a` is Ed25519.
 import { createHmac, createPublicKey, timingSafeEqual, verify } from 'node:crypto';
 import type { SigningKeys } from './schemas.js';
 

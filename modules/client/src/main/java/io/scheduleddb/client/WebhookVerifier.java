@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies that a call is recent and was signed with a known secret or key, according to Standard
- * Webhooks 1.0.0.
+ * Webhooks 1.0.
  *
  * <pre>{@code
  * WebhookVerifier verifier = WebhookVerifier.of(System.getenv("WEBHOOK_SECRET"));

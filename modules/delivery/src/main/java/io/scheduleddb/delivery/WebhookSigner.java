@@ -18,7 +18,7 @@ final class WebhookSigner {
 
   private WebhookSigner() {}
 
-  /// Returns the Standard Webhooks 1.0.0 signature header. It has a `v1` signature for each secret
+  /// Returns the Standard Webhooks 1.0 signature header. It has a `v1` signature for each secret
   /// and a `v1a` signature for each Ed25519 key, so that receivers can switch to a new key
   /// independently of each other. Returns no header if there are no secrets and no such keys.
   static List<Header> signature(
