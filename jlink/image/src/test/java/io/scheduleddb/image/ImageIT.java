@@ -132,7 +132,7 @@ class ImageIT {
 
   @Test
   void printsItsVersion() throws Exception {
-    assertEquals(List.of("scheduled-db 1.0.0"), run("bin/scheduled-db", "--version"));
+    assertEquals(List.of("scheduled-db 1.1.0"), run("bin/scheduled-db", "--version"));
   }
 
   private static List<ModuleDescriptor> descriptors() throws IOException {

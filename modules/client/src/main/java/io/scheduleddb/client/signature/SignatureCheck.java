@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a call is recent and was signed with a known key, according to Standard Webhooks
- * 1.0. It doesn't interpret the call's ID or body.
+ * Checks that a call is recent and was signed with a known key, according to Standard Webhooks 1.0.
+ * It doesn't interpret the call's ID or body.
  *
  * @param tolerance the maximum difference between a call's timestamp and the receiver's clock
  */
