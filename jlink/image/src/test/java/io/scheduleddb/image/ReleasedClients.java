@@ -60,7 +60,14 @@ final class ReleasedClients implements AutoCloseable {
   private void startJava(String name, Path client) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
     String source = SOURCES.resolve("ClientLoad.java").toString();
-    start(name, java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", client.toString(), source);
+    start(
+        name,
+        java,
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-cp",
+        client.toString(),
+        source);
   }
 
   private void start(String name, String... program) throws IOException {
