@@ -602,7 +602,7 @@
               <excludes>
                 <!-- These need a container image; run them with scripts/container test. -->
                 <exclude>**/Container*IT.java</exclude>
-                <!-- This needs the first release's image; run it with scripts/soak upgrade. -->
+                <!-- This needs the builds of earlier releases; run it with scripts/soak upgrade. -->
                 <exclude>**/UpgradeIT.java</exclude>
                 <!-- This writes 64 MB to each node's log; run it with scripts/soak catch-up. -->
                 <exclude>**/CatchUpIT.java</exclude>

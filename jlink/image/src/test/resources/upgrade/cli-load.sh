@@ -13,7 +13,7 @@ cli() {
     "$program" --server "$node" "$@" || status=$?
     [ $status = 69 ] || break
   done
-  return $status
+  return "$status"
 }
 
 round=0
