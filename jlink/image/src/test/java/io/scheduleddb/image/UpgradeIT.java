@@ -137,8 +137,10 @@ class UpgradeIT {
         Clusters.lead(cluster, cluster.node(1));
         ReleasedRequests.assertServed(release, cluster.node(1), "-new-leader");
         clients.awaitRound();
-        String[] lead = {"cluster", "lead", "n3", "--server", cluster.node(1).url()};
-        cluster.node(1).set("SCHEDULED_DB_KEY", ServerCluster.TOKEN);
+        String token = Files.writeString(folder.resolve("token"), ServerCluster.TOKEN).toString();
+        String[] lead = {
+          "cluster", "lead", "n3", "--server", cluster.node(1).url(), "--key-file", token
+        };
         assertEquals(0, cluster.node(1).run(WAIT_TIMEOUT, lead), cluster.node(1)::lastOutput);
         for (ServerProcess node : upgraded) {
           Clusters.restart(cluster, trial, node, () -> node.use(release.image()).wipe());
