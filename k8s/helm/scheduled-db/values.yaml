@@ -1,8 +1,8 @@
 # The defaults match the production overlay without its monitoring stack.
 image:
   repository: scheduled-db
-  # Defaults to v<appVersion>.
-  tag: ""
+  # The default is that of the production overlay. An empty tag means "v" and the chart's appVersion.
+  tag: v1.0.0
   pullPolicy: IfNotPresent
   pullSecrets: []
 
