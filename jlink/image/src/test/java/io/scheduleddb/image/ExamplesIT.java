@@ -44,8 +44,8 @@ class ExamplesIT {
         "297",
         "100 failed",
         "3 failed",
-        "100 runs",
-        "3 runs");
+        "100 executions",
+        "3 executions");
 
     private final String folder = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
