@@ -7,26 +7,16 @@ import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import io.scheduleddb.testkit.cluster.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// Starts real single-node clusters on free ports.
 public final class TestNodes {
-  private static final int FIRST_PORT = 10_000;
-  private static final int PORTS = 10_000;
-  private static final AtomicInteger NEXT_PORT =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
-
   private TestNodes() {}
 
   public static final FailStop NO_FAILURE =
@@ -112,18 +102,7 @@ public final class TestNodes {
     }
   }
 
-  /// Returns a free port below the ephemeral range. An outgoing connection could otherwise take the
-  /// port of a node that is briefly down.
   static int freePort() {
-    for (int tries = 0; tries < PORTS; tries++) {
-      int port = FIRST_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS);
-      try (ServerSocket socket = new ServerSocket()) {
-        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        return port;
-      } catch (IOException e) {
-        // The port is in use.
-      }
-    }
-    throw new IllegalStateException("no port is free from " + FIRST_PORT + " on");
+    return FreePorts.next();
   }
 }
