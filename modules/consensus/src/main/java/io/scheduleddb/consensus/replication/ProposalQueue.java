@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The proposals that wait for the thread `proposer`. Any thread may add, but only that one takes.
@@ -14,14 +15,21 @@ import org.jspecify.annotations.Nullable;
 /// by one, the first few would get an entry of their own, and the rest would wait for its sync.
 /// [#together] therefore makes them visible at once.
 final class ProposalQueue {
+  private final Predicate<Proposal> admit;
   private final ScopedValue<List<Proposal>> openGroup = ScopedValue.newInstance();
   private final BlockingQueue<List<Proposal>> groups = new LinkedBlockingQueue<>();
   private Iterator<Proposal> taken = Collections.emptyIterator();
 
+  /// @param admit decides whether a proposal is queued. A group's proposals are admitted only when
+  ///   it ends, so that a slow caller holds none of the capacity that all callers share
+  ProposalQueue(Predicate<Proposal> admit) {
+    this.admit = admit;
+  }
+
   void add(Proposal proposal) {
     if (openGroup.isBound()) {
       openGroup.get().add(proposal);
-    } else {
+    } else if (admit.test(proposal)) {
       groups.add(List.of(proposal));
     }
   }
@@ -32,8 +40,9 @@ final class ProposalQueue {
     try {
       ScopedValue.where(openGroup, group).run(additions);
     } finally {
-      if (!group.isEmpty()) {
-        groups.add(group);
+      List<Proposal> admitted = group.stream().filter(admit).toList();
+      if (!admitted.isEmpty()) {
+        groups.add(admitted);
       }
     }
   }

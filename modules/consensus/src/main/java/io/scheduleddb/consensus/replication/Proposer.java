@@ -29,7 +29,7 @@ public final class Proposer implements AutoCloseable {
   private final FatalErrors failure;
   private final Function<ProposalBatch, CompletableFuture<?>> log;
 
-  private final ProposalQueue queue = new ProposalQueue();
+  private final ProposalQueue queue = new ProposalQueue(this::admit);
   private final AtomicInteger waitingClients = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
   private final Semaphore batchPermits;
@@ -59,13 +59,18 @@ public final class Proposer implements AutoCloseable {
 
   /// Queues a command. Its callback may be invoked with a rejection before this method returns.
   void offer(Proposal proposal) {
+    queue.add(proposal);
+  }
+
+  private boolean admit(Proposal proposal) {
     if (closed) {
       proposal.listener().onRetryableRejection("this node is shutting down");
     } else if (proposal.command().isFromClient() && !reserve(proposal.weight())) {
       proposal.listener().refused(unavailable("too many requests are waiting to be written"));
     } else {
-      queue.add(proposal);
+      return true;
     }
+    return false;
   }
 
   /// Queues the commands that this thread offers during `offers` at once, when it ends.

@@ -89,6 +89,17 @@ class ProposerTest {
   }
 
   @Test
+  void anOpenGroupLeavesTheQueuesCapacityToOthers() {
+    proposer.together(() -> {
+      for (int i = 0; i < ConsensusOptions.Limits.DEFAULT.waitingCommands(); i++) {
+        offer(2 + i);
+      }
+      CompletableFuture.runAsync(() -> offer(1)).join();
+      assertEquals(List.of(command(1)), assertDoesNotThrow(log::take).content().commands());
+    });
+  }
+
+  @Test
   void appendsAtMostTwoUnappliedEntries() throws Exception {
     offer(1);
     log.take().commit();
