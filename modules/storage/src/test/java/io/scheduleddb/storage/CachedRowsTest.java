@@ -21,12 +21,6 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.store.JobStore;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -121,40 +115,6 @@ class CachedRowsTest extends StoreContract {
               work.accept(writer);
               throw new IllegalStateException("rolled back");
             }));
-  }
-
-  /// Lookups, including misses, race with every commit.
-  @Test
-  void aReadNeverReturnsSettingsOlderThanTheLastCommit() throws Exception {
-    AtomicInteger committed = new AtomicInteger();
-    AtomicBoolean done = new AtomicBoolean();
-    Callable<Boolean> reading =
-        () -> {
-          for (int i = 0; !done.get(); i++) {
-            int least = committed.get();
-            assertTrue(least == 0 || store.reader().queues().queue("q" + least) != null);
-            // This caches a miss for the queue that is created next.
-            var _ = store.reader().queues().queue("q" + (least + 1));
-            assertNull(store.reader().queues().queue("other" + i));
-          }
-          return true;
-        };
-    try (ExecutorService readers = Executors.newFixedThreadPool(2)) {
-      List<Future<Boolean>> results = List.of(readers.submit(reading), readers.submit(reading));
-      try {
-        for (int i = 1; i <= 300; i++) {
-          Queue queue = Queue.unlimited("q" + i);
-          write(writer -> writer.queues().put(queue));
-          committed.set(i);
-          assertEquals(queue, store.reader().queues().queue(queue.name()));
-        }
-      } finally {
-        done.set(true);
-      }
-      for (Future<Boolean> result : results) {
-        assertTrue(result.get());
-      }
-    }
   }
 
   /// Replicas would differ if the state machine saw what the readers of its node had cached.

@@ -2,11 +2,13 @@ package io.scheduleddb.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +68,43 @@ class ConcurrencyTest {
         }
       }
       assertEquals(TRANSACTIONS - 1, store.applied().index());
+    }
+  }
+
+  /// Readers cache settings. Their lookups, including misses, race with every commit.
+  @Test
+  void aReadNeverReturnsSettingsOlderThanTheLastCommit() throws Exception {
+    AtomicInteger committed = new AtomicInteger();
+    AtomicBoolean done = new AtomicBoolean();
+    try (JobStore store = StoreSamples.open(directory.resolve("scheduled.db"));
+        ExecutorService readers = Executors.newFixedThreadPool(2)) {
+      Runnable reading =
+          () -> {
+            for (int i = 0; !done.get(); i++) {
+              int least = committed.get();
+              assertTrue(least == 0 || store.reader().queues().queue("q" + least) != null);
+              // This caches a miss for the queue that is created next.
+              var _ = store.reader().queues().queue("q" + (least + 1));
+              assertNull(store.reader().queues().queue("other" + i));
+            }
+          };
+      List<Future<?>> results = List.of(readers.submit(reading), readers.submit(reading));
+      try {
+        for (int i = 1; i <= 300; i++) {
+          Queue queue = Queue.unlimited("q" + i);
+          store.write(writer -> {
+            writer.queues().put(queue);
+            return true;
+          });
+          committed.set(i);
+          assertEquals(queue, store.reader().queues().queue(queue.name()));
+        }
+      } finally {
+        done.set(true);
+      }
+      for (Future<?> result : results) {
+        result.get();
+      }
     }
   }
 
