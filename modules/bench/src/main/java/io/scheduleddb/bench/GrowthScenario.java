@@ -64,9 +64,11 @@ final class GrowthScenario {
         report.accept(outcome(() -> query(nodes, query)));
       }
       ServerProcess node = nodes.leader();
-      report.accept(outcome(() -> seconds("restart", () -> restart(node))));
       report.accept(outcome(() -> seconds("backup", () -> backUp(node))));
       report.accept(outcome(() -> seconds("join", () -> join(nodes.cluster()))));
+      // The restart comes last, because a backup or a join would wait for the verification that
+      // follows it.
+      report.accept(outcome(() -> seconds("restart", () -> restart(node))));
     }
   }
 
