@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// Decides whether a damaged node may discard its data, and from which node it is rebuilt.
 ///
@@ -68,15 +69,27 @@ public final class RebuildSourceSearch {
     this.round = options.round();
   }
 
-  /// Searches until a source is found or `timeout` has passed. Scans at least once.
+  /// Searches until a source is found or `timeout` has passed. Scans at least once. The timeout
+  /// starts again whenever a request for a verification has timed out, because a large store takes
+  /// several requests.
   public Result search(Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    Result result = scan();
-    while (result instanceof Result.None && System.nanoTime() - deadline < 0) {
+    return search(timeout, System::nanoTime);
+  }
+
+  Result search(Duration timeout, LongSupplier nanoTime) throws InterruptedException {
+    long deadline = nanoTime.getAsLong() + timeout.toNanos();
+    while (true) {
+      long start = nanoTime.getAsLong();
+      Result result = scan();
+      long end = nanoTime.getAsLong();
+      if (end - start >= VERIFICATION_TIMEOUT.toNanos()) {
+        deadline = end + timeout.toNanos();
+      }
+      if (result instanceof Result.Source || end - deadline >= 0) {
+        return result;
+      }
       TimeUnit.NANOSECONDS.sleep(round.toNanos());
-      result = scan();
     }
-    return result;
   }
 
   private Result scan() throws InterruptedException {

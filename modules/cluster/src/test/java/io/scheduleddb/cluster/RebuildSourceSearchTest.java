@@ -58,6 +58,13 @@ class RebuildSourceSearchTest {
   }
 
   @Test
+  void aVerificationMayTakeLongerThanTheSearchAndOneRequest() throws InterruptedException {
+    responds("n2", OWN, "n2", "n1~x");
+    peers.timeouts = 2;
+    assertEquals(new Result.Source("n2", OWN), search(Duration.ofSeconds(30)));
+  }
+
+  @Test
   void aRemovedNodeDoesNotRejoin() throws InterruptedException {
     responds("n2", OWN, "n2", "n2~x");
     assertNone("removed");
@@ -77,6 +84,10 @@ class RebuildSourceSearchTest {
   }
 
   private Result search() throws InterruptedException {
+    return search(Duration.ZERO);
+  }
+
+  private Result search(Duration timeout) throws InterruptedException {
     return new RebuildSourceSearch(
             new NodeIdentity(peer("n1"), "c", GAP),
             MembershipState.NEW.joining(OWN).asMember(),
@@ -84,7 +95,7 @@ class RebuildSourceSearchTest {
             peers,
             peers,
             ClusterOptions.DEFAULT)
-        .search(Duration.ZERO);
+        .search(timeout, () -> peers.nanoTime);
   }
 
   private void responds(String node, UUID cluster, @Nullable String leader, String member) {
@@ -111,6 +122,8 @@ class RebuildSourceSearchTest {
   private static final class Peers implements PeerLink, Discovery {
     private final Map<String, PeerStatus> statuses = new ConcurrentHashMap<>();
     private boolean verifies = true;
+    private int timeouts;
+    private long nanoTime;
 
     @Override
     public Set<String> peers() {
@@ -130,6 +143,10 @@ class RebuildSourceSearchTest {
     public CompletableFuture<byte[]> send(
         String address, Topic topic, byte[] message, Duration timeout) {
       assertEquals(Topic.VERIFY, topic);
+      if (timeouts-- > 0) {
+        nanoTime += timeout.toNanos();
+        return CompletableFuture.failedFuture(new PeerLinkException("timed out", true));
+      }
       return verifies
           ? CompletableFuture.completedFuture(new byte[0])
           : CompletableFuture.failedFuture(new ProblemException(Problem.Kind.NOT_FOUND, "1.0"));

@@ -1,11 +1,13 @@
 package io.scheduleddb.consensus;
 
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,9 @@ public final class DirectLink implements PeerLink {
 
   /// The number of attempted downloads.
   final AtomicInteger attempts = new AtomicInteger();
+
+  /// How many more downloads are refused because the snapshot isn't ready.
+  final AtomicInteger preparing = new AtomicInteger();
 
   /// Runs after the store is copied and before the download completes.
   volatile Runnable onTheWay = () -> {};
@@ -139,6 +144,9 @@ public final class DirectLink implements PeerLink {
     attempts.incrementAndGet();
     if (store == null || cut.contains(address)) {
       throw new PeerLinkException(address + " is not there", false);
+    }
+    if (preparing.getAndDecrement() > 0) {
+      throw new ProblemException(Snapshots.STILL_PREPARING);
     }
     LogPosition position = store.copyTo(into);
     downloads.incrementAndGet();

@@ -26,6 +26,8 @@ class SnapshotInstallerTest {
       company.seat("n1~a").stop();
       company.seat("n1~a").start(true, false);
       company.write(200, 300);
+      // As failures, each with its retry delay, these refusals would take longer than the test.
+      company.link.preparing.set(100);
       company.seat("n2~a").start(false, false);
       company.add("n2~a", null);
       company.awaitWritten("n2~a", 300);

@@ -40,6 +40,7 @@ import io.scheduleddb.server.data.TemporarySqliteStores;
 import io.scheduleddb.server.integrity.DamageRecorder;
 import io.scheduleddb.server.integrity.ReplicaStartup;
 import io.scheduleddb.server.integrity.StoreVerifier;
+import io.scheduleddb.server.integrity.VerifiedSnapshots;
 import io.scheduleddb.server.process.PortWatch;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.server.secret.SecretKeyWatch;
@@ -138,7 +139,8 @@ final class Node implements AutoCloseable {
             discovery,
             link,
             failStop);
-    snapshots = verifier.guard(new SqliteSnapshots(store, directory.copies(), clock));
+    snapshots =
+        new VerifiedSnapshots(new SqliteSnapshots(store, directory.copies(), clock), verifier);
     diskWatch = DiskWatch.start(directory, new SpaceReclaimer(store, directory.copies()), failStop);
     disk =
         new DiskCapacity(

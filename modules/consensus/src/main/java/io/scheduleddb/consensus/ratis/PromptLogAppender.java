@@ -1,10 +1,14 @@
 package io.scheduleddb.consensus.ratis;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class PromptLogAppender extends GrpcLogAppender {
   /// The commit index last sent to the follower. If that message is lost, a heartbeat repeats it.
   private long sentCommitIndex;
+
+  /// The earliest time for the next snapshot notification.
+  private long nextNotificationNanos = System.nanoTime();
 
   PromptLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
     super(server, state, follower);
@@ -37,5 +44,16 @@ final class PromptLogAppender extends GrpcLogAppender {
       sentCommitIndex = Math.min(request.getLeaderCommit(), end);
     }
     return request;
+  }
+
+  /// Limits the rate of snapshot notifications. Ratis repeats one as soon as the follower has
+  /// responded, which keeps both nodes busy for the whole installation. The interval is short
+  /// enough for heartbeats, which this thread also sends.
+  @Override
+  public InstallSnapshotRequestProto newInstallSnapshotNotificationRequest(TermIndex first) {
+    LockSupport.parkNanos(this, nextNotificationNanos - System.nanoTime());
+    long electionTimeout = getServer().properties().minRpcTimeout().toLong(TimeUnit.NANOSECONDS);
+    nextNotificationNanos = System.nanoTime() + electionTimeout / 5;
+    return super.newInstallSnapshotNotificationRequest(first);
   }
 }

@@ -2,11 +2,13 @@ package io.scheduleddb.consensus.ratis;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.InstallMark;
@@ -196,7 +198,7 @@ public final class SnapshotInstaller implements AutoCloseable {
   private LogPosition installCopy(String leader, long first) throws IOException {
     Files.deleteIfExists(incoming);
     LOG.info("The leader's log begins at index {}; downloading a snapshot from {}", first, leader);
-    LogPosition copy = link.download(leader, incoming);
+    LogPosition copy = download(leader);
     if (copy.index() + 1 < first) {
       Files.deleteIfExists(incoming);
       throw new IllegalStateException(
@@ -214,6 +216,21 @@ public final class SnapshotInstaller implements AutoCloseable {
         .with("from", leader)
         .info("installed a snapshot from the leader");
     return copy;
+  }
+
+  /// Downloads the leader's store, however long the leader needs to verify and copy it.
+  private LogPosition download(String leader) {
+    while (true) {
+      try {
+        return link.download(leader, incoming);
+      } catch (ProblemException e) {
+        boolean preparing = e.problem().detail().equals(Snapshots.STILL_PREPARING.detail());
+        if (!preparing || closed.getCount() == 0) {
+          throw e;
+        }
+        LOG.info("{} is still verifying and copying its store", leader);
+      }
+    }
   }
 
   /// Installs the copy unless it is older than the store. Returns the resulting applied position.

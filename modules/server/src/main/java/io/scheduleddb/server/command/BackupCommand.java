@@ -32,9 +32,9 @@ public final class BackupCommand {
   private static final String OUTPUT = "--output";
   private static final String PIPE = "-";
 
-  /// How long the node may take to create the copy. Ten million jobs take a minute, or longer on a
-  /// busy disk.
-  private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(15);
+  /// How long the node may take to create the copy. It first verifies its whole store, which can
+  /// take hours with tens of millions of jobs and a fraction of a CPU.
+  private static final Duration CREATION_TIMEOUT = Duration.ofHours(6);
 
   /// How long the download may stall. The timeout is long because the reader of a pipe may pause.
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);

@@ -4,22 +4,29 @@ import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.FrozenState;
-import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.store.StorageException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Verifies the whole store of a running node, and stops the node if the store is damaged. One scan
 /// runs at a time, and all callers that arrive during a scan share the next one. Thread-safe.
+///
+/// The result of a long scan stays valid for as long as the scan took. It is then about as current
+/// as the result of a new scan would be at its end. Without this rule, a caller that timed out
+/// would start another scan with each retry, and would never get a result.
 public final class StoreVerifier {
   private static final System.Logger LOG = System.getLogger("scheduled-db");
 
-  private final JobStore store;
+  /// A shorter scan is cheap enough to repeat for each caller.
+  private static final Duration LONG_SCAN = Duration.ofSeconds(10);
+
+  private final Supplier<FrozenState> freeze;
   private final FailStop failStop;
+  private final LongSupplier nanoTime;
   private final ReentrantLock scanning = new ReentrantLock(true);
 
   /// `begun` counts the scans that have started. `passed` is the sequence number of the last scan
@@ -28,23 +35,36 @@ public final class StoreVerifier {
 
   private long passed;
 
+  /// The time until which the last scan's result can be reused.
+  private long validUntilNanos;
+
   public StoreVerifier(JobStore store, FailStop failStop) {
-    this.store = store;
-    this.failStop = failStop;
+    this(store::freeze, failStop, System::nanoTime);
   }
 
-  /// Blocks until the store has passed a scan that started after this method was called.
+  StoreVerifier(Supplier<FrozenState> freeze, FailStop failStop, LongSupplier nanoTime) {
+    this.freeze = freeze;
+    this.failStop = failStop;
+    this.nanoTime = nanoTime;
+    validUntilNanos = nanoTime.getAsLong();
+  }
+
+  /// Blocks until the store has passed a scan that started after this method was called, or a
+  /// recent long scan.
   ///
   /// @throws ProblemException if the store can't be verified
   public void verify() {
     long before = begun;
     scanning.lock();
     try {
-      if (passed <= before) {
+      long start = nanoTime.getAsLong();
+      if (passed <= before && start - validUntilNanos >= 0) {
         long number = begun + 1;
         begun = number;
         scan();
         passed = number;
+        long end = nanoTime.getAsLong();
+        validUntilNanos = end - start < LONG_SCAN.toNanos() ? end : end + (end - start);
       }
     } finally {
       scanning.unlock();
@@ -52,7 +72,7 @@ public final class StoreVerifier {
   }
 
   private void scan() {
-    try (FrozenState frozen = store.freeze()) {
+    try (FrozenState frozen = freeze.get()) {
       frozen.verify();
     } catch (StorageException e) {
       if (e.isCorrupt()) {
@@ -69,41 +89,5 @@ public final class StoreVerifier {
   public CompletableFuture<Void> verifyInBackground() {
     return CompletableFuture.runAsync(
         this::verify, task -> Thread.ofPlatform().name("store-verifier").daemon().start(task));
-  }
-
-  /// Wraps `snapshots` so that the store is verified before each snapshot or backup is made.
-  public Snapshots guard(Snapshots snapshots) {
-    return new Snapshots() {
-      @Override
-      public Copy open() {
-        return verified(snapshots::open);
-      }
-
-      @Override
-      public Copy backup(BackupLabel label) {
-        return verified(() -> snapshots.backup(label));
-      }
-    };
-  }
-
-  /// Verifies the store and makes a copy, on a platform thread. Both are native code that can take
-  /// minutes. A node with one CPU has one carrier thread, so on the request's virtual thread they
-  /// would stop all other requests, health probes and calls.
-  private Snapshots.Copy verified(Supplier<Snapshots.Copy> copy) {
-    Supplier<Snapshots.Copy> work =
-        () -> {
-          verify();
-          return copy.get();
-        };
-    try {
-      return CompletableFuture.supplyAsync(
-              work, task -> Thread.ofPlatform().name("store-copier").daemon().start(task))
-          .join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      }
-      throw e;
-    }
   }
 }

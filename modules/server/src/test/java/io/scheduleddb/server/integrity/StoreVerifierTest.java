@@ -1,21 +1,18 @@
 package io.scheduleddb.server.integrity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.FailStop;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.store.BackupLabel;
-import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoreVerifierTest {
   private static final FailStop NO_FAILURE =
@@ -23,29 +20,27 @@ class StoreVerifierTest {
         throw new AssertionError(what, cause);
       };
 
-  @Test
-  void aCopyIsMadeOffTheCarrierThreadsAndItsRefusalReachesTheRequest(@TempDir Path directory)
-      throws Exception {
-    Snapshots refusing =
-        new Snapshots() {
-          @Override
-          public Copy open() {
-            throw new ProblemException(
-                Problem.Kind.UNAVAILABLE, "virtual: " + Thread.currentThread().isVirtual());
-          }
-
-          @Override
-          public Copy backup(BackupLabel label) {
-            return open();
-          }
-        };
+  @ParameterizedTest
+  @CsvSource({"PT9S, PT0S, 2", "PT20M, PT0S, 1", "PT20M, PT19M, 1", "PT20M, PT20M, 2"})
+  void onlyALongScanIsReusedAndOnlyForAsLongAsItTook(
+      Duration scan, Duration pause, int expectedScans, @TempDir Path directory) {
+    AtomicLong nanos = new AtomicLong();
+    AtomicInteger scans = new AtomicInteger();
     StorageOptions options = StorageOptions.of(directory.resolve("scheduled.db"));
-    try (SqliteJobStore store = SqliteJobStore.open(options, NO_FAILURE, Telemetry.Store.NONE);
-        ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor()) {
-      Snapshots guarded = new StoreVerifier(store, NO_FAILURE).guard(refusing);
-      ProblemException refusal =
-          requests.submit(() -> assertThrows(ProblemException.class, guarded::open)).get();
-      assertEquals("virtual: false", refusal.problem().detail());
+    try (SqliteJobStore store = SqliteJobStore.open(options, NO_FAILURE, Telemetry.Store.NONE)) {
+      StoreVerifier verifier =
+          new StoreVerifier(
+              () -> {
+                scans.incrementAndGet();
+                nanos.addAndGet(scan.toNanos());
+                return store.freeze();
+              },
+              NO_FAILURE,
+              nanos::get);
+      verifier.verify();
+      nanos.addAndGet(pause.toNanos());
+      verifier.verify();
     }
+    assertEquals(expectedScans, scans.get());
   }
 }
