@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -196,6 +199,42 @@ class CommandLineClientTest extends CommandLineTest {
         "scheduled-db: this needs the cluster's token. Set SCHEDULED_DB_KEY or SCHEDULED_DB_KEY_FILE,"
             + " or sign in with scheduled-db login\n",
         err());
+  }
+
+  @Test
+  void noKeyIsSuggestedWhileTheServerHasApiKeysDisabled() {
+    String detail = "API keys are disabled: set ADMIN_KEY_FILE on the nodes first";
+    responses.put("GET /debug/cluster", "401 {\"detail\":\"" + detail + "\"}");
+    assertEquals(1, run("cluster", "status"));
+    assertEquals("scheduled-db: " + detail + "\n", err());
+  }
+
+  @Test
+  void signingInIsNotSuggestedForARejectedKey() {
+    environment.put("SCHEDULED_DB_KEY", "sdb_wrong");
+    responses.put("GET /debug/cluster", "401 {\"detail\":\"invalid API key\"}");
+    assertEquals(1, run("cluster", "status"));
+    assertEquals(
+        "scheduled-db: invalid API key. Check the key in --key-file, SCHEDULED_DB_KEY,"
+            + " SCHEDULED_DB_KEY_FILE or the context\n",
+        err());
+  }
+
+  @Test
+  void httpsIsSuggestedIfThePortAnswersWithATlsAlert() throws IOException {
+    try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Thread.ofVirtual().start(() -> {
+        while (!port.isClosed()) {
+          try (Socket connection = port.accept()) {
+            connection.getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, 80});
+          } catch (IOException e) {
+            // The client or the test has closed the socket.
+          }
+        }
+      });
+      assertEquals(69, run("jobs", "list", "--server", "127.0.0.1:" + port.getLocalPort()));
+    }
+    assertTrue(err().endsWith("its URL must start with https://\n"), this::err);
   }
 
   @Test

@@ -191,8 +191,11 @@ class LoginTest {
   void explainsWhySignInIsNotPossible() {
     server.set("/session", 200, "{\"signed_in\":false}");
     assertEquals(1, run("login"));
-    assertTrue(err().contains("has no identity provider"), this::err);
+    assertTrue(err().contains("has no identity provider configured. Use an API key"), this::err);
     assertEquals(1, run("whoami"));
+    server.set("/session", 200, "{\"auth\":\"off\"}");
+    assertEquals(1, run("login"));
+    assertTrue(err().contains("It doesn't require authentication"), this::err);
     server.set(
         "/session",
         200,

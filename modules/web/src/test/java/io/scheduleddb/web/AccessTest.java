@@ -301,6 +301,18 @@ final class AccessTest {
   }
 
   @Test
+  void aKeyIsNotReportedAsInvalidWhileKeysAreDisabled() {
+    server.close();
+    server =
+        RunningServer.guarded(
+            new WebOptions.Access(null, Set.of(), AccessMode.OFF, false, List::of, null));
+    for (String key : new String[] {null, ADMIN, "sdb_unknown"}) {
+      String body = ask(key, "GET", "/keys", null).body();
+      assertTrue(body.contains("API keys are disabled: set ADMIN_KEY_FILE"), body);
+    }
+  }
+
+  @Test
   void clusterEndpointsRequireTheTokenOrTheAdministratorKey() {
     assertEquals(200, get(RunningServer.TOKEN, "/backup"));
     assertEquals(200, get(ADMIN, "/backup"));

@@ -93,9 +93,12 @@ final class LoginCommands {
   private static TokenSet signIn(ServerSettings settings, JsonObject session, Terminal terminal) {
     OidcClient client = OidcClient.of(JsonFields.object(session, "identity_provider"));
     if (client == null) {
+      String advice =
+          JsonFields.text(session, "auth").equals("off")
+              ? "It doesn't require authentication"
+              : "Use an API key";
       throw new CliException(
-          CliException.REFUSED,
-          settings.url() + " has no identity provider configured. Use an API key");
+          CliException.REFUSED, settings.url() + " has no identity provider configured. " + advice);
     }
     try (ProviderConnection provider =
         new ProviderConnection(client, settings.authorities(), terminal)) {

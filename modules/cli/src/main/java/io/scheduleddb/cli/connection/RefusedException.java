@@ -43,8 +43,9 @@ public final class RefusedException extends RuntimeException {
     if (detail.isEmpty()) {
       detail = "the server responded with status " + response.status() + " and no explanation";
     }
-    return new RefusedException(
-        response.status(), advice.isEmpty() ? detail : detail + ". " + advice, errors);
+    // A server with API keys disabled names the setting that enables them. No credentials can help.
+    boolean helps = !advice.isEmpty() && !detail.contains("ADMIN_KEY_FILE");
+    return new RefusedException(response.status(), helps ? detail + ". " + advice : detail, errors);
   }
 
   private static JsonObject problem(byte[] body) {

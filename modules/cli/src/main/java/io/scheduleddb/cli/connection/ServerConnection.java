@@ -29,9 +29,25 @@ public final class ServerConnection implements AutoCloseable {
   private final NamespaceCheck namespace;
   private ServerWarnings warnings = new ServerWarnings(_ -> {});
 
+  /// The API key from the settings. It takes precedence over a sign-in, so `login` is no remedy if
+  /// the server rejects it.
+  private record ConfiguredKey(@Nullable String token) implements Credentials {
+    @Override
+    public String advice() {
+      return token == null
+          ? Credentials.super.advice()
+          : "Check the key in --key-file, SCHEDULED_DB_KEY, SCHEDULED_DB_KEY_FILE or the context";
+    }
+
+    @Override
+    public String toString() {
+      return "ConfiguredKey";
+    }
+  }
+
   /// Creates a connection that authenticates with the API key in the settings, if any.
   public ServerConnection(ServerSettings settings) {
-    this(settings, settings::key);
+    this(settings, new ConfiguredKey(settings.key()));
   }
 
   public ServerConnection(ServerSettings settings, Credentials credentials) {

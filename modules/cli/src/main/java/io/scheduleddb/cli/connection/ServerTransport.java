@@ -5,8 +5,11 @@ import io.scheduleddb.client.http.HttpCall;
 import io.scheduleddb.client.http.HttpResult;
 import io.scheduleddb.client.http.NodeClient;
 import io.scheduleddb.client.http.RetryLimits;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +100,9 @@ final class ServerTransport implements AutoCloseable {
 
   private RuntimeException unserved(HttpResult.Silence silence) {
     if (silence.cause() != null) {
-      return lost(silence.cause());
+      return mayRequireTls(silence.cause())
+          ? lost(silence.cause(), ". If the server uses TLS, its URL must start with https://")
+          : lost(silence.cause());
     }
     HttpResult.Response last = silence.lastRefusal();
     if (last == null) {
@@ -109,12 +114,24 @@ final class ServerTransport implements AutoCloseable {
         : new CliException(CliException.UNAVAILABLE, url + ": " + refusal.detail());
   }
 
+  /// Returns whether a plain connection was accepted and then failed without a response, which is
+  /// how a TLS port reacts.
+  private boolean mayRequireTls(Throwable cause) {
+    return url.getScheme().equals("http")
+        && cause instanceof IOException
+        && !(cause instanceof ConnectException || cause instanceof HttpTimeoutException);
+  }
+
   /// Returns the exception for a connection that failed.
   CliException lost(Throwable cause) {
     String hint =
         url.equals(ServerSettings.STANDARD) && !(cause instanceof SSLException)
             ? ". To use another server, set SCHEDULED_DB_URL or --server"
             : "";
+    return lost(cause, hint);
+  }
+
+  private CliException lost(Throwable cause, String hint) {
     return new CliException(
         CliException.UNAVAILABLE,
         "no response from %s: %s%s".formatted(url, LostConnection.reason(cause), hint));

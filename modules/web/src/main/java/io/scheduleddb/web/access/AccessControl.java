@@ -185,11 +185,13 @@ public final class AccessControl {
           ? "this request requires the cluster token: Authorization: Bearer <CLUSTER_TOKEN>"
           : "invalid cluster token: it doesn't match this node's CLUSTER_TOKEN";
     }
-    if (sent != null) {
-      return authenticator.rejectionReason(sent);
+    boolean keysAreDisabled = mode == AccessMode.OFF && authenticator.adminKeys().get().isEmpty();
+    if (keysAreDisabled && (sent == null || authenticator.identityProvider() == null)) {
+      // The CLI omits its own advice if the detail names ADMIN_KEY_FILE.
+      return "this request requires an API key, but API keys are disabled: set ADMIN_KEY_FILE on the nodes first";
     }
-    return mode == AccessMode.OFF && authenticator.adminKeys().get().isEmpty()
-        ? "this request requires an API key, but API keys are disabled: set ADMIN_KEY_FILE on the nodes first"
+    return sent != null
+        ? authenticator.rejectionReason(sent)
         : "this request requires an API key: Authorization: Bearer sdb_…";
   }
 
