@@ -3,6 +3,7 @@ package io.scheduleddb.link;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
@@ -57,8 +58,19 @@ final class PeerResponses {
       case ConnectException e -> unsent(address, "is unreachable: " + reason(e));
       case HttpTimeoutException e -> badResponse(address, "did not respond in time");
       case TimeoutException e -> badResponse(address, "did not respond in time");
+      case IOException e when isInvalidStatusLine(e) ->
+          badResponse(
+              address,
+              "sent a response that isn't HTTP. If that node uses TLS, set the same TLS settings"
+                  + " here, or connect with an https:// URL");
       default -> badResponse(address, "sent no complete response: " + cause);
     };
+  }
+
+  /// Recognizes the failure that a TLS alert causes on a plain connection. The HTTP client has no
+  /// exception type for it.
+  private static boolean isInvalidStatusLine(IOException e) {
+    return String.valueOf(e.getMessage()).contains("status line");
   }
 
   /// Returns the root cause's message. The HTTP client wraps it in exceptions that have no message.

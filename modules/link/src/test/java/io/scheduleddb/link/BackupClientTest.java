@@ -118,6 +118,12 @@ final class BackupClientTest {
   }
 
   @Test
+  void aTlsAlertOnAPlainConnectionSuggestsHttps() {
+    String message = failure(OddServer.respondingAndClosing("\025\003\003\000\002\002P"));
+    assertTrue(message.contains("connect with an https:// URL"), message);
+  }
+
+  @Test
   void abortsAStalledDownload() {
     OddServer silent =
         new OddServer(out -> {
