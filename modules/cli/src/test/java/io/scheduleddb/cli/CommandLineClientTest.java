@@ -223,15 +223,16 @@ class CommandLineClientTest extends CommandLineTest {
   @Test
   void httpsIsSuggestedIfThePortAnswersWithATlsAlert() throws IOException {
     try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      Thread.ofVirtual().start(() -> {
-        while (!port.isClosed()) {
-          try (Socket connection = port.accept()) {
-            connection.getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, 80});
-          } catch (IOException e) {
-            // The client or the test has closed the socket.
-          }
-        }
-      });
+      Thread.ofVirtual()
+          .start(() -> {
+            while (!port.isClosed()) {
+              try (Socket connection = port.accept()) {
+                connection.getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, 80});
+              } catch (IOException e) {
+                // The client or the test has closed the socket.
+              }
+            }
+          });
       assertEquals(69, run("jobs", "list", "--server", "127.0.0.1:" + port.getLocalPort()));
     }
     assertTrue(err().endsWith("its URL must start with https://\n"), this::err);
