@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// A dependent job runs once for each run of its predecessors, only if their outcomes allow it, and
 /// never waits forever. The expectations come from the receiver's responses and the ledger.
 public final class DependentsFollow extends Promise {
-  /// How far beyond the log's time a deposed leader may start calls, rounded up.
-  private static final Duration PAUSE_MARGIN = Duration.ofSeconds(3);
+  /// How far beyond the log's time a deposed leader may start calls: the longest fence window plus
+  /// the clock skew. A pause during a failover can't stop an execution that is due this soon.
+  private static final Duration PAUSE_MARGIN = Duration.ofMillis(6_250);
 
   /// The responses that the receiver has given, by job and run.
   private final Map<Run, Set<Boolean>> successes = new HashMap<>();
