@@ -1,6 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
+import static java.util.Collections.nCopies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,8 +40,8 @@ class CatchUpIT {
   /// How many large jobs are created between two checks for a truncation.
   private static final int ROUND = 100;
 
-  private static final int FEW = 2;
-  private static final int MANY = 32;
+  private static final int CLIENTS = 2;
+  private static final int BATCH = 1_000;
 
   private static final int PAYLOAD = 40_000;
 
@@ -51,14 +52,14 @@ class CatchUpIT {
     Duration timeout = WAIT_TIMEOUT.multipliedBy(5);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
-      fill(cluster, "small", Clusters.soak("jobs", 500), MANY, "");
+      createSmallJobs(leader, Clusters.soak("jobs", BATCH));
       ServerProcess away = cluster.others(leader).getFirst();
       long knows = Objects.requireNonNull(NodeStatus.of(away.api())).appliedIndex();
       away.kill();
       String payload = ",\"payload\":\"" + "x".repeat(PAYLOAD) + '"';
       for (long jobs = 0; firstInLogs(cluster) <= knows + 1; jobs += ROUND) {
         assertTrue(jobs * PAYLOAD < LOG_BYTES, "the log wasn't cut: " + firstInLogs(cluster));
-        fill(cluster, "large" + jobs + "-", ROUND, FEW, payload);
+        fill(cluster, "large" + jobs + "-", payload);
       }
 
       away.start();
@@ -71,24 +72,35 @@ class CatchUpIT {
     }
   }
 
-  /// Creates many jobs through all running nodes.
-  private static void fill(ServerCluster cluster, String name, int count, int clients, String more)
-      throws Exception {
+  private static void createSmallJobs(ServerProcess node, int count) throws Exception {
+    String jobs = "[" + String.join(",", nCopies(BATCH, "{" + Clusters.LATER + "}")) + "]";
+    for (int created = 0; created < count; created += BATCH) {
+      Map<String, String> key = Map.of("Idempotency-Key", "batch-" + created);
+      Response response = node.api().send("POST", "/jobs/batch", jobs, key);
+      while (response.status() == 429 || response.status() == 503) {
+        response = node.api().send("POST", "/jobs/batch", jobs, key);
+      }
+      assertTrue(response.isOk() && response.body().endsWith("\"refused\":0}"), response::body);
+    }
+  }
+
+  /// Creates one round of jobs through all running nodes.
+  private static void fill(ServerCluster cluster, String name, String more) throws Exception {
     AtomicInteger next = new AtomicInteger();
     List<ServerProcess> nodes = cluster.running();
-    try (ExecutorService writers = Executors.newFixedThreadPool(clients)) {
+    try (ExecutorService writers = Executors.newFixedThreadPool(CLIENTS)) {
       List<Callable<Integer>> work = new ArrayList<>();
-      for (int i = 0; i < clients; i++) {
+      for (int i = 0; i < CLIENTS; i++) {
         ServerProcess node = nodes.get(i % nodes.size());
         work.add(() -> {
-          for (int n = next.getAndIncrement(); n < count; n = next.getAndIncrement()) {
+          for (int n = next.getAndIncrement(); n < ROUND; n = next.getAndIncrement()) {
             create(node, name + n, more);
           }
-          return count;
+          return ROUND;
         });
       }
       for (Future<Integer> writer : writers.invokeAll(work)) {
-        assertEquals(count, writer.get());
+        assertEquals(ROUND, writer.get());
       }
     }
   }
