@@ -54,15 +54,37 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
   ///
   /// @throws InvalidSettingException if a variable names something that can't be used
   static CaBundle load(Map<String, String> environment, List<Path> systemFiles) {
-    Loader loader = new Loader();
+    Loader loader = new Loader(Integer.MAX_VALUE);
+    if (!addConfiguredFile(environment, loader)) {
+      var _ = systemFiles.stream().anyMatch(loader::addSource);
+    }
+    configuredDirectories(environment).forEach(loader::addSource);
+    return new CaBundle(List.copyOf(loader.certificates), loader.sources, loader.skipped);
+  }
+
+  /// Rejects the same settings as [#load], but stops at the first valid certificate.
+  ///
+  /// @throws InvalidSettingException if a variable names something that can't be used
+  static void validate(Map<String, String> environment) {
+    var _ = addConfiguredFile(environment, new Loader(1));
+    var _ = configuredDirectories(environment);
+  }
+
+  /// Returns false if `SSL_CERT_FILE` isn't set.
+  private static boolean addConfiguredFile(Map<String, String> environment, Loader loader) {
     String file = environment.getOrDefault(FILE_VARIABLE, "").strip();
     if (file.isEmpty()) {
-      var _ = systemFiles.stream().anyMatch(loader::addSource);
-    } else if (Files.isDirectory(Path.of(file)) || !loader.addSource(Path.of(file))) {
+      return false;
+    }
+    if (Files.isDirectory(Path.of(file)) || !loader.addSource(Path.of(file))) {
       throw new InvalidSettingException(
           "%s: \"%s\" must be a readable file of at most 8 MB with PEM certificates"
               .formatted(FILE_VARIABLE, file));
     }
+    return true;
+  }
+
+  private static List<Path> configuredDirectories(Map<String, String> environment) {
     String directories = environment.getOrDefault(DIRECTORY_VARIABLE, "").strip();
     // `SSL_CERT_DIR` often lists the directories of several Linux distributions, so only one of
     // them needs to exist.
@@ -78,25 +100,31 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
           "%s: \"%s\" must name a readable directory; separate several with colons"
               .formatted(DIRECTORY_VARIABLE, directories));
     }
-    existing.forEach(loader::addSource);
-    return new CaBundle(List.copyOf(loader.certificates), loader.sources, loader.skipped);
+    return existing;
   }
 
   private static final class Loader {
     private final Set<Certificate> certificates = new LinkedHashSet<>();
     private final List<Path> sources = new ArrayList<>();
+    private final int maxCertificates;
     private int skipped;
 
     /// The base64 texts that have been parsed. A directory usually has each certificate several
     /// times: in its own file, in a link to that file, and in the bundle.
     private final Set<String> parsed = new HashSet<>();
 
+    Loader(int maxCertificates) {
+      this.maxCertificates = maxCertificates;
+    }
+
     /// Adds a file or the files in a directory, and returns whether they have any certificate.
     boolean addSource(Path source) {
       int found = 0;
       for (Path file : files(source)) {
         String text = text(file);
-        for (int at = text.indexOf(BEGIN); at >= 0; at = text.indexOf(BEGIN, at + 1)) {
+        for (int at = text.indexOf(BEGIN);
+            at >= 0 && certificates.size() < maxCertificates;
+            at = text.indexOf(BEGIN, at + 1)) {
           int from = at + BEGIN.length();
           int to = text.indexOf('-', from);
           found += addCertificate(text.startsWith(END, to) ? text.substring(from, to) : "") ? 1 : 0;

@@ -40,14 +40,12 @@ public final class SystemTrust {
     if (System.getProperty(STORE_PROPERTY) != null) {
       return new SystemTrust(null);
     }
-    Supplier<CaBundle> load = () -> CaBundle.load(environment, CaBundle.SYSTEM_FILES);
-    // Parsing takes a tenth of the startup time. Without a setting to reject, nothing waits for it.
+    CaBundle.validate(environment);
+    // Parsing a system's certificates takes a tenth of the startup time, so it runs concurrently.
     CompletableFuture<CaBundle> loading =
-        environment.containsKey(CaBundle.FILE_VARIABLE)
-                || environment.containsKey(CaBundle.DIRECTORY_VARIABLE)
-            ? CompletableFuture.completedFuture(load.get())
-            : CompletableFuture.supplyAsync(
-                load, Thread.ofPlatform().name("ca-loader").daemon()::start);
+        CompletableFuture.supplyAsync(
+            () -> CaBundle.load(environment, CaBundle.SYSTEM_FILES),
+            Thread.ofPlatform().name("ca-loader").daemon()::start);
     register(() -> loading.join().certificates());
     return new SystemTrust(loading);
   }

@@ -96,7 +96,15 @@ class CaBundleTest {
           assertThrows(InvalidSettingException.class, () -> load("SSL_CERT_FILE", file))
               .getMessage();
       assertTrue(message.startsWith("SSL_CERT_FILE: \"" + file + "\" must be"), message);
+      Map<String, String> environment = Map.of("SSL_CERT_FILE", file.toString());
+      assertEquals(
+          message,
+          assertThrows(InvalidSettingException.class, () -> CaBundle.validate(environment))
+              .getMessage());
     }
     assertThrows(InvalidSettingException.class, () -> load("SSL_CERT_DIR", system));
+    assertThrows(
+        InvalidSettingException.class,
+        () -> CaBundle.validate(Map.of("SSL_CERT_DIR", system.toString())));
   }
 }
