@@ -30,6 +30,7 @@ import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
@@ -227,6 +228,34 @@ class WorkerLeaseTest {
     assertEquals("1", second.checkpoint());
     assertEquals(new ReportResult.Ended(null), workers.report(first, COMPLETE));
     assertEquals(applied(Outcome.COMPLETED), workers.report(second, COMPLETE));
+  }
+
+  @Test
+  void aPauseDoesNotShortenTheDelayOfARelease() {
+    workers.enqueue("a");
+    workers.report(workers.take(), new LeaseReport.Release(Duration.ofSeconds(30), "1"));
+    pauseFor(5);
+    workers.advance(24);
+    assertEquals(List.of(), workers.polledIds());
+    workers.advance(2);
+    assertEquals("1", workers.take().checkpoint());
+  }
+
+  @Test
+  void aReleasedExecutionWaitsForTheEndOfALongerPause() {
+    workers.enqueue("a");
+    workers.report(workers.take(), new LeaseReport.Release(Duration.ofSeconds(5), null));
+    pauseFor(10);
+    workers.advance(1);
+    assertEquals(List.of("a"), workers.polledIds());
+  }
+
+  private void pauseFor(int seconds) {
+    JobId id = new JobId("a");
+    simulation.apply(new PauseCommand.PauseJob(id, null, List.of(), null));
+    workers.advance(seconds);
+    assertEquals(List.of(), workers.polledIds());
+    simulation.apply(new PauseCommand.EndPause(id, null, null, null));
   }
 
   @Test

@@ -78,6 +78,7 @@ public record StoredLease(
 
   /// The times of the lease.
   ///
+  /// @param expiresAt for a released lease, the end of the release's delay
   /// @param terms the job's limits when the lease began
   /// @param lateness as in the attempt that is recorded when the lease ends
   /// @param waited as in that attempt
@@ -152,6 +153,19 @@ public record StoredLease(
 
   public StoredLease in(Phase phase) {
     return new StoredLease(job, due, attempt, fence, holder, timing, progress, phase, cancelReason);
+  }
+
+  /// Returns a released copy whose occurrence may be leased again from `until`.
+  public StoredLease released(Instant until) {
+    Timing released =
+        new Timing(
+            timing.leasedAt,
+            timing.heartbeatAt,
+            until,
+            timing.terms,
+            timing.lateness,
+            timing.waited);
+    return with(released, progress).in(Phase.RELEASED);
   }
 
   /// Returns a copy whose holder is asked to stop because of a cancel.

@@ -112,12 +112,13 @@ final class LeaseReportTransitions {
                 Stage.RETRY,
                 false));
     context.writer().queues().put(ticket.at(Stage.RETRY));
-    context.writer().leases().put(lease.in(Phase.RELEASED));
+    Instant until = context.now().plus(delay).plusMillis(1);
+    context.writer().leases().put(lease.released(until));
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
     }
     Job current = Objects.requireNonNull(context.writer().job(lease.job()));
-    context.occurrences().move(current, entry, new Timed(context.now().plus(delay).plusMillis(1)));
+    context.occurrences().move(current, entry, new Timed(until));
     return new ReportResult.Accepted(true, null, null);
   }
 

@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.OccurrenceEvents.Ended;
@@ -27,6 +28,17 @@ record OccurrenceLifecycle(ApplyContext context) {
   /// Opens a scheduled occurrence.
   void schedule(Job job, Instant due) {
     open(job, due, Cause.SCHEDULE, new Timed(job.spec().startOf(due)));
+  }
+
+  /// Opens the scheduled occurrence that a pause withdrew. If a worker had released it, the rest of
+  /// the release's delay still applies.
+  void resume(Job job, Instant due) {
+    StoredLease lease = context.writer().leases().lease(job.number(), due);
+    if (lease != null && lease.phase() == StoredLease.Phase.RELEASED) {
+      open(job, due, Cause.SCHEDULE, new Timed(lease.timing().expiresAt()));
+    } else {
+      schedule(job, due);
+    }
   }
 
   /// Opens an occurrence that has no entry. Attempt numbers continue after `cause.before()`.

@@ -126,7 +126,7 @@ final class PauseTransitions {
             .with(missed ? new Pause(until, misfire(job, end)) : null);
     context.writer().update(job, after);
     if (next != null && !open) {
-      context.occurrences().schedule(after, next);
+      context.occurrences().resume(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
@@ -179,7 +179,7 @@ final class PauseTransitions {
     Job after = job.moved(status, next, context.now()).because(null).with(null);
     context.writer().update(job, after);
     if (next != null && context.entry(job, next) == null) {
-      context.occurrences().schedule(after, next);
+      context.occurrences().resume(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
