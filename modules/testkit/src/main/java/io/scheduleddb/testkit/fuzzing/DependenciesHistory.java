@@ -128,9 +128,7 @@ final class DependenciesHistory {
     for (Job job : jobs()) {
       promise.checkSettled(job, store);
     }
-    if (cluster.nodes().stream().map(SimulatedNode::content).distinct().count() > 1) {
-      throw new AssertionError("the replicas differ");
-    }
+    LeftoverCheck.checkEqual(cluster);
   }
 
   private boolean hasEntries() {

@@ -67,17 +67,7 @@ final class DiskPressureHistory {
     cluster.diskPressure = true;
     cluster.advance(Duration.ofSeconds(60));
     promise.ended(Objects.requireNonNull(cluster.leader()).reader(), cluster.now());
-    awaitEqualPositions();
-    LeftoverCheck.checkEqual(cluster.nodes());
-  }
-
-  /// The recurring jobs never stop, so a follower may be about to apply their newest entry.
-  private void awaitEqualPositions() {
-    Instant deadline = cluster.now().plusSeconds(5);
-    while (cluster.nodes().stream().map(SimulatedNode::applied).distinct().count() > 1
-        && cluster.now().isBefore(deadline)) {
-      cluster.advance(Duration.ofMillis(100));
-    }
+    LeftoverCheck.checkEqual(cluster);
   }
 
   private void observe() {

@@ -67,7 +67,7 @@ final class LeaseHistory implements SimulationObserver {
     drain(users);
     recorder.finish();
     checkIdle();
-    LeftoverCheck.checkEqual(cluster.nodes());
+    LeftoverCheck.checkEqual(cluster);
   }
 
   private void startWorkers() {
@@ -94,7 +94,7 @@ final class LeaseHistory implements SimulationObserver {
     Duration takes = Duration.ofMillis(random.nextInt(random.nextBoolean() ? 100 : 2_500));
     recorder.called(call, takes);
     Courier.Callback callback = call.callback();
-    Job job = recorder.store().job(call.job());
+    Job job = recorder.jobOf(call);
     int status = List.of(500, 200, 202, 202, 202, 202).get(random.nextInt(6));
     // A receiver may also start the work and then fail to respond properly.
     if (callback != null && job != null && (status == 202 || random.nextInt(4) == 0)) {
@@ -127,10 +127,6 @@ final class LeaseHistory implements SimulationObserver {
     workers.forEach(SimulatedWorker::wake);
     cluster.advance(Duration.ofSeconds(3));
     answers.idle(cluster.committed().subList(from, cluster.committed().size()));
-    // Wait until the followers have applied the last entry.
-    while (cluster.nodes().stream().anyMatch(it -> it.applied() + 1 < cluster.committed().size())) {
-      cluster.advance(Duration.ofMillis(50));
-    }
   }
 
   private void listen(SimulatedNode node) {

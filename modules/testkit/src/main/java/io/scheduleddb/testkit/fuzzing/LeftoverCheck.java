@@ -2,8 +2,10 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /// Checks that no work remains after all jobs have ended, and that all replicas are equal.
@@ -26,7 +28,15 @@ final class LeftoverCheck {
         vitals.inFlight() == 0 && vitals.buffered() == 0, "the dispatcher is idle", vitals);
   }
 
-  static void checkEqual(List<SimulatedNode> nodes) {
+  /// Checks that the replicas are equal. Recurring jobs and housekeeping never stop, so the
+  /// followers get five seconds to apply the newest entry.
+  static void checkEqual(SimulatedCluster cluster) {
+    List<SimulatedNode> nodes = cluster.nodes();
+    Instant deadline = cluster.now().plusSeconds(5);
+    while (nodes.stream().map(SimulatedNode::applied).distinct().count() > 1
+        && cluster.now().isBefore(deadline)) {
+      cluster.advance(Duration.ofMillis(10));
+    }
     SimulatedNode first = nodes.getFirst();
     String content = first.content();
     for (SimulatedNode node : nodes.subList(1, nodes.size())) {

@@ -106,18 +106,7 @@ public final class RandomHistory implements AutoCloseable {
     awaitNotifications(leader);
     recorder.drained();
     LeftoverCheck.check(leader, slotGap);
-    awaitFollowers(leader);
-    LeftoverCheck.checkEqual(cluster.nodes());
-  }
-
-  /// Gives the followers up to a second to apply an entry that the leader has just applied.
-  private void awaitFollowers(SimulatedNode leader) {
-    for (int waits = 0;
-        waits < 100
-            && cluster.nodes().stream().anyMatch(node -> node.applied() != leader.applied());
-        waits++) {
-      cluster.advance(millis(10));
-    }
+    LeftoverCheck.checkEqual(cluster);
   }
 
   private void runQuietPeriod() {

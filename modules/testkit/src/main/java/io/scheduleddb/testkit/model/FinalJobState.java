@@ -6,8 +6,11 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one job on the leader after the quiet period.
@@ -18,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param now the leader's clock
 public record FinalJobState(
     @Nullable Job stored, @Nullable Job seen, List<Execution> ledger, Instant now) {
-  private static final int ALL = 10_000;
+  /// A history that waits for a retry can last a day, in which a job can run 40,000 times.
+  private static final int ALL = 1_000_000;
 
   public static FinalJobState of(JobHistory history, SimulatedNode leader) {
     Job job = leader.reader().job(history.id());
@@ -44,7 +48,16 @@ public record FinalJobState(
         .toList();
   }
 
-  public List<Instant> recorded() {
-    return ledger.stream().map(Execution::due).toList();
+  /// Returns the due times that the dispatcher processed and that count toward `max_occurrences`.
+  public List<Instant> processed() {
+    return ledger.stream()
+        .filter(each -> each.outcome() != Outcome.MISSED && each.outcome() != Outcome.CANCELLED)
+        .map(Execution::due)
+        .toList();
+  }
+
+  /// Returns the due times of all occurrences, oldest first.
+  public Set<Instant> recorded() {
+    return ledger.stream().map(Execution::due).collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

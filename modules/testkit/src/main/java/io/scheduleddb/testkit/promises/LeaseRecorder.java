@@ -17,6 +17,7 @@ import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
+import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.Outages;
 import io.scheduleddb.testkit.model.SeenLease;
 import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
@@ -47,6 +48,9 @@ public final class LeaseRecorder {
 
   /// The fence of the latest call of each callback's attempt.
   private final Map<LeaseId, Long> callFences = new HashMap<>();
+
+  /// The log index at which each job was created.
+  private final Map<Long, Long> creationIndexes = new HashMap<>();
 
   /// Creates a recorder.
   ///
@@ -80,9 +84,17 @@ public final class LeaseRecorder {
     return replica.reader();
   }
 
+  /// Returns the job of a call, or null if it has been deleted. Another job may have its ID by the
+  /// time that the call arrives.
+  public @Nullable Job jobOf(Courier.Delivery call) {
+    Job job = store().job(call.job());
+    boolean isLater = job != null && creationIndexes.getOrDefault(job.number(), 0L) > call.fence();
+    return isLater ? null : job;
+  }
+
   /// Records a call whose receiver responds after `takes`.
   public void called(Courier.Delivery call, Duration takes) {
-    Job job = store().job(call.job());
+    Job job = jobOf(call);
     trace.note(cluster.now(), "call", call.job(), call.due(), call.attempt(), call.fence(), takes);
     if (job != null) {
       ExecutionKey key = new ExecutionKey(job.number(), call.due());
@@ -118,6 +130,7 @@ public final class LeaseRecorder {
   }
 
   private void applied(Command command, Reply reply, long index) {
+    LoggedCommand.stored(reply).forEach(job -> creationIndexes.putIfAbsent(job.number(), index));
     if (reply instanceof Reply.Stored(Job job, _)
         && job.spec().target() instanceof Target.Http http
         && http.lease() != null) {

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
@@ -23,19 +24,27 @@ final class MisfiresGetNoLease extends LeasePromise {
 
   private final Set<Long> everCalled = new HashSet<>();
 
+  /// The first entry of the current term.
+  private LogPosition termStart = new LogPosition(0, 0);
+
   MisfiresGetNoLease(LeaseModel model) {
     super(model);
   }
 
   @Override
   void afterEntry(LogEntry entry, List<Reply> replies, JobStore.Reader store) {
+    if (entry.position().term() != termStart.term()) {
+      termStart = entry.position();
+    }
     for (int i = 0; i < replies.size(); i++) {
       if (replies.get(i) instanceof Reply.Stored(Job job, _)
           && job.spec().target() instanceof Target.Http) {
         everCalled.add(job.number());
       }
       if (replies.get(i) instanceof Reply.Done
-          && entry.commands().get(i) instanceof QueueCommand.LineUp(SlotEntry queued, _, _)
+          && entry.commands().get(i) instanceof QueueCommand.LineUp(SlotEntry queued, long fence, _)
+          // An earlier leader decided on time, but its command can be logged after the outage.
+          && fence >= termStart.index()
           && isSubject(queued)) {
         check(entry.time().isBefore(queued.due().plus(LATEST)), "a misfire was queued", queued);
       }

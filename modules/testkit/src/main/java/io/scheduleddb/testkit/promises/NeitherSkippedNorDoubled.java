@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -95,15 +97,13 @@ final class NeitherSkippedNorDoubled extends Promise {
       return;
     }
     check(limit == 0 || recorded.size() <= limit, "more than max_occurrences", recorded, history);
-    // An occurrence that was close to `misfire_max_age` when the job was cancelled may or may not
-    // have counted toward `max_occurrences`, so also compute the largest possible count.
-    List<Instant> atMost = counted(ending, history, LateCancellation::earliest);
+    List<Instant> atMost = countedAtMost(ending, history);
     boolean used = limit > 0 && atMost.size() + missedSinceCancel(ending, history) >= limit;
     if (history.phases().size() == 1) {
+      Set<Instant> all = ending.recorded();
       for (Instant due : dues(history.phases().getFirst(), begun(ending, history))) {
         boolean later = used && !atMost.isEmpty() && due.isAfter(atMost.getLast());
-        boolean had =
-            ending.recorded().contains(due) || later || history.mayLack(due, job.status());
+        boolean had = all.contains(due) || later || history.mayLack(due, job.status());
         check(had, "an occurrence is skipped", due, recorded, history, job);
       }
     } else {
@@ -148,6 +148,17 @@ final class NeitherSkippedNorDoubled extends Promise {
             recorded, history.phases().size() > 1, asked.apply(late).minus(history.jitterOffset()));
   }
 
+  /// Like [#counted], but includes every occurrence that may have counted when the job was
+  /// cancelled: one that was close to `misfire_max_age`, and one that the dispatcher processed
+  /// while the cancel command was in flight.
+  private List<Instant> countedAtMost(FinalJobState ending, JobHistory history) {
+    Set<Instant> all = new TreeSet<>(counted(ending, history, LateCancellation::earliest));
+    if (history.phases().size() == 1) {
+      all.addAll(history.scheduled(ending.processed()));
+    }
+    return List.copyOf(all);
+  }
+
   /// Returns the latest due time that must have started.
   private static Instant begun(FinalJobState ending, JobHistory history) {
     return ending.now().minus(history.jitterOffset());
@@ -163,12 +174,13 @@ final class NeitherSkippedNorDoubled extends Promise {
   private void checkPhases(FinalJobState ending, JobHistory history) {
     SpecPhase last = history.phases().getLast();
     if (last.job().spec().bounds().maxOccurrences() == 0 && !history.requests().mayBeCancelled()) {
+      Set<Instant> all = ending.recorded();
       for (Instant due : dues(last, begun(ending, history))) {
         boolean had =
             !due.isAfter(last.from())
-                || ending.recorded().contains(due)
+                || all.contains(due)
                 || history.mayLack(due, ending.job().status());
-        check(had, "an occurrence is skipped", due, ending.recorded(), history, ending.job());
+        check(had, "an occurrence is skipped", due, all, history, ending.job());
       }
     }
   }

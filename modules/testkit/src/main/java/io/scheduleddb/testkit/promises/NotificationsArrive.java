@@ -30,6 +30,10 @@ final class NotificationsArrive extends Promise {
     private int leastRecoveries;
     private int mostRecoveries;
     private boolean alarmDue;
+
+    /// Whether a response has paused the job since its last success. That is reported like a
+    /// failure, even if the execution ended as cancelled.
+    private boolean paused;
   }
 
   @Override
@@ -46,11 +50,14 @@ final class NotificationsArrive extends Promise {
     if (onFailure == null) {
       return;
     }
+    job.paused |=
+        logged.command() instanceof OccurrenceCommand.RecordAttempt record && record.pauseJob();
     if (!history.recurring()) {
       job.leastAlarms += FailureStreak.isFailedAttempt(logged) ? 1 : 0;
     } else if (outcome == Outcome.COMPLETED) {
       job.mostAlarms += history.mayHaveFailed(onFailure.after()) ? 1 : 0;
-      job.mostRecoveries += history.mayHaveFailed(1) ? 1 : 0;
+      job.mostRecoveries += job.paused || history.mayHaveFailed(1) ? 1 : 0;
+      job.paused = false;
       job.leastRecoveries += job.alarmDue ? 1 : 0;
       job.alarmDue = false;
     } else if (!job.alarmDue && reaches(onFailure.after(), logged, history)) {

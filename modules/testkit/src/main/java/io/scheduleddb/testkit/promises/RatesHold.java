@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /// The planned start times of a queue's attempts are spaced according to its rate, even across
 /// failovers. A late attempt keeps its planned time. In addition, receivers see no more calls in
-/// any period than the rate allows, as measured by the calling node's clock. Attempts that were
+/// any period than the rate allows, in real time or by the calling node's clock. Attempts that were
 /// released before the rate was set are ignored.
 final class RatesHold extends Promise {
   /// How far in advance start times are assigned, plus a margin.
@@ -31,9 +31,9 @@ final class RatesHold extends Promise {
 
   private final Map<String, Rated> queues = new HashMap<>();
 
-  /// Arrival times by queue, node and epoch. Each leader is checked separately, because it doesn't
-  /// know exactly when another leader's calls were made.
-  private final Map<String, List<Instant>> seen = new HashMap<>();
+  /// Arrivals by queue, node and epoch. Each leader is checked separately, because it doesn't know
+  /// exactly when another leader's calls were made.
+  private final Map<String, List<SeenCall>> seen = new HashMap<>();
 
   /// The rate-limited queue of each call that has started but not arrived.
   private final Map<String, Rated> inFlight = new HashMap<>();
@@ -70,6 +70,8 @@ final class RatesHold extends Promise {
 
   @Override
   void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
+    // An earlier attempt may have ended without arriving, and in another queue.
+    inFlight.remove(name(call));
     Job job = node.reader().job(history.id());
     Rated queue = job == null ? null : queues.get(job.spec().placement().name());
     // The leader may not have applied the rate yet.
@@ -110,21 +112,23 @@ final class RatesHold extends Promise {
       return;
     }
     String line = queue.queue.name() + " " + queue.since + " " + call.node() + " " + call.epoch();
-    List<Instant> before = seen.computeIfAbsent(line, _ -> new ArrayList<>());
-    if (!before.isEmpty() && call.clock().isBefore(before.getLast())) {
+    List<SeenCall> before = seen.computeIfAbsent(line, _ -> new ArrayList<>());
+    if (!before.isEmpty() && call.clock().isBefore(before.getLast().clock())) {
       // The clock was set back.
       before.clear();
     }
     if (before.size() >= rate.starts()) {
-      Instant other = before.get(before.size() - rate.starts());
-      Duration span = Duration.between(other, call.clock());
+      SeenCall other = before.get(before.size() - rate.starts());
+      Duration span = Duration.between(other.clock(), call.clock());
+      // If the clock was set back while the call was connecting, only the real time is meaningful.
+      Duration real = Duration.between(other.now(), call.now());
       check(
-          span.compareTo(rate.period()) >= 0,
+          span.compareTo(rate.period()) >= 0 || real.compareTo(rate.period()) >= 0,
           "more calls arrived in one period than the rate allows",
           span,
           queue.queue,
           call);
     }
-    before.add(call.clock());
+    before.add(call);
   }
 }

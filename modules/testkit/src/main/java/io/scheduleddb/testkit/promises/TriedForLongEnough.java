@@ -9,10 +9,13 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 
 /// An occurrence fails permanently only when its retry policy allows no more attempts: it has
@@ -26,8 +29,19 @@ final class TriedForLongEnough extends Promise {
   /// The maximum backoff between the [#QUICK] attempts, unless `Retry-After` is longer.
   private static final Duration LONGEST_QUICK = Duration.ofSeconds(8);
 
+  /// The next due time that each job last advanced to, unless a later command may have changed it.
+  private final Map<JobHistory, Instant> advancedTo = new HashMap<>();
+
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
+    if (!(logged.reply() instanceof Reply.Stale)) {
+      switch (logged.command()) {
+        case OccurrenceCommand.AdvanceJob(_, _, Instant next) when next != null ->
+            advancedTo.put(history, next);
+        case OccurrenceCommand.RecordAttempt _, SlotCommand.ClaimCall _ -> {}
+        default -> advancedTo.remove(history);
+      }
+    }
     // After a replacement, an attempt that is recorded late may still follow the old policy.
     if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done
@@ -84,9 +98,15 @@ final class TriedForLongEnough extends Promise {
   /// occurrence is already deferred, or was already due at `reportedAt`. `reportedAt` is when the
   /// leader received the result, which can be later than the end of the call if another node made
   /// the call.
-  private static boolean delaysNextOccurrence(
+  private boolean delaysNextOccurrence(
       Instant at, Instant reportedAt, OccurrenceCommand.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());
+    // An occurrence that is already due stays when a calendar excludes it, if an earlier leader may
+    // have delivered it.
+    Instant stored = advancedTo.get(history);
+    if (stored != null && stored.isAfter(record.entry().due()) && history.mayBeExcluded(stored)) {
+      due = stored;
+    }
     // Jobs are rescheduled some time after their calendar changes. Until then, a job doesn't know
     // about an occurrence that the calendar no longer excludes.
     if (due == null || history.mayBeExcluded(due)) {
