@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -169,6 +170,20 @@ class CallbackCallTest {
     leases.advance(60);
     assertEquals(2, simulation.deliveries().size());
     assertNull(leases.attempts("job").getLast().result().errorType());
+  }
+
+  @Test
+  void aLateCompletionIsRefusedDuringTheRetryEvenIfTheJobNowHasAWorker() {
+    call(TIMED_OUT, TARGET.timeout());
+    String first = token();
+    leases.advance(45);
+    JobCommand.CreateJob worker =
+        LeaseFixture.with(
+            LeaseFixture.worker("run"), LeaseFixture.WORK, JobSamples.once("job", DUE));
+    simulation.apply(
+        new JobCommand.ReplaceJob(worker, simulation.now(), List.of(), List.of(), List.of()));
+    assertInstanceOf(Target.Worker.class, simulation.job("job").spec().target());
+    assertEquals(new ReportResult.Ended(null), leases.report(first, LeaseFixture.COMPLETE));
   }
 
   @Test

@@ -354,6 +354,16 @@ class WorkerLeaseTest {
   }
 
   @Test
+  void aShortSuspensionExtendsALeaseThatIsDueMeanwhile() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    workers.advance(59);
+    simulation.sleep(Duration.ofSeconds(3));
+    workers.advance(1);
+    assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
+  }
+
+  @Test
   void aJobThatIsQueuedBeforeTheClockIsSetBackIsNotLeasedEarly() {
     workers.create(JobSamples.once("a", in(5)));
     workers.advance(4);

@@ -42,8 +42,11 @@ public final class LeaseTimer implements LeaderTask {
   /// The time to report after an outage, for a lease without a `heartbeat_timeout`.
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(1);
 
-  /// A step that is this late shows that the process or its machine was suspended. A command that
-  /// takes this long shows that the log was unavailable.
+  /// A step that is this late shows that the process or its machine was suspended. An outage can
+  /// stay unnoticed for this long, plus the watch interval and the fence window.
+  private static final Duration SUSPENSION = Duration.ofMillis(1_500);
+
+  /// A command that takes this long shows that the log was unavailable.
   private static final Duration STALL = Duration.ofSeconds(3);
 
   /// The timer notices an outage only in a step, so it also runs before a deadline: each after this
@@ -105,7 +108,7 @@ public final class LeaseTimer implements LeaderTask {
 
   @Override
   public @Nullable Instant step(Instant now) {
-    boolean stalled = expectedStep != null && now.isAfter(expectedStep.plus(STALL));
+    boolean stalled = expectedStep != null && now.isAfter(expectedStep.plus(SUSPENSION));
     boolean closed = !next.equals(Instant.MAX) && !fence.isOpen(term);
     if (stalled || closed || wasClosed) {
       availableSince = now;

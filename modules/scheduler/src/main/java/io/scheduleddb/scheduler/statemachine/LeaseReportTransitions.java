@@ -156,8 +156,11 @@ final class LeaseReportTransitions {
     StoredLease latest = context.writer().leases().lease(id.job(), id.due());
     StoredLease own = latest != null && latest.id().equals(id) ? latest : null;
     boolean givenUp = own == null ? !id.isOfWorker() : own.phase() == Phase.EXPIRED;
+    // A job that has changed since the retry was due may have had a URL then.
     boolean mayBeCalled =
-        job.spec().target() instanceof Target.Http && !retry.at().isAfter(context.now());
+        !retry.at().isAfter(context.now())
+            && (job.spec().target() instanceof Target.Http
+                || !job.updatedAt().isBefore(retry.at()));
     if (!givenUp || retry.isFirst() || retry.attempt() != id.attempt() + 1 || mayBeCalled) {
       return UNCHANGED;
     }
