@@ -71,7 +71,8 @@ class NoticeDestinationTest {
     JobNotices rules = new JobNotices(null, new NoticeRule(1, destination));
     return List.of(
         LogFormat.of(new NoticeCommand.SetDefaultNotices(rules)),
-        LogFormat.of(new NoticeCommand.SendNotices(place(destination.text()), List.of(), false)),
+        LogFormat.of(
+            new NoticeCommand.SendNotices(null, place(destination.text()), List.of(), false)),
         LogFormat.of(
             new QueueCommand.PutQueue(
                 new Queue("q", null, 0, 1, false, null, null, rules, null), false)));

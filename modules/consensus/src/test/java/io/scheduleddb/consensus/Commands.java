@@ -175,11 +175,16 @@ public final class Commands {
                           any(AuditEntry.Result.values()),
                           random.nextInt()),
                   3));
-      case 45 ->
-          new NoticeCommand.SendNotices(
-              new Notice.Place(text(), random.nextBoolean(), number(), number(), time()),
-              list(this::create, 3),
-              random.nextBoolean());
+      case 45 -> {
+        Notice.Place last =
+            new Notice.Place(text(), random.nextBoolean(), number(), number(), time());
+        long index = 1 + random.nextInt(1_000);
+        yield new NoticeCommand.SendNotices(
+            maybe(() -> new Notice.Place(last.url(), last.alarm(), index, number(), time())),
+            last,
+            list(this::create, 3),
+            random.nextBoolean());
+      }
       case 46 -> new NoticeCommand.SetDefaultNotices(notices());
       case 47 ->
           new NamespaceCommand.PutNamespace(

@@ -468,15 +468,24 @@ public final class LogSamples {
     all.put(
         "send-notices",
         new NoticeCommand.SendNotices(
+            null,
             new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME))),
             false));
     all.put(
         "send-notices-overflow",
         new NoticeCommand.SendNotices(
+            null,
             new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME))),
             true));
+    all.put(
+        "send-notices-range",
+        new NoticeCommand.SendNotices(
+            new Notice.Place("https://example.com/alarms", true, 4_700, 41, TIME),
+            new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
+            List.of(),
+            false));
     all.put("create-job-telling", telling(notices));
     all.put("put-queue-least", new QueueCommand.PutQueue(Queue.unlimited("mail"), false));
     all.put("delete-queue", new QueueCommand.DeleteQueue("mail"));

@@ -4,14 +4,17 @@ import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.NoticeCommand;
@@ -20,6 +23,9 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.notice.NoticeJobFactory;
+import io.scheduleddb.scheduler.notice.NoticeOrigin;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
@@ -138,6 +144,31 @@ class AlertNoticeTest {
     simulation.advance(Duration.ofSeconds(130));
     assertEquals(25, Set.copyOf(sent("dedup_key")).size());
     assertEquals(25, sent("event_action").stream().filter("resolve"::equals).count());
+  }
+
+  @Test
+  void aClockThatIsSetBackDoesNotPutTheRecoveryFirst() {
+    create(everyMinute("a").with(JobSchema.ON_FAILURE, pagerDuty("key")));
+    NoticeJobFactory jobs =
+        new NoticeJobFactory(
+            simulation.store().reader(), NoticeOrigin.of(SchedulerOptions.Notices.NONE), false);
+    String url = String.valueOf(pagerDuty("key").destination().text());
+    Notice failure =
+        new Notice(
+            new Notice.Place(url, false, 5, 1, in(0)),
+            Notice.Kind.FAILED,
+            Outcome.FAILED,
+            1,
+            in(1));
+    Notice recovery =
+        new Notice(
+            new Notice.Place(url, false, 6, 1, in(2)),
+            Notice.Kind.RECOVERED,
+            Outcome.COMPLETED,
+            1,
+            in(3));
+    assertTrue(
+        jobs.create(failure, in(5)).firstDue().isBefore(jobs.create(recovery, in(4)).firstDue()));
   }
 
   @Test

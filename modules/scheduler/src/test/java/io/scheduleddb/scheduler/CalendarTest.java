@@ -341,6 +341,28 @@ class CalendarTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
   }
 
+  @Test
+  void anUncertainOccurrenceIsNotSkippedAfterItsJobLeavesTheQueue() {
+    put(closed());
+    create("a", 0);
+    JobSpec spec = like(simulation.job("a").spec(), "b", simulation.job("a").spec().policies());
+    JobCommand.CreateJob unqueued = new JobCommand.CreateJob(spec, in(10), null, null);
+    simulation.apply(JobSamples.in(new QueuePlacement("mail", 5, null), unqueued));
+    simulation.receiver = _ -> null;
+    simulation.advance(Duration.ofSeconds(10));
+    simulation.crash();
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+    simulation.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
+    simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
+    simulation.advance(Duration.ofSeconds(2));
+    put(closed(10, 100));
+    simulation.apply(
+        new JobCommand.ReplaceJob(unqueued, simulation.now(), List.of(), List.of(), List.of()));
+    simulation.advance(Duration.ofSeconds(2));
+    assertEquals(2, simulation.arrivals("b").size());
+    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
+  }
+
   /// The earlier leader's call used the job's spec of that time.
   @Test
   void anUncertainOccurrenceIsNotSkippedAfterItsUrlIsRemoved() {

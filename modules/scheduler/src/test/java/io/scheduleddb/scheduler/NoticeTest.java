@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
@@ -18,10 +19,12 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,6 +106,31 @@ class NoticeTest {
     simulation.advance(Duration.ofMinutes(5));
     assertEquals(List.of("failed report 1", "recovered report 3"), notifications());
     assertEquals(new Streak(Outcome.COMPLETED, 0, false), simulation.job("report").streak());
+  }
+
+  /// A deposed leader's command, or a second copy of a command, can be logged at any time.
+  @Test
+  void aCommandIsStaleOnceAnotherHasSentSomeOfItsNotices() {
+    failWhile(_ -> true);
+    for (int i = 0; i < 13; i++) {
+      create(
+          JobSamples.draft("job-" + i, in(5))
+              .with(JobSchema.MAX_ATTEMPTS, 1L)
+              .with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS)));
+    }
+    simulation.advance(Duration.ofSeconds(10));
+    NoticeStore.Reader store = simulation.store().reader().notices();
+    List<Notice> held = store.notices(store.recipients(1).getFirst(), 10);
+    Notice.Place first = held.getFirst().place();
+    Notice.Place last = held.getLast().place();
+    assertEquals(
+        new Reply.Done(),
+        simulation.apply(new NoticeCommand.SendNotices(first, first, List.of(), false)));
+    assertEquals(
+        new Reply.Stale(),
+        simulation.apply(new NoticeCommand.SendNotices(first, last, List.of(), false)));
+    simulation.advance(Duration.ofMinutes(2));
+    assertEquals(12, Set.copyOf(notifications()).size());
   }
 
   @Test

@@ -54,7 +54,11 @@ public enum LogFeature {
   /// The reasons that the state machine itself writes have their current wording.
   REWORDED_REASONS(RELEASE_1_1),
   /// A job's open occurrences are limited.
-  OPEN_OCCURRENCE_LIMIT(RELEASE_1_1);
+  OPEN_OCCURRENCE_LIMIT(RELEASE_1_1),
+  /// Notices are sent only if the oldest of them is still pending.
+  EXACT_NOTICE_RANGES(RELEASE_1_1),
+  /// An occurrence that may have been attempted keeps that mark when its job leaves its queue.
+  TRIED_WITHOUT_QUEUE(RELEASE_1_1);
 
   private final int since;
 

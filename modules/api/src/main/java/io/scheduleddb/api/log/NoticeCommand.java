@@ -9,15 +9,23 @@ import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeRule;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The commands for notifications.
 public sealed interface NoticeCommand extends Command {
-  /// Replaces a recipient's pending notices, up to `last`, with jobs that deliver them. Applies
-  /// only if at least one of those notices is still pending.
+  /// Replaces a recipient's pending notices, from `first` to `last`, with jobs that deliver them.
+  /// Applies only if `first` is the oldest pending notice, so that commands with overlapping ranges
+  /// neither repeat nor drop a notice.
   ///
+  /// @param first null in the commands of release 1.0, which apply if any of their notices is
+  ///   pending
   /// @param overflow whether the job is the overflow job of its namespace, which is exempt from
   ///   limits
-  record SendNotices(Notice.Place last, List<JobCommand.CreateJob> jobs, boolean overflow)
+  record SendNotices(
+      Notice.@Nullable Place first,
+      Notice.Place last,
+      List<JobCommand.CreateJob> jobs,
+      boolean overflow)
       implements NoticeCommand {
     public SendNotices {
       jobs = List.copyOf(jobs);
@@ -33,12 +41,7 @@ public sealed interface NoticeCommand extends Command {
         List.of(
             CommandType.define(87, SendNotices.class)
                 .write(Types::writeSend)
-                .read(in ->
-                    new SendNotices(
-                        new Notice.Place(
-                            in.text(1), in.flag(2), in.number(3), in.number(4), in.time(5)),
-                        in.messages(6, JobCommand.Types::readCreate),
-                        in.flag(7)))
+                .read(Types::readSend)
                 .since(Types::format)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -62,6 +65,22 @@ public sealed interface NoticeCommand extends Command {
       out.time(5, last.due());
       send.jobs().forEach(job -> out.message(6, job, JobCommand.Types::writeCreate));
       out.flag(7, send.overflow());
+      Notice.Place first = send.first();
+      if (first != null) {
+        out.number(8, first.index());
+        out.number(9, first.job());
+        out.time(10, first.due());
+      }
+    }
+
+    private static SendNotices readSend(ProtoFields in) {
+      String url = in.text(1);
+      boolean alarm = in.flag(2);
+      return new SendNotices(
+          in.has(8) ? new Notice.Place(url, alarm, in.number(8), in.number(9), in.time(10)) : null,
+          new Notice.Place(url, alarm, in.number(3), in.number(4), in.time(5)),
+          in.messages(6, JobCommand.Types::readCreate),
+          in.flag(7));
     }
 
     /// Writes the failure rule to field `first` and the success rule to the next field.

@@ -55,8 +55,8 @@ public final class NoticeSender implements LeaderTask {
   private final NoticeLimits limits;
   private final Map<Recipient, Window> windows = new HashMap<>();
 
-  /// For each recipient, the last notification that was included in a command. The log may not have
-  /// applied that command yet.
+  /// For each recipient, the first notification of the latest command. The command is in flight for
+  /// as long as that notification is the oldest pending one.
   private final Map<Recipient, Notice.Place> sent = new HashMap<>();
 
   /// The state of the current pass over all recipients.
@@ -112,7 +112,7 @@ public final class NoticeSender implements LeaderTask {
     for (var send = commandSender.pollRefusedNotices();
         send != null;
         send = commandSender.pollRefusedNotices()) {
-      if (sent.remove(Recipient.of(send.last()), send.last())) {
+      if (sent.remove(Recipient.of(send.last()), send.first())) {
         limits.refused(send.jobs().getFirst().spec().id().namespace(), now);
         next = Instant.MIN;
       }
@@ -182,9 +182,11 @@ public final class NoticeSender implements LeaderTask {
             ? overflowJobs.create(notices.getFirst(), now)
             : overflowJobs.digest(notices, all, now);
     limits.overflowed(owner, now);
-    sent.put(recipient, all.last());
+    Notice.Place first = notices.getFirst().place();
+    sent.put(recipient, first);
     commandSender.send(
-        new NoticeCommand.SendNotices(all.last(), job == null ? List.of() : List.of(job), true));
+        new NoticeCommand.SendNotices(
+            first, all.last(), job == null ? List.of() : List.of(job), true));
     Event.of("notifications-limited")
         .with("namespace", owner.value())
         .with("count", all.count())
@@ -196,9 +198,7 @@ public final class NoticeSender implements LeaderTask {
   /// recipient is in flight.
   private List<Notice> unsent(Recipient recipient, int limit) {
     List<Notice> notices = reader.notices().notices(recipient, limit);
-    Notice.Place before = sent.get(recipient);
-    boolean inFlight =
-        !notices.isEmpty() && before != null && !notices.getFirst().place().isBehind(before);
+    boolean inFlight = !notices.isEmpty() && notices.getFirst().place().equals(sent.get(recipient));
     return inFlight ? List.of() : notices;
   }
 
@@ -226,7 +226,7 @@ public final class NoticeSender implements LeaderTask {
     } else {
       List<Notice> first =
           notices.subList(0, (int) Math.min(Math.min(room, notices.size()), jobRoom));
-      send(first.getLast().place(), recipient, createAll(first, now));
+      send(first.getFirst().place(), first.getLast().place(), createAll(first, now));
       windows.put(recipient, new Window(window.begun, window.delivered + first.size()));
     }
     return now.plus(APPLY_POLL);
@@ -245,12 +245,12 @@ public final class NoticeSender implements LeaderTask {
 
   private void digest(Recipient recipient, List<Notice> first, Instant now) {
     Waiting all = reader.notices().waiting(recipient);
-    send(all.last(), recipient, List.of(jobs.digest(first, all, now)));
+    send(first.getFirst().place(), all.last(), List.of(jobs.digest(first, all, now)));
   }
 
-  private void send(Notice.Place last, Recipient recipient, List<JobCommand.CreateJob> notices) {
-    sent.put(recipient, last);
+  private void send(Notice.Place first, Notice.Place last, List<JobCommand.CreateJob> notices) {
+    sent.put(Recipient.of(first), first);
     limits.sent(notices.size());
-    commandSender.send(new NoticeCommand.SendNotices(last, notices, false));
+    commandSender.send(new NoticeCommand.SendNotices(first, last, notices, false));
   }
 }

@@ -105,10 +105,12 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
       labels.put(LABEL, message.job().name());
     }
     boolean ordered = message.job() != null && destination.format().opensAlerts();
+    // The key goes to the earliest due time, and unlike the clock, the log's time never decreases.
+    Instant due = ordered && !overflow && !notice.place().alarm() ? notice.at() : now;
     JobSpec spec =
         new JobSpec(
             overflow ? Notice.overflowJob(owner) : new JobId(owner.qualify(message.id())),
-            new Schedule.Once(now),
+            new Schedule.Once(due),
             Bounds.NONE,
             new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             new NoticeRequests(origin, TIMEOUT).of(message, destination, signingSecret),
@@ -118,7 +120,7 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
             JobExclusions.NOTHING,
             ordered ? inOrder(notice, owner) : QueuePlacement.NONE,
             JobNotices.SILENT);
-    return new JobCommand.CreateJob(spec, now, null, null);
+    return new JobCommand.CreateJob(spec, due, null, null);
   }
 
   /// Gives the notifications about one job the same concurrency key. Otherwise a failure

@@ -135,10 +135,8 @@ public final class DispatchRules {
     if (job.nextDue() != null && OverlapRules.isReplaced(entry, job, now)) {
       return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
-    // An entry that was queued again has a new start time, but may have been delivered before.
-    boolean tried = uncertain || (ticket != null && ticket.tried());
-    String exclusion = tried ? null : exclusion(entry, job);
-    if (exclusion != null) {
+    String exclusion = uncertain ? null : exclusion(entry, job);
+    if (exclusion != null && !wasTried(entry, job)) {
       return skip(
           job, entry, Outcome.SKIPPED, "excluded by " + exclusion + " after it was scheduled");
     }
@@ -179,6 +177,14 @@ public final class DispatchRules {
     Policies policies = job.spec().policies();
     return policies.delivery() == Guarantee.AT_MOST_ONCE
         && (job.spec().placement().waits() || policies.overlap() == Policies.Overlap.QUEUE);
+  }
+
+  /// Returns whether an entry may have been delivered before it was queued again and got a new
+  /// start time. Its job may have left the queue since.
+  private boolean wasTried(SlotEntry entry, Job job) {
+    QueueTicket ticket =
+        reader.queues().standing(job.spec().placement(), entry.job(), entry.due()).ticket();
+    return ticket != null && ticket.tried();
   }
 
   /// Returns a description of what excludes a scheduled occurrence, or null if nothing does. A

@@ -9,7 +9,6 @@ import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
 import java.time.Duration;
-import java.util.List;
 
 /// Keeps notifications within quotas without losing any.
 ///
@@ -34,19 +33,12 @@ final class NoticeOverflow {
 
   /// Makes room for the jobs of a command; returns false if it must be refused.
   static boolean admit(NoticeCommand.SendNotices send, ApplyContext context) {
-    if (!context.has(LogFeature.STORAGE_QUOTAS)
-        || send.jobs().isEmpty()
-        || isStale(send, context)) {
+    if (!context.has(LogFeature.STORAGE_QUOTAS) || send.jobs().isEmpty()) {
       return true;
     }
     NamespaceName owner = send.jobs().getFirst().spec().id().namespace();
     return !NamespaceTransitions.exists(owner, context)
         || (send.overflow() ? removeFinished(owner, context) : fitsQuota(send, owner, context));
-  }
-
-  private static boolean isStale(NoticeCommand.SendNotices send, ApplyContext context) {
-    List<Notice> first = context.writer().notices().notices(Recipient.of(send.last()), 1);
-    return first.isEmpty() || first.getFirst().place().isBehind(send.last());
   }
 
   /// Checks `max_bytes` first, because the check of the job quotas uses up `create_rate` when it
@@ -69,9 +61,8 @@ final class NoticeOverflow {
   /// Called after a notification was added. Limits the number of notifications that are held for
   /// its recipient.
   ///
-  /// If there are more than [#MAX_HELD], they are all merged into the newest one. That is safe even
-  /// while a `SendNotices` command is in flight. Either the command includes the newest
-  /// notification, and so has counted exactly the merged ones, or it matches no row and is stale.
+  /// If there are more than [#MAX_HELD], they are all merged into the newest one. A `SendNotices`
+  /// command that is in flight then becomes stale.
   static void bound(Notice.Place added, ApplyContext context) {
     NoticeStore.Writer notices = context.writer().notices();
     if (!context.has(LogFeature.STORAGE_QUOTAS)

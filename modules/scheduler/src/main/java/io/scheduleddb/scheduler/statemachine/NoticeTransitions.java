@@ -20,9 +20,11 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.NoticeCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.store.NoticeStore.Recipient;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.notice.NoticeRules;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -164,13 +166,14 @@ final class NoticeTransitions {
   }
 
   static Reply send(NoticeCommand.SendNotices send, ApplyContext context) {
+    if (isStale(send, context)) {
+      return new Reply.Stale();
+    }
     if (!NoticeOverflow.admit(send, context)) {
       return JobTransitions.refused(
           Problem.Kind.LIMITED, "the namespace has no room for notifications");
     }
-    if (context.writer().notices().remove(send.last()) == 0) {
-      return new Reply.Stale();
-    }
+    context.writer().notices().remove(send.last());
     for (JobCommand.CreateJob job : send.jobs()) {
       // Don't overwrite a job that has this ID, and don't notify a deleted namespace.
       JobId id = job.spec().id();
@@ -180,6 +183,17 @@ final class NoticeTransitions {
       }
     }
     return new Reply.Done();
+  }
+
+  private static boolean isStale(NoticeCommand.SendNotices send, ApplyContext context) {
+    List<Notice> pending = context.writer().notices().notices(Recipient.of(send.last()), 1);
+    if (pending.isEmpty()) {
+      return true;
+    }
+    Notice.Place oldest = pending.getFirst().place();
+    return send.first() != null && context.has(LogFeature.EXACT_NOTICE_RANGES)
+        ? !oldest.equals(send.first())
+        : oldest.isBehind(send.last());
   }
 
   static Reply defaults(NoticeCommand.SetDefaultNotices set, ApplyContext context) {

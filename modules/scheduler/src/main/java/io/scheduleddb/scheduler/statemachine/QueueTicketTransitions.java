@@ -43,8 +43,9 @@ final class QueueTicketTransitions {
   /// @param tried see [QueueTicket]; if true, a ticket is stored even without a key
   static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
     boolean first = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
-    boolean counts =
-        job.spec().placement().key() != null || (tried && job.spec().placement().waits());
+    boolean keepsMark =
+        job.spec().placement().waits() || context.has(LogFeature.TRIED_WITHOUT_QUEUE);
+    boolean counts = job.spec().placement().key() != null || (tried && keepsMark);
     if (counts && first && context.ticket(entry) == null) {
       context
           .writer()
