@@ -208,11 +208,19 @@ public final class RatisReplicator implements Replicator {
             new CommandAdmission(formats, capacity, builder.notReadyReason),
             fatalErrors,
             raft::append);
+    reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     forwarder =
         new CommandForwarder(
-            options, requests, leadership, proposer, routes, formats, link, fatalErrors);
+            options,
+            requests,
+            leadership,
+            proposer,
+            routes,
+            reads::isFarBehind,
+            formats,
+            link,
+            fatalErrors);
     applier.onTerm(forwarder::reached);
-    reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     requestHandler =
         new PeerRequestHandler(
             options,

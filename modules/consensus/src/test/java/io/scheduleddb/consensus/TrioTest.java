@@ -16,6 +16,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,6 +104,38 @@ class TrioTest {
           write.getCause().getMessage());
       assertInstanceOf(ProblemException.class, read.getCause());
     }
+  }
+
+  /// Otherwise a client would wait until the node has applied everything that it missed.
+  @Test
+  void aNodeThatIsFarBehindAfterStartupRejectsRequestsUntilItHasCaughtUp() throws Exception {
+    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
+      company.form("n1~x", "n2~x", "n3~x");
+      Company.Seat seat =
+          company.seats.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
+      seat.stop();
+      company.write(0, 100);
+      RatisReplicator node;
+      // The state machine can't apply anything while this lock is held.
+      synchronized (seat.machine.commands) {
+        node = seat.start(false, false);
+        Await.until(
+            Company.WAIT_TIMEOUT,
+            () -> failure(node.submit(delete(500))).endsWith("is catching up with the leader"),
+            () -> "no rejection");
+        assertEquals(
+            "UNAVAILABLE: this node has just started and is catching up with the leader",
+            failure(node.readable(Consistency.LINEARIZABLE)));
+      }
+      company.awaitWritten(seat.self.id(), 100);
+      node.submit(delete(100)).join();
+      assertFalse(seat.machine.applications().contains(delete(500)));
+    }
+  }
+
+  private static String failure(CompletableFuture<?> response) {
+    return String.valueOf(
+        assertThrows(CompletionException.class, response::join).getCause().getMessage());
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
+import io.scheduleddb.consensus.replication.CommandForwarder;
 import io.scheduleddb.consensus.replication.LogApplier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -15,10 +16,15 @@ import java.util.concurrent.TimeUnit;
 
 /// Determines when this node's store is recent enough for a read: gets the read index from the
 /// leader and waits until the log is applied up to that index. Retries while there is no leader.
-/// Thread-safe.
+///
+/// A node that is still far behind after its start rejects reads instead of delaying them, so that
+/// clients can try another node. Thread-safe.
 public final class ConsistentReads {
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /// The number of entries that even a cold node applies in a fraction of a second.
+  private static final int MAX_STARTUP_LAG = 64;
 
   private final ReadIndex readIndex;
   private final LogApplier applier;
@@ -27,6 +33,9 @@ public final class ConsistentReads {
   private final PeerLink link;
   private final String cluster;
   private final CoalescedQuery<Long> confirmed = new CoalescedQuery<>(() -> askLeader(false));
+
+  /// Whether this node has reached a read index since it started.
+  private volatile boolean caughtUp;
 
   public ConsistentReads(
       ConsensusOptions options,
@@ -48,7 +57,28 @@ public final class ConsistentReads {
     return consistency == Consistency.LOCAL
         ? CompletableFuture.completedFuture(applier.applied().index())
         : index(consistency, System.nanoTime() + TIMEOUT.toNanos())
-            .thenCompose(index -> reached(index, TIMEOUT));
+            .thenCompose(index ->
+                isFarBehind(index)
+                    ? CompletableFuture.failedFuture(
+                        new ProblemException(
+                            Problem.Kind.UNAVAILABLE, CommandForwarder.CATCHING_UP))
+                    : reached(index, TIMEOUT));
+  }
+
+  /// Returns whether this node is known to be far behind the leader after its start.
+  public CompletableFuture<Boolean> isFarBehind() {
+    return caughtUp
+        ? CompletableFuture.completedFuture(false)
+        : askLeader(true).thenApply(this::isFarBehind).exceptionally(_ -> false);
+  }
+
+  private boolean isFarBehind(long index) {
+    if (caughtUp) {
+      return false;
+    }
+    // Wait in the background, because the lag of a busy node may never fall below the limit.
+    var _ = reached(index, TIMEOUT).thenRun(() -> caughtUp = true);
+    return !leadership.leads() && index - applier.applied().index() > MAX_STARTUP_LAG;
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#reached].

@@ -24,12 +24,17 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Routes this node's commands to the leader: to the local [Proposer] or, for client commands, over
 /// the peer link. Whenever the thread `forwarder` becomes free, it sends all waiting commands in
 /// one message. A client command that was definitely not logged is retried until it times out.
 public final class CommandForwarder implements AutoCloseable {
+  /// The reason for rejecting a request while this node is far behind after its start.
+  public static final String CATCHING_UP =
+      "this node has just started and is catching up with the leader";
+
   /// The delay before a retry, or before checking again for a leader.
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
@@ -48,6 +53,7 @@ public final class CommandForwarder implements AutoCloseable {
   private final Leadership leadership;
   private final Proposer proposer;
   private final MemberRoutes routes;
+  private final Supplier<CompletableFuture<Boolean>> farBehind;
   private final FormatNegotiation formats;
   private final PeerLink link;
   private final Duration timeout;
@@ -58,12 +64,15 @@ public final class CommandForwarder implements AutoCloseable {
   private volatile boolean closed;
 
   /// @param proposer the local proposer, which is used while this node is the leader
+  /// @param farBehind checks whether this node is still far behind after its start. A command
+  ///   completes only when this node has applied it, so it is rejected in that case
   public CommandForwarder(
       ConsensusOptions options,
       PendingRequests requests,
       Leadership leadership,
       Proposer proposer,
       MemberRoutes routes,
+      Supplier<CompletableFuture<Boolean>> farBehind,
       FormatNegotiation formats,
       PeerLink link,
       FatalErrors failure) {
@@ -74,6 +83,7 @@ public final class CommandForwarder implements AutoCloseable {
     this.leadership = leadership;
     this.proposer = proposer;
     this.routes = routes;
+    this.farBehind = farBehind;
     this.formats = formats;
     this.link = link;
     this.failure = failure;
@@ -151,6 +161,10 @@ public final class CommandForwarder implements AutoCloseable {
         return;
       }
       MemberRoutes.Leader leader = routes.leader();
+      if (leader != null && farBehind.get().join()) {
+        collect(first).forEach(request -> requests.refuse(request, unavailable(CATCHING_UP)));
+        return;
+      }
       if (leader != null) {
         messagePermits.acquire();
         send(leader, collect(first));
