@@ -31,6 +31,9 @@ final class RatisLogFilter {
           new Routine(TRANSPORT + "GrpcServerProtocolService", "CANCELLED: client cancelled"),
           // A leader finds the end of a follower's log by retrying after these replies.
           new Routine(APPENDER, "received INCONSISTENCY reply"),
+          // A connection to a member's old address was still pending when it was closed. Ratis then
+          // closes it forcibly.
+          new Routine("org.apache.ratis.grpc.GrpcUtil", "Timed out gracefully shutting down"),
           // Logged for every attempt to resolve a host name. The request that fails as a result is
           // logged separately.
           new Routine("org.apache.ratis.thirdparty.io.grpc.", "Failed to resolve name"));

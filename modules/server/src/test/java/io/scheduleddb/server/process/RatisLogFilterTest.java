@@ -28,6 +28,14 @@ class RatisLogFilterTest {
   }
 
   @Test
+  void closingAConnectionForciblyIsRoutine() {
+    assertTrue(
+        isRoutine(
+            "org.apache.ratis.grpc.GrpcUtil",
+            "Timed out gracefully shutting down connection: target=n1.cluster.test:7000"));
+  }
+
+  @Test
   void aFaultOfTheLogIsNeverRoutine() {
     filter.stoppedMembers(_ -> true);
 
