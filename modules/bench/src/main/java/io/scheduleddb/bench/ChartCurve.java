@@ -23,8 +23,8 @@ record ChartCurve(
   private static final Picture LIMITS =
       new Picture(
           "limits",
-          "One node by its CPU limit",
-          "percent of a processor",
+          "One node by CPU limit",
+          "CPU limit in percent",
           Scale.LINEAR,
           "operations per second");
   private static final Picture CREATES =
@@ -33,7 +33,7 @@ record ChartCurve(
   private static final Picture LATENESS =
       new Picture(
           "lateness",
-          "Lateness of 200 deliveries a second (99 of 100 are no later)",
+          "p99 lateness at 200 deliveries per second",
           "stored jobs",
           Scale.LOGARITHMIC,
           "milliseconds");
@@ -52,11 +52,11 @@ record ChartCurve(
 
   static List<ChartCurve> all() {
     return List.of(
-        deliveries("deliveries-30", "0.3 of a processor for each node", 30),
-        deliveries("deliveries-100", "1 processor for each node", 100),
+        deliveries("deliveries-30", "0.3 CPU per node", 30),
+        deliveries("deliveries-100", "1 CPU per node", 100),
         new ChartCurve(
             "peer-30",
-            "db-scheduler on PostgreSQL with 0.3 of a processor for each machine",
+            "db-scheduler on PostgreSQL with 0.3 CPU per instance",
             List.of(1, 3, 5),
             0.3,
             (x, options) ->
