@@ -178,7 +178,7 @@ public final class Commands {
       case 45 -> {
         Notice.Place last =
             new Notice.Place(text(), random.nextBoolean(), number(), number(), time());
-        long index = 1 + random.nextInt(1_000);
+        long index = 1L + random.nextInt(1_000);
         yield new NoticeCommand.SendNotices(
             maybe(() -> new Notice.Place(last.url(), last.alarm(), index, number(), time())),
             last,
