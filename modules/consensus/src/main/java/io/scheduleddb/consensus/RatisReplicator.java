@@ -211,15 +211,8 @@ public final class RatisReplicator implements Replicator {
     reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     forwarder =
         new CommandForwarder(
-            options,
-            requests,
-            leadership,
-            proposer,
-            routes,
-            reads::isFarBehind,
-            formats,
-            link,
-            fatalErrors);
+            options, requests, leadership, proposer, routes, formats, link, fatalErrors);
+    forwarder.rejectWhile(reads::isFarBehind);
     applier.onTerm(forwarder::reached);
     requestHandler =
         new PeerRequestHandler(

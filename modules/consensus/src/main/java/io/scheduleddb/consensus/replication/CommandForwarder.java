@@ -53,7 +53,6 @@ public final class CommandForwarder implements AutoCloseable {
   private final Leadership leadership;
   private final Proposer proposer;
   private final MemberRoutes routes;
-  private final Supplier<CompletableFuture<Boolean>> farBehind;
   private final FormatNegotiation formats;
   private final PeerLink link;
   private final Duration timeout;
@@ -61,18 +60,17 @@ public final class CommandForwarder implements AutoCloseable {
   private final BlockingQueue<PendingRequest> queue = new LinkedBlockingQueue<>();
   private final Semaphore messagePermits = new Semaphore(MAX_MESSAGES_IN_FLIGHT);
   private final Thread thread;
+  private volatile Supplier<CompletableFuture<Boolean>> farBehind =
+      () -> CompletableFuture.completedFuture(false);
   private volatile boolean closed;
 
   /// @param proposer the local proposer, which is used while this node is the leader
-  /// @param farBehind checks whether this node is still far behind after its start. A command
-  ///   completes only when this node has applied it, so it is rejected in that case
   public CommandForwarder(
       ConsensusOptions options,
       PendingRequests requests,
       Leadership leadership,
       Proposer proposer,
       MemberRoutes routes,
-      Supplier<CompletableFuture<Boolean>> farBehind,
       FormatNegotiation formats,
       PeerLink link,
       FatalErrors failure) {
@@ -83,11 +81,16 @@ public final class CommandForwarder implements AutoCloseable {
     this.leadership = leadership;
     this.proposer = proposer;
     this.routes = routes;
-    this.farBehind = farBehind;
     this.formats = formats;
     this.link = link;
     this.failure = failure;
     this.thread = Thread.ofPlatform().name("forwarder").daemon().start(this::run);
+  }
+
+  /// Sets the check for whether this node is still far behind after its start. A command completes
+  /// only when this node has applied it, so it is rejected in that case.
+  public void rejectWhile(Supplier<CompletableFuture<Boolean>> farBehind) {
+    this.farBehind = farBehind;
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#submit].
