@@ -23,7 +23,7 @@ public final class LoggingSetup {
 
   private static final Logger LISTENER = Logger.getLogger("io.helidon.webserver.LoomServer");
 
-  private static final RatisLogFilter RATIS = new RatisLogFilter();
+  private static final LibraryLogFilter LIBRARIES = new LibraryLogFilter();
 
   private static final long CLOSING_MILLIS = 1_000;
 
@@ -51,7 +51,8 @@ public final class LoggingSetup {
             out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
     // Set the level on the handler too, because the JVM resets the loggers' levels during shutdown.
     persistent.setLevel(level(logging.level()));
-    persistent.setFilter(record -> !quiet || !(isLibraryNoise(record) || RATIS.isRoutine(record)));
+    persistent.setFilter(
+        record -> !quiet || !(isLibraryNoise(record) || LIBRARIES.isRoutine(record)));
     handler = persistent;
     root.addHandler(persistent);
     // Helidon logs a port conflict with a stack trace; startup reports it in one line.
@@ -65,7 +66,7 @@ public final class LoggingSetup {
   /// Sets the predicate that determines whether a message is about a member that was shut down
   /// gracefully; lost connections to such a member are logged at level `debug` only.
   public static void stoppedMembers(Predicate<String> mentioned) {
-    RATIS.stoppedMembers(mentioned);
+    LIBRARIES.stoppedMembers(mentioned);
   }
 
   /// Returns whether the record is a library message below `warn`.

@@ -5,14 +5,15 @@ import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
-/// Recognizes the warnings and errors that Ratis logs for the normal steps of a restart or a
-/// leadership transfer. They are shown at level `debug` only. Messages that aren't listed here keep
-/// their level. So does the warning about a lost connection, unless the other member had announced
-/// its shutdown.
-final class RatisLogFilter {
+/// Recognizes the warnings and errors that Ratis and Helidon log for the normal steps of a restart
+/// or a leadership transfer. They are shown at level `debug` only. Messages that aren't listed here
+/// keep their level. So does the warning about a lost connection, unless the other member had
+/// announced its shutdown.
+final class LibraryLogFilter {
   private static final String TRANSPORT = "org.apache.ratis.grpc.server.";
   private static final String APPENDER = TRANSPORT + "GrpcLogAppender";
   private static final String SERVER = "org.apache.ratis.server.RaftServer$Division";
+  private static final String HTTP_LISTENER = "io.helidon.webserver.ServerListener";
   private static final String NOT_READY = "ServerNotReadyException";
 
   /// @param logger a prefix of the logger's name
@@ -36,7 +37,15 @@ final class RatisLogFilter {
           new Routine("org.apache.ratis.grpc.GrpcUtil", "Timed out gracefully shutting down"),
           // Logged for every attempt to resolve a host name. The request that fails as a result is
           // logged separately.
-          new Routine("org.apache.ratis.thirdparty.io.grpc.", "Failed to resolve name"));
+          new Routine("org.apache.ratis.thirdparty.io.grpc.", "Failed to resolve name"),
+          // A connection was accepted just as the HTTP server stopped; the executor is unbounded,
+          // so
+          // it rejects nothing before that. Helidon closes the connection unread, as the kernel
+          // does
+          // with those that are still in the listen queue.
+          new Routine(HTTP_LISTENER, "Executor rejected handler for new connection"),
+          // The HTTP server stopped between two calls of `accept`.
+          new Routine(HTTP_LISTENER, "java.nio.channels.ClosedChannelException"));
 
   private volatile Predicate<String> mentionsStoppedMember = _ -> false;
 
@@ -48,8 +57,7 @@ final class RatisLogFilter {
 
   boolean isRoutine(LogRecord record) {
     String logger = String.valueOf(record.getLoggerName());
-    if (record.getLevel().intValue() < Level.WARNING.intValue()
-        || !logger.startsWith("org.apache.ratis.")) {
+    if (record.getLevel().intValue() < Level.WARNING.intValue()) {
       return false;
     }
     Throwable thrown = record.getThrown();

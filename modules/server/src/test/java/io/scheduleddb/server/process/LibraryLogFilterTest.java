@@ -7,11 +7,11 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
 
-class RatisLogFilterTest {
+class LibraryLogFilterTest {
   private static final String APPENDER = "org.apache.ratis.grpc.server.GrpcLogAppender";
   private static final String SERVER = "org.apache.ratis.server.RaftServer$Division";
 
-  private final RatisLogFilter filter = new RatisLogFilter();
+  private final LibraryLogFilter filter = new LibraryLogFilter();
 
   private boolean isRoutine(String logger, String message) {
     LogRecord record = new LogRecord(Level.WARNING, message);
@@ -33,6 +33,15 @@ class RatisLogFilterTest {
         isRoutine(
             "org.apache.ratis.grpc.GrpcUtil",
             "Timed out gracefully shutting down connection: target=n1.cluster.test:7000"));
+  }
+
+  @Test
+  void aConnectionThatArrivesAsTheHttpServerStopsIsRoutine() {
+    String listener = "io.helidon.webserver.ServerListener";
+
+    assertTrue(isRoutine(listener, "Executor rejected handler for new connection"));
+    assertTrue(isRoutine(listener, "Got a throwable: java.nio.channels.ClosedChannelException"));
+    assertFalse(isRoutine(listener, "Got a throwable: java.io.IOException: Too many open files"));
   }
 
   @Test
