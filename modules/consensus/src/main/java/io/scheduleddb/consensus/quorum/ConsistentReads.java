@@ -23,9 +23,6 @@ public final class ConsistentReads {
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /// The number of entries that even a cold node applies in a fraction of a second.
-  private static final int MAX_STARTUP_LAG = 64;
-
   private final ReadIndex readIndex;
   private final LogApplier applier;
   private final Leadership leadership;
@@ -33,9 +30,7 @@ public final class ConsistentReads {
   private final PeerLink link;
   private final String cluster;
   private final CoalescedQuery<Long> confirmed = new CoalescedQuery<>(() -> askLeader(false));
-
-  /// Whether this node has reached a read index since it started.
-  private volatile boolean caughtUp;
+  private final StartupLag startupLag;
 
   public ConsistentReads(
       ConsensusOptions options,
@@ -50,6 +45,7 @@ public final class ConsistentReads {
     this.leadership = leadership;
     this.routes = routes;
     this.link = link;
+    startupLag = new StartupLag(() -> applier.applied().index(), index -> reached(index, TIMEOUT));
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#readable].
@@ -67,18 +63,13 @@ public final class ConsistentReads {
 
   /// Returns whether this node is known to be far behind the leader after its start.
   public CompletableFuture<Boolean> isFarBehind() {
-    return caughtUp
+    return startupLag.hasCaughtUp()
         ? CompletableFuture.completedFuture(false)
         : askLeader(true).thenApply(this::isFarBehind).exceptionally(_ -> false);
   }
 
   private boolean isFarBehind(long index) {
-    if (caughtUp) {
-      return false;
-    }
-    // Wait in the background, because the lag of a busy node may never fall below the limit.
-    var _ = reached(index, TIMEOUT).thenRun(() -> caughtUp = true);
-    return !leadership.leads() && index - applier.applied().index() > MAX_STARTUP_LAG;
+    return startupLag.isFarBehind(index) && !leadership.leads();
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#reached].
