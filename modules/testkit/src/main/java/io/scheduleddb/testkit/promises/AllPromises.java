@@ -15,6 +15,7 @@ final class AllPromises {
         new AtLeastOnce(),
         new AtMostOnce(),
         new UnknownOnlyIfClaimed(),
+        new UnrecordedCallsAreUncertain(),
         new StableIdAndFence(),
         new FenceIncreases(),
         new NothingStartsAfterCancelled(),
