@@ -103,11 +103,12 @@ public final class InFlightCalls {
     return call == null ? null : call.replaced;
   }
 
-  /// Notes that a call was not made. Returns false if its entry has been settled.
+  /// Notes that a call was not made. If an earlier call of the entry was lost, the entry still
+  /// counts as in flight. Returns false if the entry has been settled.
   public synchronized boolean withheld(SlotEntry entry) {
     Call call = started(entry);
     if (call != null) {
-      move(entry, call, Stage.WITHHELD);
+      move(entry, call, call.lostAt == null ? Stage.WITHHELD : Stage.LOST);
       call.wasWithheld = true;
     }
     return call != null;

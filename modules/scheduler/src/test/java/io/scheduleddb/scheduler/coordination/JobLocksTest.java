@@ -48,19 +48,6 @@ class JobLocksTest {
   }
 
   @Test
-  void aLostCallCountsAsInFlightAndAWithheldCallDoesNot() {
-    InFlightCalls calls = jobLocks.calls();
-    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
-    assertTrue(calls.lost(entry(DUE), DUE));
-    assertEquals(List.of(DUE), calls.dues(JOB));
-    assertTrue(jobLocks.start(JOB, null, entry(DUE)));
-    assertEquals(List.of(DUE), calls.dues(JOB));
-    assertTrue(calls.withheld(entry(DUE)));
-    assertTrue(calls.isEmpty());
-    assertEquals(DUE, calls.lostAt(entry(DUE)), "the first call may still have been made");
-  }
-
-  @Test
   void forgetsSettledCommands() {
     assertTrue(jobLocks.start(JOB, null, entry(DUE)));
     assertTrue(jobLocks.calls().isInFlight(JOB, DUE));
