@@ -2,7 +2,6 @@ package io.scheduleddb.testkit.trial;
 
 import io.scheduleddb.testkit.checker.ActivityChecker;
 import io.scheduleddb.testkit.checker.DeliveryChecker;
-import io.scheduleddb.testkit.checker.Fault;
 import io.scheduleddb.testkit.checker.History;
 import io.scheduleddb.testkit.checker.ReadChecker;
 import io.scheduleddb.testkit.checker.Tolerance;
@@ -44,7 +43,7 @@ public final class ServiceTrial {
   private final Receiver receiver;
   private final ReadWorkload reader;
   private final Workload writer;
-  private final List<Fault> elections = new ArrayList<>();
+  private final ElectionRecorder electionRecorder = new ElectionRecorder();
 
   private ServiceTrial(ApiClient api, ClusterClient client, Receiver receiver) {
     this.api = api;
@@ -109,20 +108,11 @@ public final class ServiceTrial {
 
   /// Records each new term as a fault, because only a failover may repeat a call.
   private void recordElections(Path stop) throws InterruptedException {
-    long term = -1;
-    String leader = "";
-    Instant seen = Instant.now();
     while (!Files.exists(stop)) {
-      Instant asked = Instant.now();
+      Instant requested = Instant.now();
       NodeStatus status = NodeStatus.of(api);
-      if (status != null && status.leader() != null && status.term() >= term) {
-        if (term >= 0 && status.term() > term) {
-          long index = status.commitIndex();
-          elections.add(new Fault(Fault.Kind.ELECTION, leader, seen, Instant.now(), true, index));
-        }
-        term = status.term();
-        leader = String.valueOf(status.leader());
-        seen = asked;
+      if (status != null) {
+        electionRecorder.observe(status, requested, Instant.now());
       }
       Await.pause(PAUSE);
     }
@@ -137,7 +127,7 @@ public final class ServiceTrial {
             writer.cancels,
             reader.reads,
             receiver.received(),
-            elections,
+            electionRecorder.elections(),
             jobs,
             Instant.now());
     Tolerance usual = Tolerance.standard();
