@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Tests when a failover is considered to have begun.
+/// Tests when a failover is considered to have begun. A tick is 500 ms.
 class ElectionRecorderTest {
   private final ElectionRecorder recorder = new ElectionRecorder();
 
@@ -33,6 +33,24 @@ class ElectionRecorderTest {
   }
 
   @Test
+  void anIsolatedCommitDoesNotEndAStall() {
+    observe(1, "n1", 1, 10);
+    observe(2, "n1", 1, 20);
+    observe(10, "n1", 1, 21);
+    observe(20, "n2", 2, 23);
+    assertEquals(List.of(election("n1", 2, 20, 23)), recorder.elections());
+  }
+
+  @Test
+  void steadyCommitsEndAStall() {
+    observe(1, "n1", 1, 10);
+    observe(10, "n1", 1, 11);
+    observe(11, "n1", 1, 20);
+    observe(20, "n2", 2, 23);
+    assertEquals(List.of(election("n1", 11, 20, 23)), recorder.elections());
+  }
+
+  @Test
   void alternatingBetweenALaggingAndACurrentNodeIsNotProgress() {
     observe(1, "n1", 1, 20);
     observe(2, "n1", 1, 15);
@@ -49,16 +67,16 @@ class ElectionRecorderTest {
     assertEquals(List.of(), recorder.elections());
   }
 
-  private void observe(int second, @Nullable String leader, long term, long index) {
+  private void observe(int tick, @Nullable String leader, long term, long index) {
     var status = new NodeStatus("n3", false, leader, term, index, index, List.of(), 0, -1, "");
-    recorder.observe(status, at(second), at(second).plusMillis(5));
+    recorder.observe(status, at(tick), at(tick).plusMillis(5));
   }
 
   private static Fault election(String deposed, int from, int to, long index) {
     return new Fault(Fault.Kind.ELECTION, deposed, at(from), at(to).plusMillis(5), true, index);
   }
 
-  private static Instant at(int second) {
-    return Instant.ofEpochSecond(second);
+  private static Instant at(int tick) {
+    return Instant.ofEpochMilli(500L * tick);
   }
 }
