@@ -13,6 +13,7 @@ import io.scheduleddb.client.ScheduledDbClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -66,7 +67,9 @@ public class ClientLoad {
     expect(0, jobs.createAll(List.of(queued, notifying)).refused());
 
     jobs.create(NewJob.in(Duration.ofHours(1)).id(id + "-moved").webhookUrl(receiver + "/"));
-    jobs.replace(id + "-moved", completing(id + "-moved").overlapPolicy(OverlapPolicy.QUEUE));
+    // A timestamp is safe to retry even with a client or a node of 1.0. A delay is not.
+    NewJob moved = completing(NewJob.at(Instant.now().plus(SOON)), id + "-moved");
+    jobs.replace(id + "-moved", moved.overlapPolicy(OverlapPolicy.QUEUE));
 
     failing.add(id + "-failing");
     jobs.create(
@@ -80,9 +83,13 @@ public class ClientLoad {
   }
 
   private NewJob completing(String id) {
+    return completing(NewJob.in(SOON), id);
+  }
+
+  private NewJob completing(NewJob job, String id) {
     completing.add(id);
     System.out.println("expect " + id);
-    return NewJob.in(SOON).id(id).webhookUrl(receiver + "/").label("program", name);
+    return job.id(id).webhookUrl(receiver + "/").label("program", name);
   }
 
   private void controlRecurringJob(String id) {

@@ -409,8 +409,8 @@ paths:
         Otherwise the new schedule applies from now on: executions that were already due are still delivered with the
         new definition, the pending execution is replaced, a finished job becomes pending again, and a paused job stays
         paused. After the response, no call starts with the old definition, but calls in flight finish. Sending the
-        stored content again changes nothing. Read-only fields are ignored, so you can send back the response of a
-        `GET`.
+        stored content again changes nothing, but a `delay` counts from each request unless it repeats an
+        `Idempotency-Key`. Read-only fields are ignored, so you can send back the response of a `GET`.
       parameters:
         - name: dry_run
           in: query
@@ -421,6 +421,7 @@ paths:
           in: header
           description: With `*`, create the job only if it doesn't exist
           schema: {type: string, enum: ['*']}
+        - {$ref: '#/components/parameters/replacementKey'}
       requestBody:
         required: true
         content:
@@ -453,6 +454,7 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '422': {$ref: '#/components/responses/Problem'}
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
@@ -468,6 +470,7 @@ paths:
         treated as a merge patch.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
+        - {$ref: '#/components/parameters/replacementKey'}
       requestBody:
         required: true
         content:
@@ -486,6 +489,7 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '422': {$ref: '#/components/responses/Problem'}
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
@@ -2443,6 +2447,13 @@ components:
       description: |
         Repeating a request with the same key has no further effect and returns the same result. Valid for 24 hours,
         across failovers
+      schema: {type: string, minLength: 1, maxLength: 255}
+    replacementKey:
+      name: Idempotency-Key
+      in: header
+      description: |
+        Repeating a request with the same key has no further effect, and returns the job's current state with status
+        200. Valid for 24 hours, across failovers. Ignored until every node runs 1.1 or later
       schema: {type: string, minLength: 1, maxLength: 255}
     outcomes:
       name: status

@@ -539,6 +539,9 @@ public final class LogSamples {
             job, TIME.minusMillis(1), List.of(TIME), List.of(TIME), List.of(TIME.minusMillis(2))));
     IdempotencyKey key = new IdempotencyKey("k-1", "sha256:00ff");
     all.put(
+        "replace-job-with-key",
+        new JobCommand.ReplaceJob(job, TIME, List.of(), List.of(), List.of(), key));
+    all.put(
         "trigger-job",
         new ManualRunCommand.TriggerJob(
             ID, TIME, Policies.Overlap.ALLOW, "rerun", key, List.of(TIME), null));

@@ -29,6 +29,7 @@ import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;
+import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
 import io.scheduleddb.storage.table.LedgerSearch;
@@ -123,6 +124,11 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public @Nullable Job job(long number) {
     return ask(session -> new JobTable(session).job(number));
+  }
+
+  @Override
+  public JobStore.@Nullable KeyUse idempotencyKey(String key) {
+    return ask(session -> new IdempotencyKeyTable(session).use(key));
   }
 
   @Override

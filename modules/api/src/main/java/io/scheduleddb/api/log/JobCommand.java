@@ -2,6 +2,7 @@ package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.FIRST;
 import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
+import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
 
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -78,8 +79,15 @@ public sealed interface JobCommand extends Command {
   ///   scheduled because no node was delivering
   /// @param missed times of the old schedule that were never scheduled either, but that the misfire
   ///   policy drops
+  /// @param key the client's key, or null. Without one, a repeated request with a `delay` is a new
+  ///   request, because its scheduled time differs
   record ReplaceJob(
-      CreateJob job, Instant from, List<Instant> inFlight, List<Instant> due, List<Instant> missed)
+      CreateJob job,
+      Instant from,
+      List<Instant> inFlight,
+      List<Instant> due,
+      List<Instant> missed,
+      @Nullable IdempotencyKey key)
       implements JobCommand, ClientCommand<Reply>, StoringCommand {
     public ReplaceJob {
       inFlight = List.copyOf(inFlight);
@@ -87,20 +95,35 @@ public sealed interface JobCommand extends Command {
       missed = List.copyOf(missed);
     }
 
+    /// Creates the command for a request without an idempotency key.
+    public ReplaceJob(
+        CreateJob job,
+        Instant from,
+        List<Instant> inFlight,
+        List<Instant> due,
+        List<Instant> missed) {
+      this(job, from, inFlight, due, missed, null);
+    }
+
     public JobId id() {
       return job.spec().id();
     }
 
+    /// Returns a copy with a different idempotency key.
+    public ReplaceJob withKey(@Nullable IdempotencyKey other) {
+      return new ReplaceJob(job, from, inFlight, due, missed, other);
+    }
+
     /// Returns a copy with a different spec.
     public ReplaceJob with(JobSpec other) {
-      return new ReplaceJob(job.with(other), from, inFlight, due, missed);
+      return new ReplaceJob(job.with(other), from, inFlight, due, missed, key);
     }
 
     /// Returns a copy with a different one-time schedule.
     public ReplaceJob with(Schedule.Once once) {
       CreateJob other =
           new CreateJob(job.spec().with(once), once.due(), job.fingerprint(), null, job.trace());
-      return new ReplaceJob(other, from, inFlight, due, missed);
+      return new ReplaceJob(other, from, inFlight, due, missed, key);
     }
   }
 
@@ -167,6 +190,7 @@ public sealed interface JobCommand extends Command {
                   out.times(3, it.inFlight());
                   out.times(4, it.due());
                   out.times(5, it.missed());
+                  out.maybeMessage(6, it.key(), Types::writeKey);
                 })
                 .read(in ->
                     new ReplaceJob(
@@ -174,14 +198,21 @@ public sealed interface JobCommand extends Command {
                         in.time(2),
                         in.times(3),
                         in.times(4),
-                        in.times(5)))
-                .since(it -> Math.max(RELEASE_0_1, LogFormat.of(it.job())))
+                        in.times(5),
+                        in.maybeMessage(6, Types::readKey)))
+                .since(it ->
+                    Math.max(it.key() == null ? RELEASE_0_1 : RELEASE_1_1, LogFormat.of(it.job())))
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
                         new ReplaceJob(
-                            it.job(), it.from(), calls.of(it.id()), it.due(), it.missed()))
+                            it.job(),
+                            it.from(),
+                            calls.of(it.id()),
+                            it.due(),
+                            it.missed(),
+                            it.key()))
                 .stores(it -> it.job().weight())
                 .advancesNoJob(),
             CommandType.define(2, CancelJob.class)

@@ -56,7 +56,18 @@ public interface JobService {
 
   /// Replaces the job that has the draft's ID. If there is none, creates it and sets `created` in
   /// the reply.
-  Reply.Stored replace(JobDraft draft, Precondition expected);
+  ///
+  /// @param key if the key was already used for this request, the job is returned unchanged. The
+  ///   key is ignored while a node of an earlier release is a member
+  Reply.Stored replace(JobDraft draft, @Nullable IdempotencyKey key, Precondition expected);
+
+  /// Replaces or creates a job, for a request without an idempotency key.
+  default Reply.Stored replace(JobDraft draft, Precondition expected) {
+    return replace(draft, null, expected);
+  }
+
+  /// Returns whether the request with this key has taken effect.
+  boolean wasApplied(IdempotencyKey key);
 
   /// Returns the job that [#replace] would store, with its next scheduled times.
   Preview previewReplacement(JobDraft draft, Precondition expected, int count);

@@ -221,6 +221,9 @@ public interface JobStore extends AutoCloseable {
 
     @Nullable Job job(long number);
 
+    /// Returns what an idempotency key was used for, or null if it is unused.
+    @Nullable KeyUse idempotencyKey(String key);
+
     /// Returns up to `limit` jobs after job number `after` (0 for the first page), in creation
     /// order.
     List<Job> jobs(JobFilter filter, long after, int limit);

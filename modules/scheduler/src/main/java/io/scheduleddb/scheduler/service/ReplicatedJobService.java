@@ -235,7 +235,7 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public Reply.Stored replace(JobDraft draft, Precondition expected) {
+  public Reply.Stored replace(JobDraft draft, @Nullable IdempotencyKey key, Precondition expected) {
     JobId id = Objects.requireNonNull(draft.id());
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -245,7 +245,7 @@ public final class ReplicatedJobService implements JobService {
         checkCapacity(1);
       }
       try {
-        if (replace(draft, stored, from, expected) instanceof Reply.Stored reply) {
+        if (replace(draft, key, stored, from, expected) instanceof Reply.Stored reply) {
           return reply;
         }
         // The command was stale: an occurrence after `from` may already have started, because the
@@ -269,7 +269,12 @@ public final class ReplicatedJobService implements JobService {
         "job \"" + id + "\" kept changing concurrently and was not replaced; retry the request");
   }
 
-  private Reply replace(JobDraft draft, @Nullable Job stored, Instant from, Precondition expected) {
+  private Reply replace(
+      JobDraft draft,
+      @Nullable IdempotencyKey key,
+      @Nullable Job stored,
+      Instant from,
+      Precondition expected) {
     long index = dueTimes.index();
     JobCommand.ReplaceJob replace =
         replaceCommands.replacement(draft, stored, from, CommandClient.trace());
@@ -279,12 +284,13 @@ public final class ReplicatedJobService implements JobService {
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     try {
-      return submit(debounced == null ? replace : debounced, pinned, index);
+      return submit((debounced == null ? replace : debounced).withKey(key), pinned, index);
     } catch (ProblemException refusal) {
-      if (debounced == null || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
+      if ((debounced == null && key == null)
+          || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
         throw refusal;
       }
-      // Older nodes accept this request too, but can't debounce it.
+      // Older nodes accept this request too, but can't debounce it or record its key.
       return submit(replace, pinned, index);
     }
   }
@@ -293,6 +299,13 @@ public final class ReplicatedJobService implements JobService {
     Command command = CommandClient.given(replace.id(), pinned, replace);
     return commandClient.submitAs(
         replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+  }
+
+  @Override
+  public boolean wasApplied(IdempotencyKey key) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    JobStore.KeyUse use = reader.idempotencyKey(key.value());
+    return use != null && key.fingerprint().equals(use.fingerprint());
   }
 
   @Override

@@ -37,12 +37,23 @@ final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
   static Reply replace(JobCommand.ReplaceJob request, ApplyContext context) {
+    Reply repeated =
+        IdempotencyTransitions.repeatedRequestReply(
+            request.key(), context, (job, _) -> new Reply.Stored(job, false));
+    if (repeated != null) {
+      return repeated;
+    }
     Job job = context.writer().job(request.id());
-    return GraphTransitions.withLinks(
-        request.job().spec(),
-        job,
-        context,
-        (spec, relinks) -> replace(request.with(spec), job, relinks, context));
+    Reply reply =
+        GraphTransitions.withLinks(
+            request.job().spec(),
+            job,
+            context,
+            (spec, relinks) -> replace(request.with(spec), job, relinks, context));
+    if (reply instanceof Reply.Stored stored) {
+      IdempotencyTransitions.note(request.key(), stored.job(), null, context);
+    }
+    return reply;
   }
 
   /// @param relinks whether the job gets other predecessors, even if they have the same IDs

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
@@ -20,17 +21,19 @@ import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A random history of the jobs whose due times depend on events: one debounced job that receives
-/// requests on any node, and jobs with a fixed delay. In every third history no node fails, which
-/// allows stricter checks.
+/// requests and their retries on any node, and jobs with a fixed delay. In every third history no
+/// node fails, which allows stricter checks.
 final class RelativeTimesHistory {
   private static final int STEPS = 40;
   private static final Duration DRAIN_TIME = Duration.ofSeconds(45);
@@ -80,7 +83,10 @@ final class RelativeTimesHistory {
     FIXED.forEach(id -> ask(services -> services.jobs().create(fixed(id, fixedDelay))));
     NodeFaults faults = new NodeFaults(cluster);
     for (int i = 0; i < STEPS; i++) {
-      request();
+      request(++requests);
+      if (random.nextInt(4) == 0) {
+        retry();
+      }
       control(FIXED.get(1 + random.nextInt(2)));
       if (!calm && random.nextBoolean()) {
         faults.step();
@@ -91,6 +97,7 @@ final class RelativeTimesHistory {
     cluster.randomFaults().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(DRAIN_TIME);
+    retry();
     FIXED.forEach(
         id -> ask(services -> services.pauses().resume(id, null, null, Precondition.none())));
     cluster.advance(DRAIN_TIME);
@@ -98,6 +105,7 @@ final class RelativeTimesHistory {
   }
 
   private void check() {
+    Set<String> seen = new HashSet<>();
     List<RequestsAreDebounced.Request> logged =
         cluster.committed().stream()
             .flatMap(entry -> entry.commands().stream())
@@ -106,8 +114,11 @@ final class RelativeTimesHistory {
                 each -> each instanceof JobCommand.ReplaceJob put ? Stream.of(put) : Stream.empty())
             .filter(put -> put.id().equals(DEBOUNCED))
             .map(this::asRequest)
+            .filter(request -> seen.add(request.payload()))
             .toList();
     debouncing.checkDelivered(logged);
+    debouncing.checkRetriesIgnored(
+        logged, Objects.requireNonNull(cluster.leader()).reader().job(DEBOUNCED));
     if (calm) {
       debouncing.checkCoalesced(logged);
     }
@@ -135,17 +146,25 @@ final class RelativeTimesHistory {
     }
   }
 
-  private void request() {
+  /// Sends an earlier request again, as a client does that hasn't received its response.
+  private void retry() {
+    request(1 + random.nextInt(requests));
+  }
+
+  private void request(int number) {
+    String payload = Integer.toString(number);
     JobValues job = values(DEBOUNCED);
     job.set(JobSchema.DELAY, delay);
     job.set(JobSchema.MAX_DELAY, maxDelay);
     job.set(JobSchema.OVERLAP_POLICY, Policies.Overlap.QUEUE);
-    job.set(JobSchema.PAYLOAD, Integer.toString(++requests));
-    trace.note(cluster.now(), "request", requests);
+    job.set(JobSchema.PAYLOAD, payload);
+    IdempotencyKey key = new IdempotencyKey("request-" + payload, payload);
+    trace.note(cluster.now(), "request", number);
     ask(services ->
         services
             .jobs()
-            .replace(new JobDraft(job, null, null, NamespaceName.DEFAULT), Precondition.none()));
+            .replace(
+                new JobDraft(job, null, null, NamespaceName.DEFAULT), key, Precondition.none()));
   }
 
   private void control(JobId id) {

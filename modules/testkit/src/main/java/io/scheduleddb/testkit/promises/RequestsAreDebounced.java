@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Every request to a debounced job is followed by a call, within the request's `max_delay`. While
@@ -50,6 +52,16 @@ public final class RequestsAreDebounced extends Promise {
           request,
           first);
     }
+  }
+
+  /// Checks that no retry of an earlier request has overwritten the newest one.
+  ///
+  /// @param requests in log order, each at its first position
+  /// @param job the stored job
+  public void checkRetriesIgnored(List<Request> requests, @Nullable Job job) {
+    String newest = requests.isEmpty() ? null : requests.getLast().payload();
+    String stored = job == null ? null : job.spec().target().payload();
+    check(Objects.equals(newest, stored), "a retried request was applied again", newest, stored);
   }
 
   /// Checks the guarantees that hold only if no node has failed and all clocks agree.

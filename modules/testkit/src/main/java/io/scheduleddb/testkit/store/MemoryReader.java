@@ -120,6 +120,12 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
+  public JobStore.@Nullable KeyUse idempotencyKey(String key) {
+    Tables.Key found = store.committed(tables -> tables.keys.get(key));
+    return found == null ? null : found.use();
+  }
+
+  @Override
   public List<Job> jobs(JobFilter filter, long after, int limit) {
     return store.committed(tables ->
         jobsAfter(tables.jobs, after, filter.newestFirst()).values().stream()

@@ -71,8 +71,17 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public Reply.Stored replace(JobDraft draft, Precondition expected) {
-    return jobs.all().replace(draft, jobs.requireReplaceable(draft, expected));
+  public Reply.Stored replace(JobDraft draft, @Nullable IdempotencyKey key, Precondition expected) {
+    Reply.Stored stored = jobs.all().replace(draft, key, jobs.requireReplaceable(draft, expected));
+    // A repeated request returns the job as it is now, and others may have changed it since.
+    return key == null || stored.created()
+        ? stored
+        : new Reply.Stored(jobs.shown(stored.job()), false);
+  }
+
+  @Override
+  public boolean wasApplied(IdempotencyKey key) {
+    return jobs.all().wasApplied(key);
   }
 
   @Override

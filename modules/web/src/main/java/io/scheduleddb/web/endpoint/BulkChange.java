@@ -48,7 +48,8 @@ record BulkChange(
       case RETRY -> deliveries.retryNow(id, null, expected);
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
       case DELETE -> jobs.delete(id, expected);
-      case MOVE -> JobReplaceEndpoints.patched(request, id, expected, this::movePatch, _ -> {});
+      case MOVE ->
+          JobReplaceEndpoints.patched(request, id, null, expected, this::movePatch, _ -> {});
     }
   }
 

@@ -4,8 +4,10 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiRequest;
@@ -16,9 +18,13 @@ import io.scheduleddb.web.job.JobFields;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobPatch;
 import io.scheduleddb.web.job.MaskedPatchCheck;
+import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.ObjectReader;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// `PUT` and `PATCH /jobs/{id}`.
 public final class JobReplaceEndpoints {
@@ -26,12 +32,16 @@ public final class JobReplaceEndpoints {
   /// Every execution of a recurring job changes the job.
   private static final int MAX_TRIES = 10;
 
+  /// The refusals that can depend on the job's current state.
+  private static final Set<Problem.Kind> STATE_CHECKS =
+      Set.of(Problem.Kind.PRECONDITION_FAILED, Problem.Kind.INVALID_REQUEST);
+
   private JobReplaceEndpoints() {}
 
   public static ApiResponse put(ApiRequest exchange) {
-    JobDraft draft =
-        draft(
-            exchange.content().requiredText(), exchange.id(), JobFields.READER_IGNORING_READ_ONLY);
+    JobId id = exchange.id();
+    String body = exchange.content().requiredText();
+    JobDraft draft = draft(body, id, JobFields.READER_IGNORING_READ_ONLY);
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
@@ -41,7 +51,28 @@ public final class JobReplaceEndpoints {
           JobWriteEndpoints.preview(
               scheduling.previewReplacement(draft, expected, JobWriteEndpoints.PREVIEWED)));
     }
-    return review.warned(JobWriteEndpoints.stored(scheduling, scheduling.replace(draft, expected)));
+    IdempotencyKey key = exchange.key(body);
+    Reply.Stored stored = once(scheduling, id, key, () -> scheduling.replace(draft, key, expected));
+    return review.warned(JobWriteEndpoints.stored(scheduling, stored));
+  }
+
+  /// Runs a replacement. A repeated request can fail a check that its first attempt passed, such as
+  /// `If-Match`, because that attempt changed the job. It then gets the current job instead.
+  private static Reply.Stored once(
+      JobService scheduling,
+      JobId id,
+      @Nullable IdempotencyKey key,
+      Supplier<Reply.Stored> replacement) {
+    try {
+      return replacement.get();
+    } catch (ProblemException refusal) {
+      if (key == null
+          || !STATE_CHECKS.contains(refusal.problem().kind())
+          || !scheduling.wasApplied(key)) {
+        throw refusal;
+      }
+      return new Reply.Stored(scheduling.job(id, Consistency.LOCAL), false);
+    }
   }
 
   private static JobDraft draft(String body, JobId id, ObjectReader<JobForm> reader) {
@@ -57,17 +88,33 @@ public final class JobReplaceEndpoints {
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
-    Job job = patched(exchange, id, expected, _ -> patch, review::check);
-    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)));
+    IdempotencyKey key = patchKey(exchange, patch);
+    Reply.Stored stored =
+        once(
+            exchange.unmaskedJobs(),
+            id,
+            key,
+            () -> patched(exchange, id, key, expected, _ -> patch, review::check));
+    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(stored.job())));
+  }
+
+  private static @Nullable IdempotencyKey patchKey(ApiRequest exchange, String patch) {
+    String key = exchange.qualifiedKey();
+    if (key == null) {
+      return null;
+    }
+    JobPatch.requireObject(patch);
+    return new IdempotencyKey(key, Fingerprint.ofPatch(exchange.path(), patch));
   }
 
   /// Applies the merge patch that `patch` computes from the current job, and returns the unmasked
   /// result.
   ///
   /// @param check inspects the patched job before it is stored
-  static Job patched(
+  static Reply.Stored patched(
       ApiRequest exchange,
       JobId id,
+      @Nullable IdempotencyKey key,
       Precondition expected,
       Function<Job, String> patch,
       Consumer<JobDraft> check) {
@@ -86,7 +133,7 @@ public final class JobReplaceEndpoints {
       check.accept(draft);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
-        return scheduling.replace(draft, unchanged).job();
+        return scheduling.replace(draft, key, unchanged);
       } catch (ProblemException refusal) {
         boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
         if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {

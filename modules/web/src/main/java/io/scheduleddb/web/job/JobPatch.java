@@ -39,6 +39,13 @@ public final class JobPatch {
     return merged.toString();
   }
 
+  /// Checks a patch's syntax.
+  ///
+  /// @throws ProblemException if the patch isn't a JSON object
+  public static void requireObject(String patch) {
+    var _ = read(patch);
+  }
+
   /// Removes the settings that no longer apply if the patch removes the URL, or switches between a
   /// call, a callback and a worker.
   private static void removeReplacedTarget(Map<String, Object> job, Map<String, Object> changes) {

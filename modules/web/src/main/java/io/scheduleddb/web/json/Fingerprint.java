@@ -17,10 +17,14 @@ public final class Fingerprint {
 
   /// Returns the fingerprint of a body that is known to be valid JSON.
   public static String of(String json) {
+    return of(json, false);
+  }
+
+  private static String of(String json, boolean keepsNulls) {
     StringBuilder canonical = new StringBuilder(json.length());
     try (JsonInput in = new JsonInput(json)) {
       in.next();
-      value(in, canonical, false);
+      value(in, canonical, keepsNulls);
     }
     return HexFormat.of()
         .formatHex(sha256().digest(canonical.toString().getBytes(StandardCharsets.UTF_8)));
@@ -28,9 +32,18 @@ public final class Fingerprint {
 
   /// Returns the fingerprint of a request to `path`. The body may be empty.
   public static String of(String path, String json) {
+    return combined(path, of(json.isEmpty() ? "{}" : json));
+  }
+
+  /// Returns the fingerprint of a merge patch, in which a null field is significant.
+  public static String ofPatch(String path, String json) {
+    return combined("PATCH " + path, of(json, true));
+  }
+
+  private static String combined(String target, String bodyFingerprint) {
     MessageDigest digest = sha256();
-    digest.update(path.getBytes(StandardCharsets.UTF_8));
-    digest.update(of(json.isEmpty() ? "{}" : json).getBytes(StandardCharsets.US_ASCII));
+    digest.update(target.getBytes(StandardCharsets.UTF_8));
+    digest.update(bodyFingerprint.getBytes(StandardCharsets.US_ASCII));
     return HexFormat.of().formatHex(digest.digest());
   }
 
