@@ -15,7 +15,7 @@ export {
 } from './errors.js';
 export type { ExecutionId, Executions } from './executions.js';
 export type { HandlerOptions } from './handler-options.js';
-export type { BatchOptions, JobPatch, Jobs } from './jobs.js';
+export type { BatchOptions, JobPatch, Jobs, ReplaceOptions } from './jobs.js';
 export {
   type FailureOptions,
   type Handler,

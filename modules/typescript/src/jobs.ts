@@ -13,6 +13,8 @@ export interface BatchOptions extends IdempotentOptions {
   atomic?: boolean | undefined;
 }
 
+export interface ReplaceOptions extends IdempotentOptions, RevisionOptions {}
+
 /** The operations on jobs. */
 export class Jobs extends Resource {
   readonly #creator = new JobCreator(this.transport);
@@ -64,13 +66,13 @@ export class Jobs extends Resource {
   }
 
   /** Creates the job with this ID, or replaces it. */
-  async put(id: string, job: Api.JobRequest, options?: RevisionOptions): Promise<Api.Job> {
-    return this.transport.send('PUT', path`/jobs/${id}`, { ...options, body: job });
+  async put(id: string, job: Api.JobRequest, options?: ReplaceOptions): Promise<Api.Job> {
+    return this.transport.send('PUT', path`/jobs/${id}`, { ...once(options), body: job });
   }
 
   /** Changes only the given fields. */
-  async update(id: string, patch: JobPatch, options?: RevisionOptions): Promise<Api.Job> {
-    return this.transport.send('PATCH', path`/jobs/${id}`, { ...options, body: patch });
+  async update(id: string, patch: JobPatch, options?: ReplaceOptions): Promise<Api.Job> {
+    return this.transport.send('PATCH', path`/jobs/${id}`, { ...once(options), body: patch });
   }
 
   /** Deletes the job and its history. */

@@ -131,6 +131,14 @@ describe('ScheduledDb', () => {
     assert.equal(await stored(), 0);
   });
 
+  it('a replacement or an update whose response is lost takes effect once', async (t) => {
+    const losing = async () => new ScheduledDb((await proxy(t, node().url, firstOnly('lose'))).url).jobs;
+    const { id } = await node().client.jobs.create(LATER);
+    const replaced = await (await losing()).put(id, { ...LATER, delay: '2h' }, { ifRevision: 1 });
+    const updated = await (await losing()).update(id, { delay: '3h' }, { ifRevision: 2 });
+    assert.deepEqual([replaced.revision, updated.revision, updated.next_due], [2, 3, '2030-01-01T03:00:00.000Z']);
+  });
+
   it('a quota is waited out, or reported when the time limit ends', async (t) => {
     const quota = { status: 429, detail: 'create_rate' };
     await new ScheduledDb((await proxy(t, node().url, firstOnly(quota))).url).jobs.create(LATER);

@@ -250,6 +250,21 @@ class CommandLineClientTest extends CommandLineTest {
     assertEquals("1 job; the leader is n1\n", err());
   }
 
+  @Test
+  void aBulkActionIsRetriedOnlyIfItIsIdempotent() {
+    responses.put("POST /jobs/bulk?label=a%3Ab", "{\"done\":1}");
+    responses.put("POST /jobs/bulk?label=a%3Ab&dry_run=true", "{\"done\":1}");
+    busy.set(1);
+    assertEquals(0, run("jobs", "pause", "-l", "a=b"), this::err);
+    busy.set(1);
+    assertEquals(0, run("jobs", "trigger", "-l", "a=b", "--dry-run"), this::err);
+    for (String action : new String[] {"trigger", "retry", "move --by 1h"}) {
+      busy.set(1);
+      assertEquals(69, run(("jobs " + action + " -l a=b").split(" ", -1)), this::out);
+      assertTrue(err().contains("The request may have taken effect"), this::err);
+    }
+  }
+
   /// Otherwise, a retry could run a job twice.
   @Test
   void aRetryReusesTheIdempotencyKey() {

@@ -109,13 +109,14 @@ public final class AsyncJobs {
   /** Runs {@link Jobs#replace} asynchronously. */
   public CompletableFuture<Job> replace(String id, NewJob job, RequestOption... options) {
     return requests.send(
-        ApiRequest.put(JOBS, id).body(job.fields(requests.codec())).with(options), AsyncJobs::job);
+        ApiRequest.put(JOBS, id).body(job.fields(requests.codec())).with(options).once(),
+        AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#change} asynchronously. */
   public CompletableFuture<Job> change(String id, JobChange change, RequestOption... options) {
     return requests.send(
-        ApiRequest.patch(JOBS, id).body(change.fields(requests.codec())).with(options),
+        ApiRequest.patch(JOBS, id).body(change.fields(requests.codec())).with(options).once(),
         AsyncJobs::job);
   }
 

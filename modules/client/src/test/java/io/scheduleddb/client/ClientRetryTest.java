@@ -44,6 +44,20 @@ class ClientRetryTest {
     }
   }
 
+  /** Without a key, a retried {@code delay} would schedule the job a second time. */
+  @Test
+  void retriesAReplacementOrAChangeWithTheSameKey() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS, JOB, DISCONNECTS, JOB)) {
+      Jobs jobs = client(node.url()).jobs();
+      jobs.replace("a", ANY);
+      jobs.change("a", new JobChange().description("changed"));
+      List<String> keys =
+          node.requests().stream().map(each -> each.headers().get("idempotency-key")).toList();
+      assertEquals(List.of(keys.get(0), keys.get(0), keys.get(2), keys.get(2)), keys);
+      assertFalse(keys.get(0).equals(keys.get(2)));
+    }
+  }
+
   @Test
   void asksTheNextNodeWhenOneIsGoneOrUnavailable() throws IOException {
     try (ScriptedNode ill = new ScriptedNode(UNAVAILABLE);

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServerConnection implements AutoCloseable {
   /// The default page size for lists.
   private static final int PAGE = 500;
+
+  private static final Set<String> KEYED_METHODS = Set.of("POST", "PUT", "PATCH");
 
   private final ServerSettings settings;
   private final Credentials credentials;
@@ -76,7 +79,7 @@ public final class ServerConnection implements AutoCloseable {
     if (body != null) {
       all.put("Content-Type", "application/json");
     }
-    if (method.equals("POST")) {
+    if (KEYED_METHODS.contains(method)) {
       // The idempotency key makes it safe to retry the request.
       all.put("Idempotency-Key", UUID.randomUUID().toString());
     }
@@ -86,7 +89,15 @@ public final class ServerConnection implements AutoCloseable {
     return respond(exchange(method, url, all, body == null ? null : JsonDocuments.compact(body)));
   }
 
-  /// Sends a body that is not JSON.
+  /// Sends a `POST` that would take effect twice if it were repeated. It is retried only if it
+  /// certainly had no effect.
+  ///
+  /// @throws RefusedException if the server rejects the request
+  public ServerResponse postOnce(RequestUrl url, JsonValue body) {
+    return sendText("POST", url, "application/json", JsonDocuments.compact(body));
+  }
+
+  /// Sends a body of any media type, without an idempotency key.
   ///
   /// @throws RefusedException if the server rejects the request
   public ServerResponse sendText(String method, RequestUrl url, String type, String body) {

@@ -79,7 +79,8 @@ final class ServerTransport implements AutoCloseable {
       all.put("Authorization", "Bearer " + token);
     }
     byte[] bytes = body == null ? null : body.getBytes(StandardCharsets.UTF_8);
-    return HttpCall.streamed(method, target, all, bytes, TIME_LIMIT);
+    boolean isRepeatable = !method.equals("POST") || all.containsKey("Idempotency-Key");
+    return HttpCall.streamed(method, target, all, bytes, isRepeatable, TIME_LIMIT);
   }
 
   private HttpResult.Response await(HttpCall call) {
@@ -87,7 +88,7 @@ final class ServerTransport implements AutoCloseable {
     try {
       return switch (result.get()) {
         case HttpResult.Response response -> response;
-        case HttpResult.Silence silence -> throw unserved(silence);
+        case HttpResult.Silence silence -> throw unserved(call, silence);
       };
     } catch (ExecutionException e) {
       throw lost(e.getCause() == null ? e : e.getCause());
@@ -96,6 +97,16 @@ final class ServerTransport implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new CliException(CliException.UNAVAILABLE, "interrupted");
     }
+  }
+
+  private RuntimeException unserved(HttpCall call, HttpResult.Silence silence) {
+    RuntimeException failure = unserved(silence);
+    return call.isRepeatable() || !silence.mayHaveArrived()
+        ? failure
+        : new CliException(
+            CliException.UNAVAILABLE,
+            failure.getMessage()
+                + ". The request may have taken effect, so check the jobs before you repeat it");
   }
 
   private RuntimeException unserved(HttpResult.Silence silence) {

@@ -49,6 +49,11 @@ public final class JobChangeCommands {
     boolean logsReason() {
       return this == DELETE || this == MOVE;
     }
+
+    /// Returns whether repeating the action has no further effect.
+    boolean isIdempotent() {
+      return this != TRIGGER && this != RETRY && this != MOVE;
+    }
   }
 
   public static List<CommandSpec> all() {
@@ -204,8 +209,7 @@ public final class JobChangeCommands {
 
   private static void oneWithLoggedReason(Change change, String id, Invocation invocation) {
     JsonObject body = bulkBody(change, List.of(id), invocation);
-    JsonObject result =
-        invocation.server().send("POST", RequestUrl.of("jobs", "bulk"), body).body();
+    JsonObject result = sendBulk(change, RequestUrl.of("jobs", "bulk"), body, invocation);
     List<JsonObject> refusals = JsonFields.objects(result, "refusals");
     if (!refusals.isEmpty()) {
       throw RefusedException.conflict(JsonFields.text(refusals.getFirst(), "detail"));
@@ -240,8 +244,7 @@ public final class JobChangeCommands {
           JobFilters.add(invocation, RequestUrl.of("jobs", "bulk"))
               .with("dry_run", dryRun ? true : null)
               .with("cursor", cursor.isEmpty() ? null : cursor);
-      JsonObject result =
-          invocation.server().send("POST", url, bulkBody(change, page, invocation)).body();
+      JsonObject result = sendBulk(change, url, bulkBody(change, page, invocation), invocation);
       done += JsonFields.number(result, "done");
       refused += JsonFields.number(result, "refused");
       for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
@@ -256,6 +259,14 @@ public final class JobChangeCommands {
       invocation.terminal().say(CountText.of(refused, "job") + tense + "refused");
     }
     return refused > 0 ? CliException.REFUSED : 0;
+  }
+
+  /// Sends one bulk request. The server ignores idempotency keys on this route.
+  private static JsonObject sendBulk(
+      Change change, RequestUrl url, JsonObject body, Invocation invocation) {
+    return change.isIdempotent() || invocation.has("--dry-run")
+        ? invocation.server().send("POST", url, body).body()
+        : invocation.server().postOnce(url, body).body();
   }
 
   private static JsonObject bulkBody(Change change, List<String> ids, Invocation invocation) {

@@ -27,13 +27,15 @@ public record HttpCall(
     Duration timeLimit,
     Predicate<HttpResult.Response> isOpen) {
 
-  /** Returns a repeatable request whose response is streamed. */
+  /** Returns a request whose response is streamed. */
   public static HttpCall streamed(
       String method,
       String target,
       Map<String, String> headers,
       byte @Nullable [] body,
+      boolean isRepeatable,
       Duration timeLimit) {
-    return new HttpCall(method, target, headers, body, true, true, timeLimit, response -> false);
+    return new HttpCall(
+        method, target, headers, body, isRepeatable, true, timeLimit, response -> false);
   }
 }
