@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -287,12 +288,17 @@ final class RandomUsers {
     Job job = leader == null ? null : leader.reader().job(history.id());
     Instant expected =
         job == null || !job.spec().exclude().calendars().isEmpty() ? null : job.nextDue();
-    if (leader != null && expected != null && history.isStored() && history.recurring()) {
+    if (leader != null
+        && job != null
+        && expected != null
+        && history.isStored()
+        && history.recurring()) {
       Instant next = history.dueAfter(expected);
       if (next != null) {
-        var _ =
-            leader.submit(
-                new CalendarCommand.RescheduleJob(history.id(), expected, next, List.of()));
+        // The scheduler adds the same precondition, because a replacement could keep `expected`.
+        Precondition same = new Precondition.Revision(job.revision()).pinnedTo(job);
+        var move = new CalendarCommand.RescheduleJob(history.id(), expected, next, List.of());
+        var _ = leader.submit(Envelope.conditional(history.id(), same, move));
       }
     }
   }
