@@ -265,6 +265,25 @@ class CommandLineClientTest extends CommandLineTest {
     }
   }
 
+  @Test
+  void requestsThatIgnoreIdempotencyKeysAreNotRetried() {
+    for (String command :
+        List.of(
+            "keys create ci", "keys rotate k1", "jobs backfill a --from 1d --include-completed")) {
+      requests.clear();
+      busy.set(1);
+      assertEquals(69, run(command.split(" ", -1)), this::err);
+      assertEquals(1, requests.size(), requests::toString);
+    }
+  }
+
+  @Test
+  void anInterruptedBulkActionReportsItsProgress() {
+    responses.put("POST /jobs/bulk?label=a%3Ab", "{\"done\":1000,\"next_cursor\":\"c\"}");
+    assertEquals(1, run("jobs", "move", "--by", "1h", "-l", "a=b"));
+    assertTrue(err().matches("(?s).*1,?000 jobs moved before the error.*"), this::err);
+  }
+
   /// Otherwise, a retry could run a job twice.
   @Test
   void aRetryReusesTheIdempotencyKey() {

@@ -116,7 +116,7 @@ final class KeyCommands {
       url.in(Namespaces.DEFAULT);
       key.add("namespaces", JsonDocuments.JSON.createArrayBuilder(List.of(namespaces.split(","))));
     }
-    show(invocation.server().send("POST", url, key.build()).body(), "created", invocation);
+    show(invocation.server().postOnce(url, key.build()).body(), "created", invocation);
     return 0;
   }
 
@@ -153,7 +153,7 @@ final class KeyCommands {
       body.add("overlap", invocation.option("--overlap", ""));
     }
     RequestUrl url = RequestUrl.of("keys", invocation.arguments().getFirst(), "rotate");
-    show(invocation.server().send("POST", url, body.build()).body(), "rotated", invocation);
+    show(invocation.server().postOnce(url, body.build()).body(), "rotated", invocation);
     return 0;
   }
 

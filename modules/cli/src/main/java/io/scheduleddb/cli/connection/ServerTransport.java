@@ -106,7 +106,7 @@ final class ServerTransport implements AutoCloseable {
         : new CliException(
             CliException.UNAVAILABLE,
             failure.getMessage()
-                + ". The request may have taken effect, so check the jobs before you repeat it");
+                + ". The request may have taken effect, so check before you repeat it");
   }
 
   private RuntimeException unserved(HttpResult.Silence silence) {

@@ -66,7 +66,7 @@ final class BackfillCommand {
     do {
       JsonObject body = JsonDocuments.JSON.createObjectBuilder(options).add("from", from).build();
       try {
-        from = count(invocation.server().send("POST", url, body).body());
+        from = count(send(url, body));
       } catch (RefusedException | CliException e) {
         if (accepted > 0 && !dryRun) {
           report();
@@ -77,6 +77,14 @@ final class BackfillCommand {
     } while (!from.isEmpty());
     report();
     return 0;
+  }
+
+  /// Sends one request. A retry would repeat the executions that the first attempt has completed,
+  /// if the request includes completed ones.
+  private JsonObject send(RequestUrl url, JsonObject body) {
+    return invocation.has("--include-completed") && !dryRun
+        ? invocation.server().postOnce(url, body).body()
+        : invocation.server().send("POST", url, body).body();
   }
 
   private JsonObject options() {

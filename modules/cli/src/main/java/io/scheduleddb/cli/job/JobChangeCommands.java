@@ -244,7 +244,17 @@ public final class JobChangeCommands {
           JobFilters.add(invocation, RequestUrl.of("jobs", "bulk"))
               .with("dry_run", dryRun ? true : null)
               .with("cursor", cursor.isEmpty() ? null : cursor);
-      JsonObject result = sendBulk(change, url, bulkBody(change, page, invocation), invocation);
+      JsonObject result;
+      try {
+        result = sendBulk(change, url, bulkBody(change, page, invocation), invocation);
+      } catch (RefusedException | CliException e) {
+        if (done > 0 && !dryRun) {
+          invocation
+              .terminal()
+              .say(CountText.of(done, "job") + " " + change.done + " before the error");
+        }
+        throw e;
+      }
       done += JsonFields.number(result, "done");
       refused += JsonFields.number(result, "refused");
       for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
