@@ -95,7 +95,7 @@ public final class AsyncExecutions {
       ExecutionFilter filter, RequestOption... options) {
     ApiRequest request = ApiRequest.post("/executions/redeliver");
     filter.apply(request);
-    // Safe to repeat, because the server skips executions that were already reopened.
+    // A retry skips the executions that are open or have completed since.
     return requests.sendLong(
         request.with(options).repeatable(),
         response -> new BulkResult(response.json(), "taken", "left"));

@@ -66,8 +66,9 @@ public interface JobService {
     return replace(draft, null, expected);
   }
 
-  /// Returns whether the request with this key has taken effect.
-  boolean wasApplied(IdempotencyKey key);
+  /// Returns the current state of the job that the request with this key stored. Returns null if
+  /// that request hasn't taken effect, or if the job no longer exists.
+  @Nullable Job storedBy(IdempotencyKey key);
 
   /// Returns the job that [#replace] would store, with its next scheduled times.
   Preview previewReplacement(JobDraft draft, Precondition expected, int count);

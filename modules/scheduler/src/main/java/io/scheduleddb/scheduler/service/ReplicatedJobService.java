@@ -302,10 +302,12 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public boolean wasApplied(IdempotencyKey key) {
+  public @Nullable Job storedBy(IdempotencyKey key) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     JobStore.KeyUse use = reader.idempotencyKey(key.value());
-    return use != null && key.fingerprint().equals(use.fingerprint());
+    return use != null && key.fingerprint().equals(use.fingerprint())
+        ? reader.job(use.job())
+        : null;
   }
 
   @Override

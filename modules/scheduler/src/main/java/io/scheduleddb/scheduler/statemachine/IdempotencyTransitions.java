@@ -46,6 +46,11 @@ final class IdempotencyTransitions {
         : again.apply(job, use);
   }
 
+  /// Returns whether a request with this key has been applied, so that another one stores nothing.
+  static boolean isUsed(@Nullable IdempotencyKey key, ApplyContext context) {
+    return key != null && context.writer().idempotencyKey(key.value()) != null;
+  }
+
   /// Records what the request with this key did.
   ///
   /// @param due the affected occurrence, or null for the job as a whole

@@ -47,7 +47,9 @@ final class StorageQuotas {
       case JobCommand.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
       case JobCommand.CreateJobs create -> limited ? newJobs(create.jobs(), context) : null;
       case JobCommand.ReplaceJob replace ->
-          limited ? growth(replace.id().namespace(), command, context) : null;
+          limited && !IdempotencyTransitions.isUsed(replace.key(), context)
+              ? growth(replace.id().namespace(), command, context)
+              : null;
       case ManualRunCommand.BackfillJob backfill ->
           limited ? growth(backfill.id().namespace(), command, context) : null;
       case ManualRunCommand.TriggerJob trigger ->

@@ -80,8 +80,9 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public boolean wasApplied(IdempotencyKey key) {
-    return jobs.all().wasApplied(key);
+  public @Nullable Job storedBy(IdempotencyKey key) {
+    Job job = jobs.all().storedBy(key);
+    return job == null || !jobs.binding().covers(job.spec()) ? null : jobs.shown(job);
   }
 
   @Override

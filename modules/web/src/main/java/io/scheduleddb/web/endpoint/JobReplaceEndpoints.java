@@ -52,26 +52,23 @@ public final class JobReplaceEndpoints {
               scheduling.previewReplacement(draft, expected, JobWriteEndpoints.PREVIEWED)));
     }
     IdempotencyKey key = exchange.key(body);
-    Reply.Stored stored = once(scheduling, id, key, () -> scheduling.replace(draft, key, expected));
+    Reply.Stored stored = once(scheduling, key, () -> scheduling.replace(draft, key, expected));
     return review.warned(JobWriteEndpoints.stored(scheduling, stored));
   }
 
   /// Runs a replacement. A repeated request can fail a check that its first attempt passed, such as
   /// `If-Match`, because that attempt changed the job. It then gets the current job instead.
   private static Reply.Stored once(
-      JobService scheduling,
-      JobId id,
-      @Nullable IdempotencyKey key,
-      Supplier<Reply.Stored> replacement) {
+      JobService scheduling, @Nullable IdempotencyKey key, Supplier<Reply.Stored> replacement) {
     try {
       return replacement.get();
     } catch (ProblemException refusal) {
-      if (key == null
-          || !STATE_CHECKS.contains(refusal.problem().kind())
-          || !scheduling.wasApplied(key)) {
+      boolean dependsOnState = STATE_CHECKS.contains(refusal.problem().kind());
+      Job job = key != null && dependsOnState ? scheduling.storedBy(key) : null;
+      if (job == null) {
         throw refusal;
       }
-      return new Reply.Stored(scheduling.job(id, Consistency.LOCAL), false);
+      return new Reply.Stored(job, false);
     }
   }
 
@@ -92,7 +89,6 @@ public final class JobReplaceEndpoints {
     Reply.Stored stored =
         once(
             exchange.unmaskedJobs(),
-            id,
             key,
             () -> patched(exchange, id, key, expected, _ -> patch, review::check));
     return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(stored.job())));

@@ -43,6 +43,14 @@ final class RepeatedReplacementTest {
     return server.send(request(method, path, key, body));
   }
 
+  private int putNamespace(String body) {
+    return server
+        .send(
+            request("PUT", "/namespaces/shop", "unused", body)
+                .header("Authorization", "Bearer " + RunningServer.TOKEN))
+        .statusCode();
+  }
+
   private int callsAfterAMinute() {
     server.scheduler.advance(Duration.ofMinutes(1));
     return server.scheduler.receiver.calls.size();
@@ -94,6 +102,29 @@ final class RepeatedReplacementTest {
     server.send(server.request("/jobs/a").DELETE());
     assertEquals(409, send("PUT", "/jobs/a", "k", SOON).statusCode());
     assertEquals(0, callsAfterAMinute());
+  }
+
+  @Test
+  void aConditionalRetryDoesNotReturnANewJobWithTheSameId() {
+    HttpRequest.Builder conditional =
+        request("PUT", "/jobs/a", "k", SOON).header("If-Match", "\"1\"");
+    assertEquals(200, server.send(conditional).statusCode());
+    server.send(server.request("/jobs/a").DELETE());
+    send("PUT", "/jobs/a", "recreated", LATER);
+    send("PATCH", "/jobs/a", "changed", "{\"name\":\"other\"}");
+    assertEquals(412, server.send(conditional).statusCode());
+  }
+
+  @Test
+  void aRetryNeedsNoRoomInAFullNamespace() {
+    String path = "/namespaces/shop/jobs/a";
+    String large = LATER.replace("{", "{\"payload\":\"" + "x".repeat(100_000) + "\",");
+    assertEquals(201, putNamespace("{}"));
+    assertEquals(201, send("PUT", path, "large", large).statusCode());
+    send("PUT", path, "small", LATER);
+    assertEquals(200, putNamespace("{\"max_bytes\":70000}"));
+    assertEquals(429, send("PUT", path, "new", large).statusCode());
+    assertEquals(200, send("PUT", path, "large", large).statusCode());
   }
 
   @Test
