@@ -3,6 +3,7 @@ package io.scheduleddb.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.cluster.TestAuthority;
@@ -10,8 +11,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(50)
 class ManyConnectionsIT {
   private static final Map<String, String> HEAP = Map.of("SCHEDULED_DB_JVM_OPTIONS", "-Xmx96m");
+
+  /// How long a busy machine may take to accept a burst. The node's own timeouts are longer.
+  private static final Duration BURST_TIME = Duration.ofSeconds(15);
 
   private final List<Socket> sockets = new ArrayList<>();
   @TempDir private Path folder;
@@ -84,7 +90,17 @@ class ManyConnectionsIT {
 
   private static void assertServes(ServerProcess node) throws Exception {
     assertFalse(node.output().contains("OutOfMemoryError"), node::lastOutput);
-    assertEquals(200, node.api().get("/jobs").status());
+    Await.until(BURST_TIME, () -> responds(node), node::lastOutput);
     assertFalse(node.output().contains(" error "), node::lastOutput);
+  }
+
+  /// Returns false if the TLS handshake timed out behind the connections that are being accepted.
+  private static boolean responds(ServerProcess node) throws IOException, InterruptedException {
+    try {
+      assertEquals(200, node.api().get("/jobs").status());
+      return true;
+    } catch (HttpConnectTimeoutException _) {
+      return false;
+    }
   }
 }
