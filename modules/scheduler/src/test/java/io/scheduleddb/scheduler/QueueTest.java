@@ -222,6 +222,21 @@ class QueueTest {
   }
 
   @Test
+  void aReplacementWithTheSameDueTimeDoesNotInheritAPlaceInTheOldQueue() {
+    set(concurrency(1));
+    create("first", 9, mail());
+    create("moved", 10, mail());
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(3));
+    advanceTo(11);
+    // The proposer's clock is behind, so it withdraws the queued occurrence as not yet due.
+    JobCommand.CreateJob hourly = JobSamples.every("moved", Duration.ofHours(1), in(10 - 3_600));
+    simulation.apply(new JobCommand.ReplaceJob(hourly, in(9), List.of(), List.of(), List.of()));
+    assertEquals(0, load().waiting());
+    advanceTo(20);
+    assertEquals(List.of("first", "moved"), delivered());
+  }
+
+  @Test
   void jobsWithOneKeyRunInOrderOfScheduledTime() {
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(5));
     create("c", 12, keyed("k"));

@@ -58,7 +58,9 @@ public enum LogFeature {
   /// Notices are sent only if the oldest of them is still pending.
   EXACT_NOTICE_RANGES(RELEASE_1_1),
   /// An occurrence that may have been attempted keeps that mark when its job leaves its queue.
-  TRIED_WITHOUT_QUEUE(RELEASE_1_1);
+  TRIED_WITHOUT_QUEUE(RELEASE_1_1),
+  /// An occurrence doesn't inherit the queue ticket of a withdrawn one with the same due time.
+  FRESH_TICKETS(RELEASE_1_1);
 
   private final int since;
 

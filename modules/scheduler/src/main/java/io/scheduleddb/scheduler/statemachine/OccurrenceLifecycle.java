@@ -43,7 +43,8 @@ record OccurrenceLifecycle(ApplyContext context) {
 
   /// Opens an occurrence that has no entry. Attempt numbers continue after `cause.before()`.
   void open(Job job, Instant due, Cause cause, OccurrenceState state) {
-    store(job, due, cause.before() + 1, cause, state);
+    SlotEntry entry = store(job, due, cause.before() + 1, cause, state);
+    QueueTicketTransitions.opened(job, entry, context);
   }
 
   /// Moves an open occurrence to another state.
@@ -72,7 +73,7 @@ record OccurrenceLifecycle(ApplyContext context) {
 
   /// Stores an entry. A start time in the past becomes now, so that no entry is added to a slot
   /// that has ended.
-  private void store(Job job, Instant due, int attempt, Cause cause, OccurrenceState state) {
+  private SlotEntry store(Job job, Instant due, int attempt, Cause cause, OccurrenceState state) {
     Instant at = state.encoded().isBefore(context.now()) ? context.now() : state.encoded();
     SlotEntry entry = context.slots().entry(at, job.number(), due, attempt, cause);
     context.writer().put(entry);
@@ -82,6 +83,7 @@ record OccurrenceLifecycle(ApplyContext context) {
         context.effects().add(Inbox.Message.Added.of(entry, job));
       }
     }
+    return entry;
   }
 
   /// Removes an entry; returns false if it doesn't exist. Unless the caller restores or ends the

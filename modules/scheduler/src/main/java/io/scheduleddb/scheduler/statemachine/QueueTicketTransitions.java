@@ -54,6 +54,22 @@ final class QueueTicketTransitions {
     }
   }
 
+  /// Discards the ticket of an occurrence that the current command has withdrawn, if `entry` has
+  /// the same due time. [#releaseTickets] would take the ticket for the new occurrence's own, and
+  /// the queue could then release that occurrence while its call is in flight.
+  static void opened(Job job, SlotEntry entry, ApplyContext context) {
+    boolean reusesDue =
+        context.has(LogFeature.FRESH_TICKETS)
+            && context.events().removed.stream()
+                .anyMatch(gone -> gone.job() == entry.job() && gone.due().equals(entry.due()));
+    QueueTicket stale = reusesDue ? context.ticket(entry) : null;
+    if (stale != null) {
+      context.writer().queues().remove(stale);
+      context.free(stale.placement());
+      expect(job, entry, stale.tried(), context);
+    }
+  }
+
   static Reply lineUp(QueueCommand.LineUp lineUp, ApplyContext context) {
     SlotEntry entry = lineUp.entry();
     Job job = context.writer().job(entry.job());
