@@ -194,6 +194,34 @@ class OneTimeOverlapTest {
         simulation.outcomes("once"));
   }
 
+  @Test
+  void aTriggerIsNotMergedIntoOneThatWillBeSkipped() {
+    start(null);
+    simulation.apply(new PauseCommand.PauseDeliveries(null, null));
+    trigger(Overlap.SKIP);
+    advanceTo(3);
+    trigger(null);
+    simulation.apply(new PauseCommand.ResumeDeliveries());
+    assertCallsAt(1, 3);
+    assertEquals(
+        List.of(Outcome.COMPLETED, Outcome.SKIPPED, Outcome.COMPLETED),
+        simulation.outcomes("once"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SKIP", "QUEUE", "ALLOW"})
+  void aTriggerWithItsOwnPolicyDoesNotReplaceAPendingRetry(Overlap requested) {
+    simulation.receiver =
+        call -> new Response(call.due().equals(in(1)) && call.attempt() == 1 ? 503 : 200, CALL);
+    start(Overlap.REPLACE);
+    simulation.apply(new PauseCommand.PauseDeliveries(null, null));
+    advanceTo(23);
+    trigger(requested);
+    simulation.apply(new PauseCommand.ResumeDeliveries());
+    advanceTo(200);
+    assertEquals(Outcome.COMPLETED, simulation.outcomes("once").getFirst());
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"QUEUE", "REPLACE"})
   void aRedeliveryAndAReplacementWaitForEachOther(Overlap overlap) {

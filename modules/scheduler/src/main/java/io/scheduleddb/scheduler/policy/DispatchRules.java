@@ -132,7 +132,9 @@ public final class DispatchRules {
     if (job.status() == JobStatus.CANCELLED) {
       return skip(job, entry, Outcome.CANCELLED, job.reason());
     }
-    if (job.nextDue() != null && OverlapRules.isReplaced(entry, job, now)) {
+    if (job.nextDue() != null
+        && OverlapRules.isReplaced(entry, job, now)
+        && newestMayReplace(job)) {
       return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
     String exclusion = uncertain ? null : exclusion(entry, job);
@@ -167,6 +169,15 @@ public final class DispatchRules {
     return decision instanceof DispatchDecision.Deliver && behind
         ? new DispatchDecision.CatchUp()
         : decision;
+  }
+
+  /// Returns false if the job's newest occurrence was triggered with an overlap policy other than
+  /// `replace`. Under `skip`, the two occurrences would otherwise each end because of the other.
+  private boolean newestMayReplace(Job job) {
+    return reader.entries(job.number()).stream()
+        .filter(open -> open.due().equals(job.nextDue()))
+        .allMatch(
+            open -> open.cause().overlapOr(Policies.Overlap.REPLACE) == Policies.Overlap.REPLACE);
   }
 
   /// Returns whether an uncertain occurrence must end as unknown even though its job currently has

@@ -48,7 +48,9 @@ final class TriggerTransitions {
 
   private static Reply place(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     SlotEntry pending = pending(job, context);
-    if (pending != null && isMovable(pending, trigger, context)) {
+    if (pending != null
+        && isMovable(pending, trigger, context)
+        && !mayBeSkipped(pending, trigger, context)) {
       if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
         if (trigger.payload() != null) {
           return JobTransitions.refused(
@@ -101,8 +103,22 @@ final class TriggerTransitions {
       SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     return context.has(LogFeature.ONE_TIME_OVERLAP)
         && trigger.overlap() == Overlap.SKIP
-        && context.writer().entries(pending.job()).stream()
-            .anyMatch(other -> !other.equals(pending) && !other.cause().origin().isRepair());
+        && isAnotherOpen(pending, context);
+  }
+
+  /// Returns whether `pending` was triggered with the overlap policy `skip` and may still be
+  /// skipped. A trigger with another policy must not be merged into it, or it would be skipped too.
+  private static boolean mayBeSkipped(
+      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
+    return context.has(LogFeature.ONE_TIME_OVERLAP)
+        && pending.cause().requestedOverlap() == Overlap.SKIP
+        && trigger.overlap() != Overlap.SKIP
+        && isAnotherOpen(pending, context);
+  }
+
+  private static boolean isAnotherOpen(SlotEntry pending, ApplyContext context) {
+    return context.writer().entries(pending.job()).stream()
+        .anyMatch(other -> !other.equals(pending) && !other.cause().origin().isRepair());
   }
 
   private static Reply skip(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
