@@ -38,15 +38,21 @@ final class OverlapsByPolicyOnly extends Promise {
         history.requests().triggered()
             && (other.due().isAfter(call.due())
                 || history.calls().isOlder(call, other)
-                || history.attempts().outcomes().containsKey(other.due()));
+                || hasEnded(other, history));
     // Cancelling an execution aborts its call too.
-    boolean aborted =
-        history.wasCancelled(other.due()) && history.attempts().outcomes().containsKey(other.due());
+    boolean aborted = history.wasCancelled(other.due()) && hasEnded(other, history);
     return allowedByTrigger
         || aborted
         || other.due().equals(call.due())
         || other.epoch() != call.epoch()
         || history.calls().isLost(other)
         || history.redeliveries().times(other.due()) > 0;
+  }
+
+  /// Returns whether the log has recorded the end of a call. Outcomes are tracked only for a job's
+  /// newest occurrences, and a long call can be followed by many skipped ones.
+  private static boolean hasEnded(SeenCall call, JobHistory history) {
+    return history.attempts().outcomes().containsKey(call.due())
+        || history.attempts().wasAborted(call.due(), call.attempt());
   }
 }
