@@ -137,8 +137,13 @@ record LeaseReporter(
     Attempt last = attempts.isEmpty() ? null : attempts.getLast();
     boolean superseded =
         latest != null && !latest.id().equals(id) && latest.attempt() >= id.attempt();
+    // A lease that was released before a redelivery leaves no trace, so any worker's lease from
+    // before the redelivery may have been superseded.
+    boolean redelivered =
+        id.isOfWorker() && entry != null && entry.cause().before() >= id.attempt();
     Attempt own =
         !superseded
+                && !redelivered
                 && last != null
                 && last.number() == id.attempt()
                 && (!id.isOfWorker() || last.fence() == id.fence())
@@ -151,7 +156,7 @@ record LeaseReporter(
               own != null
                   && own.result().errorType() == null
                   // The call of a callback can succeed by itself, and is then recorded later.
-                  && (entry != null || !id.isOfWorker() || endedWith(own, id));
+                  && (!id.isOfWorker() || endedWith(own, id));
           case LeaseReport.Fail _ ->
               own != null
                   && own.result().errorType() == ErrorType.WORK_FAILED
