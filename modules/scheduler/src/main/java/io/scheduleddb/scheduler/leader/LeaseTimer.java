@@ -99,8 +99,11 @@ public final class LeaseTimer implements LeaderTask {
   public void receive(Inbox.Message.ForTasks message, Instant now) {
     if (message instanceof Inbox.Message.LeaseDeadline(Instant at, Instant loggedAt)) {
       next = at.isBefore(next) ? at : next;
-      // Without an earlier deadline, the timer expected no step that could have been late.
-      if (expectedStep == null && now.isAfter(loggedAt.plus(STALL))) {
+      // The timer may have had no step while the entry waited for the log. Without an earlier
+      // deadline, it didn't watch the fence either, so even a short delay may be the end of a long
+      // outage. Assuming so extends no older lease, because there is none.
+      Duration tolerated = expectedStep == null ? MIN_WATCH_INTERVAL : STALL;
+      if (now.isAfter(loggedAt.plus(tolerated))) {
         availableSince = now;
       }
     }
