@@ -108,6 +108,11 @@ public final class ScheduleDeviations {
     return deferred.contains(due);
   }
 
+  /// Returns whether an occurrence that is due after `from`, and no later than `to`, had to wait.
+  public boolean isAnyDeferred(Instant from, Instant to) {
+    return deferred.stream().anyMatch(due -> due.isAfter(from) && !due.isAfter(to));
+  }
+
   /// Returns whether `due` was skipped because the job was rescheduled to a later time.
   public boolean isPassed(Instant due) {
     return passed.contains(due) || gaps.stream().anyMatch(gap -> gap.covers(due));

@@ -118,7 +118,8 @@ final class TriedForLongEnough extends Promise {
         && !history.requests().disturbed()
         && history.spec().bounds().maxOccurrences() == 0
         && history.spec().policies().overlap() != Overlap.ALLOW
-        && !history.deviations().isDeferred(due)
+        // A deferred occurrence precedes `due` if a calendar has excluded it.
+        && !history.deviations().isAnyDeferred(record.entry().due(), due)
         && next.isAfter(reportedAt)
         && next.isAfter(record.attempt().result().endedAt())
         && !at.isBefore(next);
