@@ -1,7 +1,10 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.promises.EventRecorder;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -25,6 +28,10 @@ public final class RandomHistory implements AutoCloseable {
   private static final int STEPS = 40;
   private static final int MAX_NOTIFICATION_WAITS = 90;
   private static final Duration QUIET = Duration.ofSeconds(60);
+  private static final int MAX_BACKLOG_WAITS = 60;
+
+  /// A job whose next occurrence is later than this is still catching up.
+  private static final Duration BACKLOG_LATENESS = Duration.ofSeconds(5);
 
   private final long seed;
   private final Random random;
@@ -117,6 +124,7 @@ public final class RandomHistory implements AutoCloseable {
     secrets.putAll(awaitLeader());
     deliveryActions.end(awaitLeader());
     cluster.advance(QUIET);
+    awaitBacklog();
     awaitRetries();
     // Stop halfway between two seconds of the leader's clock, when no occurrence is in flight.
     Instant now = Objects.requireNonNull(cluster.leader()).clock();
@@ -134,6 +142,39 @@ public final class RandomHistory implements AutoCloseable {
       cluster.advance(Duration.ofSeconds(1));
     }
     throw new AssertionError("no leader was elected");
+  }
+
+  /// Waits while the backlog of recurring jobs shrinks. At the lowest catch-up rate, one call per
+  /// second, that can outlast [#QUIET]. A job that is stuck or falls further behind ends the wait,
+  /// and the final checks report it.
+  private void awaitBacklog() {
+    SimulatedNode leader = Objects.requireNonNull(cluster.leader());
+    Duration backlog = backlog(leader);
+    for (int waits = 0; waits < MAX_BACKLOG_WAITS && backlog.isPositive(); waits++) {
+      cluster.advance(Duration.ofSeconds(10));
+      Duration before = backlog;
+      backlog = backlog(leader);
+      if (backlog.compareTo(before) >= 0) {
+        return;
+      }
+    }
+  }
+
+  /// Returns the total lateness of the active recurring jobs that are still catching up.
+  private Duration backlog(SimulatedNode leader) {
+    Duration total = Duration.ZERO;
+    for (JobHistory history : users.all()) {
+      Job job = leader.reader().job(history.id());
+      Instant next = job == null ? null : job.nextDue();
+      if (job != null
+          && next != null
+          && job.spec().schedule().recurring()
+          && job.status() != JobStatus.PAUSED) {
+        Duration late = Duration.between(job.spec().startOf(next), leader.clock());
+        total = late.compareTo(BACKLOG_LATENESS) > 0 ? total.plus(late) : total;
+      }
+    }
+    return total;
   }
 
   /// Waits for all pending retries. After repeated failures, the backoff lasts minutes.
