@@ -146,26 +146,23 @@ public record MisfireRules(DueTimes dueTimes) {
             .toList();
   }
 
-  /// Returns how many occurrences the policy drops, given that `paused` of them were due during a
-  /// pause.
-  private static int dropped(Misfire misfire, int paused) {
+  /// Returns how many of `overdue` occurrences the policy drops.
+  private static int dropped(Misfire misfire, int overdue) {
     return switch (misfire) {
-      case SKIP -> paused;
-      case FIRE_LAST -> paused - 1;
+      case SKIP -> overdue;
+      case FIRE_LAST -> overdue - 1;
       case FIRE_ALL -> 0;
     };
   }
 
-  /// Returns how many of the instants in `all` the policies drop, starting with the oldest.
+  /// Returns how many of the instants in `all` the policies drop, starting with the oldest. As in
+  /// [#evaluate], `misfire_max_age` applies first, and the misfire policy applies only if the
+  /// oldest remaining instant is a misfire.
   private static int dropped(Policies policies, List<Instant> all, Instant now) {
-    if (!isBacklog(Duration.between(all.getFirst(), now))) {
-      return 0;
-    }
-    return switch (policies.misfire()) {
-      case SKIP -> all.size();
-      case FIRE_LAST -> all.size() - 1;
-      case FIRE_ALL ->
-          (int) all.stream().filter(due -> isTooOld(policies, Duration.between(due, now))).count();
-    };
+    int old =
+        (int) all.stream().filter(due -> isTooOld(policies, Duration.between(due, now))).count();
+    return old < all.size() && isBacklog(Duration.between(all.get(old), now))
+        ? old + dropped(policies.misfire(), all.size() - old)
+        : old;
   }
 }

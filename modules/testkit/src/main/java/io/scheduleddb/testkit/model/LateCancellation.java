@@ -2,7 +2,6 @@ package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
@@ -10,6 +9,7 @@ import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The cancellation of a job that had fallen behind during an outage. The cancellation records an
@@ -50,12 +50,25 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
         : new LateCancellation(job.with(pause), passed, earliest, latest);
   }
 
-  /// Returns the `recorded` due times that count toward `max_occurrences`.
+  /// Returns the `recorded` due times that certainly count toward `max_occurrences`.
   ///
   /// @param replaced whether the job may have continued with another schedule, in which case the
   ///   due times in `passed` don't count
-  /// @param now the requesting node's clock minus the job's jitter offset
-  public List<Instant> counted(List<Instant> recorded, boolean replaced, Instant now) {
+  /// @param offset the job's jitter offset
+  public List<Instant> counted(List<Instant> recorded, boolean replaced, Duration offset) {
+    return without(recorded, replaced, overdue -> dropped(overdue, latest.minus(offset)));
+  }
+
+  /// Like [#counted], but includes every due time that may have counted.
+  public List<Instant> countedAtMost(List<Instant> recorded, boolean replaced, Duration offset) {
+    return without(
+        recorded,
+        replaced,
+        overdue -> droppedAtLeast(overdue, earliest.minus(offset), latest.minus(offset)));
+  }
+
+  private List<Instant> without(
+      List<Instant> recorded, boolean replaced, ToIntFunction<List<Instant>> countDropped) {
     if (replaced) {
       return recorded.stream().filter(due -> !passed.contains(due)).toList();
     }
@@ -63,27 +76,41 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     long before = recorded.stream().filter(due -> due.isBefore(passed.getFirst())).count();
     int pending = (int) Math.max(0, before - 1);
     List<Instant> overdue = recorded.subList(pending, recorded.size());
-    List<Instant> dropped = overdue.subList(0, dropped(overdue, now));
+    List<Instant> dropped = overdue.subList(0, countDropped.applyAsInt(overdue));
     return recorded.stream().filter(due -> !dropped.contains(due)).toList();
   }
 
-  /// Returns how many of the oldest overdue occurrences would have been dropped at `now`.
+  /// Returns a lower bound on the number of occurrences dropped at any time from `from` to `to`. If
+  /// `misfire_max_age` leaves no misfire, the misfire policy drops nothing more.
+  private int droppedAtLeast(List<Instant> overdue, Instant from, Instant to) {
+    int old = tooOld(overdue, to);
+    boolean misfireRemains = old < overdue.size() && isMisfire(overdue.get(old), from);
+    return misfireRemains || job.missedAt(overdue.getFirst()) != null
+        ? dropped(overdue, from)
+        : tooOld(overdue, from);
+  }
+
+  /// Returns how many of the oldest overdue occurrences may have been dropped by `now`.
   private int dropped(List<Instant> overdue, Instant now) {
     Misfire paused = job.missedAt(overdue.getFirst());
     if (paused != null) {
       int inPause = (int) overdue.stream().filter(due -> job.missedAt(due) != null).count();
       return dropped(paused, inPause);
     }
-    if (Duration.between(overdue.getFirst(), now).compareTo(GRACE) <= 0) {
-      return 0;
-    }
-    Policies policies = job.spec().policies();
-    Duration oldest = policies.misfireMaxAge();
-    int old =
-        oldest == null
-            ? 0
-            : (int) overdue.stream().filter(due -> isTooOld(due, oldest, now)).count();
-    return Math.max(old, dropped(policies.misfire(), overdue.size()));
+    return isMisfire(overdue.getFirst(), now)
+        ? Math.max(tooOld(overdue, now), dropped(job.spec().policies().misfire(), overdue.size()))
+        : 0;
+  }
+
+  private int tooOld(List<Instant> overdue, Instant now) {
+    Duration oldest = job.spec().policies().misfireMaxAge();
+    return oldest == null
+        ? 0
+        : (int) overdue.stream().filter(due -> isTooOld(due, oldest, now)).count();
+  }
+
+  private static boolean isMisfire(Instant due, Instant now) {
+    return Duration.between(due, now).compareTo(GRACE) > 0;
   }
 
   private static boolean isTooOld(Instant due, Duration oldest, Instant now) {

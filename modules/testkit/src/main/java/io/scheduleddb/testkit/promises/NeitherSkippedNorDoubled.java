@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A recurring job has exactly one occurrence per due time, across failovers, restarts, DST
@@ -89,7 +88,7 @@ final class NeitherSkippedNorDoubled extends Promise {
       return;
     }
     Job job = ending.job();
-    List<Instant> recorded = counted(ending, history, LateCancellation::latest);
+    List<Instant> recorded = counted(ending, history);
     long limit = limit(recorded, ending, history);
     if (limit > 0 && history.redeliveries().hasUncounted()) {
       // Backfills and redeliveries don't count toward the limit, and the checker can't tell them
@@ -138,21 +137,26 @@ final class NeitherSkippedNorDoubled extends Promise {
   }
 
   /// Returns the scheduled occurrences that count toward `max_occurrences`.
-  private List<Instant> counted(
-      FinalJobState ending, JobHistory history, Function<LateCancellation, Instant> asked) {
+  private List<Instant> counted(FinalJobState ending, JobHistory history) {
     List<Instant> recorded = history.scheduled(ending.counted());
     LateCancellation late = cancelled.get(ending.job().number());
     return late == null
         ? recorded
-        : late.counted(
-            recorded, history.phases().size() > 1, asked.apply(late).minus(history.jitterOffset()));
+        : late.counted(recorded, history.phases().size() > 1, history.jitterOffset());
   }
 
   /// Like [#counted], but includes every occurrence that may have counted when the job was
   /// cancelled: one that was close to `misfire_max_age`, and one that the dispatcher processed
   /// while the cancel command was in flight.
   private List<Instant> countedAtMost(FinalJobState ending, JobHistory history) {
-    Set<Instant> all = new TreeSet<>(counted(ending, history, LateCancellation::earliest));
+    List<Instant> recorded = history.scheduled(ending.counted());
+    LateCancellation late = cancelled.get(ending.job().number());
+    Set<Instant> all =
+        new TreeSet<>(
+            late == null
+                ? recorded
+                : late.countedAtMost(
+                    recorded, history.phases().size() > 1, history.jitterOffset()));
     if (history.phases().size() == 1) {
       all.addAll(history.scheduled(ending.processed()));
     }
