@@ -43,6 +43,8 @@ public enum LogFeature {
 
   /// A job's spec is kept when its request is replaced.
   PAST_SPECS(RELEASE_1_1),
+  /// A replacement that shortens a job's jitter offset also applies it to the pending occurrence.
+  SHORTER_JITTER(RELEASE_1_1),
 
   /// The call of an at-most-once attempt is claimed in the log before it starts.
   CALL_CLAIMS(RELEASE_1_1),
