@@ -55,6 +55,8 @@ public enum LogFeature {
   PAUSE_SKIPS_RELEASED(RELEASE_1_1),
   /// The reasons that the state machine itself writes have their current wording.
   REWORDED_REASONS(RELEASE_1_1),
+  /// A replacement records an open occurrence as missed only if the job hasn't advanced past it.
+  REPLACEMENT_MISSES_ONLY_NEXT(RELEASE_1_1),
   /// A job's open occurrences are limited.
   OPEN_OCCURRENCE_LIMIT(RELEASE_1_1),
   /// Notices are sent only if the oldest of them is still pending.

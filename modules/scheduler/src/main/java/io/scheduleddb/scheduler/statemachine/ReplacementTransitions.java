@@ -296,10 +296,19 @@ final class ReplacementTransitions {
     boolean missed =
         job.status() == JobStatus.PAUSED
             ? next != null && entry == null
-            : entry != null
-                && replace.missed().contains(next)
-                && !mayHaveStarted(entry, replace, context);
+            : entry != null && isMissed(entry, job, replace, context);
     return missed ? 1 : 0;
+  }
+
+  /// Returns whether the replacement records an open occurrence as missed. The proposer lists
+  /// instants of the schedule, and may have read the job long ago. A listed instant can therefore
+  /// belong to a redelivery, or to an occurrence that is queued or waiting for a retry.
+  private static boolean isMissed(
+      SlotEntry entry, Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
+    boolean next = entry.due().equals(job.nextDue()) && entry.cause().origin() == Origin.SCHEDULED;
+    return (next || !context.has(LogFeature.REPLACEMENT_MISSES_ONLY_NEXT))
+        && replace.missed().contains(entry.due())
+        && !mayHaveStarted(entry, replace, context);
   }
 
   private static boolean isRunning(Job job) {
@@ -340,11 +349,11 @@ final class ReplacementTransitions {
             : "left behind by an outage";
     for (Instant missed : replace.missed()) {
       SlotEntry entry = context.entry(job, missed);
-      if (entry != null && !mayHaveStarted(entry, replace, context)) {
+      boolean dropped = entry != null && isMissed(entry, job, replace, context);
+      if (dropped) {
         context.occurrences().remove(entry);
       }
-      if (isAhead(job, missed, replace)
-          || (entry != null && !mayHaveStarted(entry, replace, context))) {
+      if (dropped || isAhead(job, missed, replace)) {
         String reason = job.missedAt(missed) == null ? outage : Pause.REASON;
         context.occurrences().pass(job.number(), missed, Outcome.MISSED, reason);
       }
