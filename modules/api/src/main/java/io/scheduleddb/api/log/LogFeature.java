@@ -48,6 +48,8 @@ public enum LogFeature {
 
   /// The call of an at-most-once attempt is claimed in the log before it starts.
   CALL_CLAIMS(RELEASE_1_1),
+  /// A trigger doesn't take the next due time of a paused job.
+  TRIGGER_AVOIDS_NEXT_DUE(RELEASE_1_1),
   /// Successful executions can be purged early.
   EARLY_PURGE(RELEASE_1_1),
   /// A pause skips an occurrence that has waited for an earlier one or for its predecessors and

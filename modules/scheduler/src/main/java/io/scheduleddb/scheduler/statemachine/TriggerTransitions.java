@@ -71,8 +71,7 @@ final class TriggerTransitions {
     } else if (OpenOccurrenceLimit.isReached(job, context)) {
       return OpenOccurrenceLimit.refusal(job);
     }
-    Instant due =
-        DependencyTransitions.reserve(job, afterStarted(job, trigger.at(), context), context);
+    Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
     DependencyTransitions.triggered(job, context);
     if (trigger.payload() != null) {
       context.dependencies().putPayload(job.number(), due, trigger.payload());
@@ -86,6 +85,17 @@ final class TriggerTransitions {
     context.occurrences().open(after, due, cause, new Timed(due));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
+  }
+
+  /// Returns the due time of a triggered occurrence. The next occurrence of a paused job has no
+  /// entry, but its due time isn't free: a trigger at that time would run in its place.
+  private static Instant reserve(Job job, Instant at, ApplyContext context) {
+    Instant due = DependencyTransitions.reserve(job, at, context);
+    boolean taken =
+        context.has(LogFeature.TRIGGER_AVOIDS_NEXT_DUE)
+            && job.status() == JobStatus.PAUSED
+            && due.equals(job.nextDue());
+    return taken ? DependencyTransitions.reserve(job, due.plusMillis(1), context) : due;
   }
 
   /// Returns whether the request overrides the overlap policy that `pending` is waiting under.
