@@ -3,7 +3,6 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.OccurrenceState.Timed;
 import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -114,46 +113,8 @@ final class ReplacementTransitions {
     context.entries(job).forEach(context::changed);
     QueueTicketTransitions.move(job, after, context);
     OverlapTransitions.release(after, context);
-    applyShorterJitter(job, after, replace, context);
+    JitterTransitions.replaced(job, after, replace, context);
     return new Reply.Stored(after, false);
-  }
-
-  /// Moves the pending occurrence to its new start time if the jitter offset has become shorter.
-  /// Lateness is measured with the new offset, so at its old start time it could be a misfire.
-  private static void applyShorterJitter(
-      Job before, Job after, JobCommand.ReplaceJob replace, ApplyContext context) {
-    if (!context.has(LogFeature.SHORTER_JITTER)
-        || !after.spec().schedule().hasInstants()
-        || after.spec().offset().compareTo(before.spec().offset()) >= 0) {
-      return;
-    }
-    SlotEntry entry = context.entry(after, after.nextDue());
-    if (entry == null || !awaitsFirstStart(entry, replace, context)) {
-      return;
-    }
-    Instant planned = after.spec().startOf(entry.due());
-    Instant start = planned.isAfter(context.now()) ? planned : context.now().plusMillis(1);
-    // The entry may have replaced one that started a millisecond earlier. See `startOf`.
-    if (start.plusMillis(1).isBefore(entry.at())) {
-      QueueTicket ticket = context.ticket(entry);
-      if (ticket != null) {
-        // The ticket orders the occurrence by its start time, so the new entry needs a new one.
-        context.writer().queues().remove(ticket);
-      }
-      context.occurrences().move(after, entry, new Timed(start));
-    }
-  }
-
-  /// Returns whether a scheduled occurrence has never been started, queued or leased.
-  private static boolean awaitsFirstStart(
-      SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
-    QueueTicket ticket = context.ticket(entry);
-    return entry.state() instanceof Timed
-        && entry.isFirst()
-        && entry.cause().equals(SlotEntry.Cause.SCHEDULE)
-        && (ticket == null || (ticket.stage() == QueueTicket.Stage.AHEAD && !ticket.tried()))
-        && context.writer().leases().lease(entry.job(), entry.due()) == null
-        && !mayHaveStarted(entry, replace, context);
   }
 
   private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
@@ -187,7 +148,7 @@ final class ReplacementTransitions {
       Timed start = new Timed(startOf(after.spec().startOf(first), same, context));
       context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
     }
-    applyShorterJitter(job, after, replace, context);
+    JitterTransitions.replaced(job, after, replace, context);
     return new Reply.Stored(after, false);
   }
 
