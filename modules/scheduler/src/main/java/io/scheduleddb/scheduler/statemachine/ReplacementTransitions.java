@@ -311,7 +311,7 @@ final class ReplacementTransitions {
     for (Instant missed : replace.missed()) {
       SlotEntry entry = context.entry(job, missed);
       boolean dropped = entry != null && isMissed(entry, job, replace, context);
-      if (dropped) {
+      if (entry != null && dropped) {
         context.occurrences().remove(entry);
       }
       if (dropped || isAhead(job, missed, replace)) {
