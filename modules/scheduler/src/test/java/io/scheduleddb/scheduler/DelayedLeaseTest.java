@@ -62,8 +62,10 @@ class DelayedLeaseTest {
   /// Logs a poll now, and advances the clock until its entry is applied.
   private void takeWithDelay(Duration delay) {
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, delay);
-    simulation.submit(
-        new LeaseCommand.TakeLeases(new LeaseRequest("work", List.of("run"), "w1", 1, null), "n1"));
+    var _ =
+        simulation.submit(
+            new LeaseCommand.TakeLeases(
+                new LeaseRequest("work", List.of("run"), "w1", 1, null), "n1"));
     simulation.settle();
     simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     simulation.advance(delay);
