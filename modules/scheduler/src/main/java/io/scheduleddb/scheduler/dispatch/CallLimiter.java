@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.dispatch.CallLimit.Admission;
@@ -104,13 +103,6 @@ final class CallLimiter {
   /// Releases the permits of an admitted call, and passes their scopes to `freed`.
   void release(InFlightAttempt flight, Consumer<@Nullable String> freed) {
     limits.forEach(limit -> freed.accept(limit.release(flight)));
-  }
-
-  /// Returns the scope in which a job waits: its namespace if that is in `scopes`, and otherwise
-  /// its host.
-  String scopeOf(Job job, String host, Map<String, ?> scopes) {
-    String namespace = namespaces.scopeOf(job);
-    return namespace != null && scopes.containsKey(namespace) ? namespace : host;
   }
 
   /// Queues an entry for a permit.

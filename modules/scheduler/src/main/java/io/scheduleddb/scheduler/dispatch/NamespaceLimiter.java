@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.dispatch;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
@@ -59,7 +60,7 @@ final class NamespaceLimiter implements CallLimit {
     while (!page.isEmpty()) {
       for (Namespace namespace : page) {
         if (namespace.quota().limitsCalls()) {
-          all.put(PREFIX + namespace.name(), namespace.quota());
+          all.put(scope(namespace.name()), namespace.quota());
         }
       }
       page = store.namespaces(page.getLast().name().value(), PAGE);
@@ -81,8 +82,13 @@ final class NamespaceLimiter implements CallLimit {
     if (quotas.isEmpty()) {
       return null;
     }
-    String scope = PREFIX + job.id().namespace();
+    String scope = scope(job.id().namespace());
     return quotas.containsKey(scope) ? scope : null;
+  }
+
+  /// Returns the scope of a namespace, whether or not it limits calls.
+  static String scope(NamespaceName namespace) {
+    return PREFIX + namespace;
   }
 
   /// Returns the limiter for the namespaces' permits and waiting entries. It treats each namespace

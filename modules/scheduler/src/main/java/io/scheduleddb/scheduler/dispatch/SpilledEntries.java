@@ -181,13 +181,18 @@ final class SpilledEntries {
     keepSlots();
   }
 
-  /// Returns the scope under which a job's entries were spilled, among the scopes being read.
+  /// Returns the scope under which a job's entries were spilled, among the scopes being read. It
+  /// ignores the current quotas, because the one that held the entries back may have been removed.
   private String scopeOf(Job job) {
-    String search = SEARCHES + job.id().namespace();
-    String host = HostLimiter.host(job.spec().target());
-    return wanted.containsKey(search)
-        ? search
-        : callLimiter.scopeOf(job, lane(host, job.id().namespace()), wanted);
+    NamespaceName namespace = job.id().namespace();
+    String search = SEARCHES + namespace;
+    if (wanted.containsKey(search)) {
+      return search;
+    }
+    String quota = NamespaceLimiter.scope(namespace);
+    return wanted.containsKey(quota)
+        ? quota
+        : lane(HostLimiter.host(job.spec().target()), namespace);
   }
 
   private void keepSlots() {
