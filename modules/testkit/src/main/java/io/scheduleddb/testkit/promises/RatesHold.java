@@ -35,8 +35,8 @@ final class RatesHold extends Promise {
   /// exactly when another leader's calls were made.
   private final Map<String, List<SeenCall>> seen = new HashMap<>();
 
-  /// The rate-limited queue of each call that has started but not arrived.
-  private final Map<String, Rated> inFlight = new HashMap<>();
+  /// The rate-limited calls that have started but not arrived.
+  private final Map<String, Started> inFlight = new HashMap<>();
 
   private long newest = -1;
 
@@ -45,6 +45,9 @@ final class RatesHold extends Promise {
   /// @param since when the rate was set
   /// @param starts the occurrences that started, by planned start time
   private record Rated(Queue queue, Duration gap, Instant since, TreeMap<Instant, String> starts) {}
+
+  /// A call of a rate-limited queue, and the node's clock when it started.
+  private record Started(Rated queue, Instant clock) {}
 
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
@@ -95,7 +98,7 @@ final class RatesHold extends Promise {
                     other,
                     call));
         queue.starts.put(entry.at(), name);
-        inFlight.put(name(call), queue);
+        inFlight.put(name(call), new Started(queue, call.clock()));
       }
     }
   }
@@ -106,9 +109,13 @@ final class RatesHold extends Promise {
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    Rated queue = inFlight.remove(name(call));
-    Queue.Rate rate = queue == null ? null : queue.queue.rate();
-    if (queue == null || rate == null || !queue.equals(queues.get(queue.queue.name()))) {
+    Started started = inFlight.remove(name(call));
+    if (started == null) {
+      return;
+    }
+    Rated queue = started.queue;
+    Queue.Rate rate = queue.queue.rate();
+    if (rate == null || !queue.equals(queues.get(queue.queue.name()))) {
       return;
     }
     String line = queue.queue.name() + " " + queue.since + " " + call.node() + " " + call.epoch();
@@ -119,8 +126,9 @@ final class RatesHold extends Promise {
     }
     if (before.size() >= rate.starts()) {
       SeenCall other = before.get(before.size() - rate.starts());
-      Duration span = Duration.between(other.clock(), call.clock());
-      // If the clock was set back while the call was connecting, only the real time is meaningful.
+      // The clock may have been set back while the call was connecting.
+      Instant latest = call.clock().isBefore(started.clock) ? started.clock : call.clock();
+      Duration span = Duration.between(other.clock(), latest);
       Duration real = Duration.between(other.now(), call.now());
       check(
           span.compareTo(rate.period()) >= 0 || real.compareTo(rate.period()) >= 0,
