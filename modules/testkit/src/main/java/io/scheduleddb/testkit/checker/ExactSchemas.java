@@ -20,6 +20,8 @@ final class ExactSchemas {
   static JsonNode ofResponses(JsonNode file) {
     Set<String> parts = new HashSet<>();
     file.findValues("allOf").forEach(all -> parts.addAll(all.findValuesAsString("$ref")));
+    // A schema that lists no fields, such as that of a payload, allows any.
+    parts.removeIf(part -> !file.at(part.substring(1)).has("properties"));
     JsonNode exact = file.deepCopy();
     close("", exact, parts);
     return exact;
@@ -52,7 +54,7 @@ final class ExactSchemas {
     boolean extended = parts.contains("#" + at) || at.contains("/allOf/");
     if (node instanceof ObjectNode schema && !extended && !at.endsWith("/properties")) {
       boolean part = parts.contains(schema.path("$ref").asString(""));
-      if (part || schema.has("properties") || schema.has("allOf")) {
+      if (part || schema.has("properties") || combinesFields(schema.path("allOf"), parts)) {
         // Clients must tolerate future fields, but this server must send only the listed ones.
         schema.remove("additionalProperties");
         schema.put("unevaluatedProperties", false);
@@ -67,6 +69,11 @@ final class ExactSchemas {
     for (int i = 0; node.isArray() && i < node.size(); i++) {
       close(at + "/" + i, node.get(i), parts);
     }
+  }
+
+  private static boolean combinesFields(JsonNode allOf, Set<String> parts) {
+    return allOf.findValue("properties") != null
+        || allOf.findValuesAsString("$ref").stream().anyMatch(parts::contains);
   }
 
   /// Returns `body` without its null fields, which are equivalent to omitted ones.
