@@ -58,6 +58,8 @@ public class SmokeTest {
                 null,
                 null,
                 null,
+                null,
+                null,
                 10,
                 null)
             .getJobs();
@@ -93,11 +95,13 @@ public class SmokeTest {
       check(problem.getErrors().get(0).getPointer().equals("/cron_expression"), problem);
     }
 
+    UnsetFields.check(client, name);
+
     ApiClient newer = GeneratedClient.of(receiver, key);
     check(new JobsApi(newer).getJob("later", null, null).getStatus().equals("dreaming"), "later");
   }
 
-  private static void check(boolean holds, Object seen) {
+  static void check(boolean holds, Object seen) {
     if (!holds) {
       throw new IllegalStateException("not as expected: " + seen);
     }

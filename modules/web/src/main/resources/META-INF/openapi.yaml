@@ -2714,6 +2714,7 @@ components:
           type: array
           maxItems: 1000
           items: {type: string}
+          x-nullable: true
           description: |
             The IDs of the jobs that this job depends on, instead of a schedule. They must be in the
             same namespace, and exist already or be in the same atomic batch. After one-time jobs, the
@@ -2827,7 +2828,7 @@ components:
             describes the execution. `raw`: only the payload is sent. If a raw payload is a string
             and `webhook_headers` sets a `Content-Type` other than JSON, it is sent without quotes,
             for example as a form, XML or plain text. Default: `envelope`
-        payload: {description: 'The data to send to the receiver, at most 262144 bytes of compact JSON'}
+        payload: {allOf: [{$ref: '#/components/schemas/Payload'}], description: 'The data to send to the receiver, at most 262144 bytes of compact JSON'}
         payload_base64:
           type: string
           description: |
@@ -3026,6 +3027,7 @@ components:
           items: {type: string}
           x-also-accepts: {type: [string, integer, array], items: {type: [string, integer]}}
           example: [default, '404']
+          x-nullable: true
           description: |
             The failures to retry; any other failure is final. Accepts status codes (`404`), status
             classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
@@ -3420,11 +3422,12 @@ components:
             How to handle scheduled times during the pause: deliver all, deliver the newest, or record all as missed.
             Defaults to the policy of the pause request, and otherwise to `skip`, or `fire_all` for a one-time job
         reason: {type: string, maxLength: 500}
+    Payload: {description: 'Any JSON value. Unlike in other fields, `null` is a value here'}
     TriggerRequest:
       type: object
       additionalProperties: false
       properties:
-        payload: {description: 'Replaces the job''s payload for this execution, including its retries and redeliveries'}
+        payload: {allOf: [{$ref: '#/components/schemas/Payload'}], description: 'Replaces the job''s payload for this execution, including its retries and redeliveries'}
         overlap_policy:
           type: string
           enum: [skip, allow, queue, replace]
@@ -3925,6 +3928,7 @@ components:
         ids:
           type: array
           maxItems: 1000
+          x-nullable: true
           description: The jobs to change. Can't be combined with a filter, `cursor` or `limit`
           items: {type: string}
     Refusal:

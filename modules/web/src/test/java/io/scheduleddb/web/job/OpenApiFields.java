@@ -41,6 +41,12 @@ final class OpenApiFields {
     if (members.containsKey("$ref")) {
       return members;
     }
+    // Generated clients must omit these unless they are set; see OpenApiUnsetFieldsTest.
+    if (field == JobSchema.AFTER || field.type() instanceof FieldType.Causes) {
+      members.put("x-nullable", "true");
+    } else if (field.type() instanceof FieldType.Json) {
+      members.put("allOf", "[{$ref: '" + SCHEMAS + "Payload'}]");
+    }
     String text = field.text() + rules(field.type());
     // The default goes in the description. As `default`, generated clients would send it even for
     // jobs that don't allow the field.
