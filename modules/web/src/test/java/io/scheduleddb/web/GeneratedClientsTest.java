@@ -51,6 +51,7 @@ class GeneratedClientsTest {
           "maxItems",
           "maxProperties",
           "x-extensible-enum",
+          "x-nullable",
           "x-also-accepts");
 
   /// Limits that a later release may raise.
