@@ -52,6 +52,9 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
 
   /// Returns the `recorded` due times that certainly count toward `max_occurrences`.
   ///
+  /// @param recorded the due times that have an outcome, oldest first. The list must include missed
+  ///   ones: the dispatcher may record the oldest overdue times as missed while the command is in
+  ///   flight, and they determined which times the command dropped.
   /// @param replaced whether the job may have continued with another schedule, in which case the
   ///   due times in `passed` don't count
   /// @param offset the job's jitter offset
@@ -59,7 +62,8 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return without(recorded, replaced, overdue -> dropped(overdue, latest.minus(offset)));
   }
 
-  /// Like [#counted], but includes every due time that may have counted.
+  /// Like [#counted], but includes every due time that may have counted. `recorded` must exclude
+  /// missed ones.
   public List<Instant> countedAtMost(List<Instant> recorded, boolean replaced, Duration offset) {
     return without(
         recorded,

@@ -140,9 +140,12 @@ final class NeitherSkippedNorDoubled extends Promise {
   private List<Instant> counted(FinalJobState ending, JobHistory history) {
     List<Instant> recorded = history.scheduled(ending.counted());
     LateCancellation late = cancelled.get(ending.job().number());
-    return late == null
-        ? recorded
-        : late.counted(recorded, history.phases().size() > 1, history.jitterOffset());
+    if (late == null) {
+      return recorded;
+    }
+    List<Instant> all = history.scheduled(List.copyOf(ending.recorded()));
+    List<Instant> kept = late.counted(all, history.phases().size() > 1, history.jitterOffset());
+    return recorded.stream().filter(Set.copyOf(kept)::contains).toList();
   }
 
   /// Like [#counted], but includes every occurrence that may have counted when the job was

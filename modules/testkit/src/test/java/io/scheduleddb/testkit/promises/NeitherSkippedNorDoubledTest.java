@@ -1,0 +1,138 @@
+package io.scheduleddb.testkit.promises;
+
+import static io.scheduleddb.api.job.Outcome.CANCELLED;
+import static io.scheduleddb.api.job.Outcome.COMPLETED;
+import static io.scheduleddb.api.job.Outcome.MISSED;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Streak;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.JobCommand.CancelJob;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.testkit.model.FinalJobState;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.model.NaiveCalendars;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A job with `max_occurrences: 1` is due every 4 seconds, and is cancelled while it is behind.
+/// Each test lists the outcomes of its due times, oldest first.
+class NeitherSkippedNorDoubledTest {
+  private static final JobId ID = new JobId("job");
+  private static final Instant FIRST = Instant.parse("2026-06-01T12:00:00Z");
+  private static final Duration INTERVAL = Duration.ofSeconds(4);
+  private static final Target.Http TARGET =
+      new Target.Http(
+          "http://receiver.test/",
+          "POST",
+          List.of(),
+          null,
+          Target.Body.ENVELOPE,
+          Duration.ofMinutes(1));
+
+  /// The dispatcher records `missed` due times while the cancel command is in flight.
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void doesNotCountTheDueTimesThatTheMisfirePolicyHadDropped(int missed) {
+    Outcome[] outcomes =
+        IntStream.range(0, 4)
+            .mapToObj(i -> i < missed ? MISSED : CANCELLED)
+            .toArray(Outcome[]::new);
+    assertDoesNotThrow(check(Misfire.FIRE_LAST, outcomes));
+  }
+
+  @Test
+  void countsTheDueTimesThatWereNotMisfires() {
+    assertExceedsLimit(check(Misfire.FIRE_LAST, CANCELLED, CANCELLED));
+  }
+
+  @Test
+  void countsTheDueTimesThatTheMisfirePolicyKeeps() {
+    assertExceedsLimit(check(Misfire.FIRE_ALL, MISSED, MISSED, CANCELLED, CANCELLED));
+  }
+
+  @Test
+  void countsAnOccurrenceThatRanBeforeTheJobFellBehind() {
+    assertExceedsLimit(check(Misfire.FIRE_LAST, COMPLETED, MISSED, MISSED, CANCELLED, CANCELLED));
+  }
+
+  private static void assertExceedsLimit(Executable check) {
+    String message = assertThrows(BrokenPromiseException.class, check).getMessage();
+    assertTrue(message.contains("more than max_occurrences"), message);
+  }
+
+  /// Returns the final check of a job that is cancelled just after its last due time. The first due
+  /// time that didn't complete was pending when the command was prepared.
+  private static Executable check(Misfire misfire, Outcome... outcomes) {
+    Instant now = due(outcomes.length - 1).plusMillis(200);
+    Job job = job(misfire);
+    JobHistory history = new JobHistory(ID, new NaiveCalendars());
+    history.store(job, now.plusSeconds(60));
+    history.requests().askCancel(now);
+
+    int pending = List.of(outcomes).lastIndexOf(COMPLETED) + 1;
+    List<Instant> passed =
+        IntStream.range(pending + 1, outcomes.length).mapToObj(i -> due(i)).toList();
+    Job cancelled = job.moved(JobStatus.CANCELLED, null, now);
+    var checker = new NeitherSkippedNorDoubled();
+    checker.logged(
+        new LoggedCommand(
+            new CancelJob(ID, null, List.of(), passed),
+            new Reply.Cancelled(cancelled, false),
+            new LogPosition(1, 1),
+            now),
+        history);
+
+    List<Execution> ledger =
+        IntStream.range(0, outcomes.length).mapToObj(i -> execution(i, outcomes[i], now)).toList();
+    return () -> checker.ended(new FinalJobState(cancelled, cancelled, ledger, now), history);
+  }
+
+  private static Job job(Misfire misfire) {
+    JobSpec spec =
+        new JobSpec(
+            ID,
+            new Schedule.Every(INTERVAL, FIRST),
+            new Bounds(null, null, 1),
+            new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
+            TARGET,
+            RetryPolicy.DEFAULT,
+            new TreeMap<>(),
+            null);
+    return new Job(
+        1, spec, JobStatus.PENDING, FIRST, 1, FIRST, FIRST, 1, null, null, null, Streak.NONE);
+  }
+
+  private static Execution execution(int index, Outcome outcome, Instant now) {
+    return new Execution(due(index), outcome, now, null, List.of(), SlotEntry.Origin.SCHEDULED);
+  }
+
+  private static Instant due(int index) {
+    return FIRST.plus(INTERVAL.multipliedBy(index));
+  }
+}
