@@ -96,7 +96,7 @@ public final class OpenApiValidator {
       String preview = file.at(content + "/x-dry-run").asString("");
       boolean dry = !preview.isEmpty() && DRY_RUN.matcher(query).matches();
       String schema = dry ? "/components/schemas/" + preview : content + "/schema";
-      String what = "answer " + response.statusCode() + " to " + method + " " + path;
+      String what = "response " + response.statusCode() + " to " + method + " " + path;
       check(content, schema, mediaType, response.body(), what, objections);
     }
     return objections;
@@ -164,7 +164,7 @@ public final class OpenApiValidator {
     boolean may =
         hasOnlyListedParameters(request, status.replaceFirst("/responses/.*", "/parameters"));
     if (may && response.statusCode() < 300 && !file.at(content).isMissingNode()) {
-      String what = "answer " + response.statusCode() + " to " + method + " " + path;
+      String what = "response " + response.statusCode() + " to " + method + " " + path;
       check(content, content + "/schema", mediaType, response.body(), what, surprises);
     }
     return surprises;
