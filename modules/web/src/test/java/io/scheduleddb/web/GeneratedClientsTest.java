@@ -7,10 +7,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -58,8 +59,21 @@ class GeneratedClientsTest {
   private static final Set<String> LIMITS =
       Set.of("pattern", "minLength", "maxLength", "minimum", "maximum", "maxItems", "enum");
 
-  /// All schemas, by their location in the file.
-  private static final Map<String, Map<?, ?>> SCHEMAS = new LinkedHashMap<>();
+  /// The optional request fields for which the server treats an empty value or null as omitted.
+  private static final String HARMLESS_IF_UNSET =
+      """
+      CalendarRequest.dates CalendarRequest.hours CalendarRequest.periods CalendarRequest.rules
+      CalendarRequest.weekdays CalendarRequest.yearly ExclusionRule.except
+      Exclusions.dates Exclusions.hours Exclusions.periods Exclusions.rules Exclusions.weekdays
+      Exclusions.yearly JobRequest.exclude_calendars JobRequest.labels JobRequest.webhook_headers
+      KeyRequest.labels KeyRequest.namespaces KeyRequest.queues KeyRequest.scopes
+      NoticeRule.headers NotificationTestRequest.headers SimulationRequest.outages
+      CompleteRequest.result FailRequest.checkpoint FailRequest.result HeartbeatRequest.checkpoint
+      LeaseReport.checkpoint LeaseReport.result ReleaseRequest.checkpoint\
+      """;
+
+  /// All schemas, each with its location in the file. The elements of a list share one location.
+  private static final List<Map.Entry<String, Map<?, ?>>> SCHEMAS = new ArrayList<>();
 
   static {
     find("", FILE);
@@ -81,7 +95,7 @@ class GeneratedClientsTest {
   }
 
   private static void add(String at, Map<?, ?> schema) {
-    SCHEMAS.put(at, schema);
+    SCHEMAS.add(Map.entry(at, schema));
     schema.forEach((key, value) -> {
       if (key.equals("properties")) {
         ((Map<?, ?>) value).forEach((name, each) -> add(at + "/" + name, (Map<?, ?>) each));
@@ -94,13 +108,9 @@ class GeneratedClientsTest {
   }
 
   private static void refuse(BiPredicate<String, Map<?, ?>> rule) {
-    List<String> wrong = new ArrayList<>();
-    SCHEMAS.forEach((at, schema) -> {
-      if (rule.test(at, schema)) {
-        wrong.add(at + ": " + schema);
-      }
-    });
-    assertEquals(List.of(), wrong);
+    assertEquals(
+        List.of(),
+        SCHEMAS.stream().filter(each -> rule.test(each.getKey(), each.getValue())).toList());
   }
 
   /// The Java generator produces classes that don't compile for `oneOf`, `anyOf` and multiple
@@ -138,15 +148,46 @@ class GeneratedClientsTest {
   /// Java client also rejects unknown fields unless the schema allows them.
   @Test
   void responsesAreExtensible() {
-    Set<String> responses = responses();
+    Set<String> responses = referencedBy("responses");
     refuse((at, schema) -> {
       boolean closed =
           schema.containsKey("properties")
               && !Boolean.TRUE.equals(schema.get("additionalProperties"));
       boolean limited = schema.keySet().stream().anyMatch(LIMITS::contains);
-      return responses.contains(at.replaceFirst("(" + COMPONENTS + "\\w+).*", "$1"))
-          && (closed || limited);
+      return responses.contains(component(at)) && (closed || limited);
     });
+  }
+
+  /// The Java clients send fields that the program never set: a list as `[]`, a map as `{}`, and an
+  /// untyped value as `null`. If the server distinguishes that from an omitted field, the file must
+  /// prevent it: with `x-nullable` for a list or map, and with `allOf` for an untyped value.
+  @Test
+  void unsetFieldsAreSentOnlyIfTheyHaveNoEffect() {
+    Set<String> requests = referencedBy("requestBody");
+    Set<String> alwaysSent = new TreeSet<>();
+    for (Map.Entry<String, Map<?, ?>> each : SCHEMAS) {
+      String component = component(each.getKey());
+      Map<?, ?> schema = each.getValue();
+      if (requests.contains(component) && schema.get("properties") instanceof Map<?, ?> fields) {
+        List<?> required = schema.get("required") instanceof List<?> names ? names : List.of();
+        fields.forEach((name, field) -> {
+          if (!required.contains(name) && hasInitialValue((Map<?, ?>) field)) {
+            alwaysSent.add(component.substring(COMPONENTS.length()) + "." + name);
+          }
+        });
+      }
+    }
+    assertEquals(new TreeSet<>(List.of(HARMLESS_IF_UNSET.split("\\s+"))), alwaysSent);
+  }
+
+  private static boolean hasInitialValue(Map<?, ?> field) {
+    Object type = field.get("type");
+    if (type == null) {
+      return !field.containsKey("$ref") && !field.containsKey("allOf");
+    }
+    boolean collection =
+        type.equals("array") || (type.equals("object") && !field.containsKey("properties"));
+    return collection && !field.containsKey("x-nullable");
   }
 
   /// Generated clients omit `x-extensible-enum` but keep descriptions.
@@ -166,8 +207,13 @@ class GeneratedClientsTest {
     assertEquals(Set.of("apiKey"), ((Map<?, ?>) components.get("securitySchemes")).keySet());
   }
 
-  /// Returns the locations of all schemas that responses use.
-  private static Set<String> responses() {
+  /// Returns the location of the named schema that contains `at`.
+  private static String component(String at) {
+    return at.replaceFirst("(" + COMPONENTS + "\\w+).*", "$1");
+  }
+
+  /// Returns the locations of all schemas that `part` of any operation refers to.
+  private static Set<String> referencedBy(String part) {
     Deque<Object> left = new ArrayDeque<>();
     ((Map<?, ?>) FILE.get("paths"))
         .values()
@@ -175,15 +221,15 @@ class GeneratedClientsTest {
             ((Map<?, ?>) path)
                 .values()
                 .forEach(operation -> {
-                  if (operation instanceof Map<?, ?> fields) {
-                    left.add(fields.get("responses"));
+                  if (operation instanceof Map<?, ?> fields && fields.containsKey(part)) {
+                    left.add(fields.get(part));
                   }
                 }));
     Set<String> found = new HashSet<>();
     while (!left.isEmpty()) {
       Object node = left.remove();
       if (node instanceof Map<?, ?> fields) {
-        left.addAll(fields.values());
+        fields.values().stream().filter(Objects::nonNull).forEach(left::add);
         if (fields.get("$ref") instanceof String reference && found.add(reference.substring(1))) {
           left.add(at(reference));
         }

@@ -41,7 +41,7 @@ final class OpenApiFields {
     if (members.containsKey("$ref")) {
       return members;
     }
-    // Generated clients must omit these unless they are set; see OpenApiUnsetFieldsTest.
+    // Generated clients must omit these unless they are set; see GeneratedClientsTest.
     if (field == JobSchema.AFTER || field.type() instanceof FieldType.Causes) {
       members.put("x-nullable", "true");
     } else if (field.type() instanceof FieldType.Json) {
