@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.ManualRunCommand.TriggerJob;
 import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Pausing a dependent job whose executions are unblocked but haven't started.
+/// Pausing a dependent job or its predecessor.
 class DependentPauseTest {
   private static final PauseCommand PAUSE =
       new PauseCommand.PauseJob(new JobId("second"), null, List.of());
@@ -93,6 +96,23 @@ class DependentPauseTest {
     advanceTo(75);
     assertEquals(
         List.of(Outcome.FAILED, Outcome.MISSED, Outcome.MISSED), simulation.outcomes("second"));
+  }
+
+  @Test
+  void aTriggerDoesNotReplaceTheNextRunOfAPausedPredecessor() {
+    JobId first = new JobId("first");
+    createRecurring();
+    follow("second", "first", 0);
+    simulation.apply(new PauseCommand.PauseJob(first, null, List.of()));
+    advanceTo(20);
+    simulation.apply(
+        new TriggerJob(new JobId("second"), simulation.now(), null, null, null, List.of(), null));
+    advanceTo(21);
+    simulation.askServices(
+        services -> services.pauses().resume(first, Misfire.FIRE_ALL, null, Precondition.none()));
+    advanceTo(25);
+    assertEquals(1, simulation.arrivals("first").size());
+    assertEquals(2, simulation.arrivals("second").size());
   }
 
   @Test

@@ -150,7 +150,9 @@ final class DependencyTransitions {
     Job root = Objects.requireNonNullElse(context.writer().job(root(job, context)), job);
     Instant last = store.mark(root.number(), DependencyStore.Mark.LAST_TRIGGER);
     due = last == null || last.isBefore(due) ? due : last.plusMillis(1);
-    while (!due.equals(TriggerTransitions.free(root, due, context))
+    // The next occurrence of a paused root has no entry, but its due time isn't free.
+    while (due.equals(root.nextDue())
+        || !due.equals(TriggerTransitions.free(root, due, context))
         || !due.equals(TriggerTransitions.free(job, due, context))) {
       due = due.plusMillis(1);
     }
