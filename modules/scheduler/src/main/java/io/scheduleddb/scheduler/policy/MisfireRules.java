@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -119,13 +120,22 @@ public record MisfireRules(DueTimes dueTimes) {
     if (all.size() == DueTimes.MAX_AT_ONCE) {
       return null;
     }
+    // The pause's policy applies to the instants within it, and the job's policies to later ones.
     Misfire paused = job.missedAt(newest);
-    int dropped =
-        paused == null
-            ? dropped(job.spec().policies(), all, now.minus(job.spec().offset()))
-            : dropped(paused, (int) all.stream().filter(due -> job.missedAt(due) != null).count());
-    List<Instant> due = all.subList(dropped, all.size());
-    return new Overdue(due.subList(0, left(job, due.size())), all.subList(0, dropped));
+    int inPause = (int) all.stream().filter(due -> job.missedAt(due) != null).count();
+    List<Instant> later = all.subList(inPause, all.size());
+    int droppedInPause = paused == null ? 0 : dropped(paused, inPause);
+    int droppedLater = dropped(job.spec().policies(), later, now.minus(job.spec().offset()));
+
+    List<Instant> due = new ArrayList<>(all.subList(droppedInPause, inPause));
+    List<Instant> missed = new ArrayList<>(all.subList(0, droppedInPause));
+    // If the instants within the pause use up max_occurrences, the job has no later ones.
+    boolean endsInPause = !due.isEmpty() && left(job, due.size() + 1) <= due.size();
+    if (!endsInPause) {
+      missed.addAll(later.subList(0, droppedLater));
+      due.addAll(later.subList(droppedLater, later.size()));
+    }
+    return new Overdue(due.subList(0, left(job, due.size())), missed);
   }
 
   /// Returns how many of `wanted` occurrences `max_occurrences` allows, including the pending one.
@@ -143,6 +153,7 @@ public record MisfireRules(DueTimes dueTimes) {
         ? dueTimes.passed(job, now)
         : Stream.concat(overdue.missed.stream(), overdue.due.stream())
             .filter(due -> due.isAfter(newest))
+            .sorted()
             .toList();
   }
 

@@ -8,7 +8,10 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +83,16 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     long before = recorded.stream().filter(due -> due.isBefore(passed.getFirst())).count();
     int pending = (int) Math.max(0, before - 1);
     List<Instant> overdue = recorded.subList(pending, recorded.size());
-    List<Instant> dropped = overdue.subList(0, countDropped.applyAsInt(overdue));
+    int inPause = (int) overdue.stream().filter(due -> job.missedAt(due) != null).count();
+    List<Instant> later = overdue.subList(inPause, overdue.size());
+    Set<Instant> dropped = new HashSet<>();
+    if (inPause > 0) {
+      Misfire paused = Objects.requireNonNull(job.missedAt(overdue.getFirst()));
+      dropped.addAll(overdue.subList(0, dropped(paused, inPause)));
+    }
+    if (!later.isEmpty()) {
+      dropped.addAll(later.subList(0, countDropped.applyAsInt(later)));
+    }
     return recorded.stream().filter(due -> !dropped.contains(due)).toList();
   }
 
@@ -89,18 +101,11 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
   private int droppedAtLeast(List<Instant> overdue, Instant from, Instant to) {
     int old = tooOld(overdue, to);
     boolean misfireRemains = old < overdue.size() && isMisfire(overdue.get(old), from);
-    return misfireRemains || job.missedAt(overdue.getFirst()) != null
-        ? dropped(overdue, from)
-        : tooOld(overdue, from);
+    return misfireRemains ? dropped(overdue, from) : tooOld(overdue, from);
   }
 
   /// Returns how many of the oldest overdue occurrences may have been dropped by `now`.
   private int dropped(List<Instant> overdue, Instant now) {
-    Misfire paused = job.missedAt(overdue.getFirst());
-    if (paused != null) {
-      int inPause = (int) overdue.stream().filter(due -> job.missedAt(due) != null).count();
-      return dropped(paused, inPause);
-    }
     return isMisfire(overdue.getFirst(), now)
         ? Math.max(tooOld(overdue, now), dropped(job.spec().policies().misfire(), overdue.size()))
         : 0;
