@@ -9,27 +9,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The strict validator rejects unlisted fields, except in a schema that lists none.
 class OpenApiValidatorTest {
-  private static final String FILE =
-      """
-      components:
-        schemas:
-          Payload: {description: Any JSON value}
-          Job:
-            type: object
-            properties:
-              payload: {allOf: [{$ref: '#/components/schemas/Payload'}]}
-          Request:
-            type: object
-            properties:
-              job: {$ref: '#/components/schemas/Job'}
-              wrapped: {allOf: [{$ref: '#/components/schemas/Job'}]}
-              extended:
-                allOf:
-                  - {$ref: '#/components/schemas/Job'}
-                  - {type: object, properties: {to: {type: string}}}
-            example: %s
-      """;
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -56,6 +35,27 @@ class OpenApiValidatorTest {
   }
 
   private static List<String> violations(String example) {
-    return new OpenApiValidator(FILE.formatted(example)).wrongExamples();
+    String file =
+        """
+        components:
+          schemas:
+            Payload: {description: Any JSON value}
+            Job:
+              type: object
+              properties:
+                payload: {allOf: [{$ref: '#/components/schemas/Payload'}]}
+            Request:
+              type: object
+              properties:
+                job: {$ref: '#/components/schemas/Job'}
+                wrapped: {allOf: [{$ref: '#/components/schemas/Job'}]}
+                extended:
+                  allOf:
+                    - {$ref: '#/components/schemas/Job'}
+                    - {type: object, properties: {to: {type: string}}}
+              example: %s
+        """
+            .formatted(example);
+    return new OpenApiValidator(file).wrongExamples();
   }
 }
