@@ -1,9 +1,11 @@
 package io.scheduleddb.scheduler;
 
 import static io.scheduleddb.api.job.Outcome.CANCELLED;
+import static io.scheduleddb.api.job.Outcome.COMPLETED;
 import static io.scheduleddb.api.job.Outcome.MISSED;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -22,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Replacing or cancelling an overdue job applies `misfire_max_age` as the dispatcher does.
+/// Replacing or cancelling an overdue job applies `misfire_max_age` and `jitter` as the dispatcher
+/// does.
 class OverdueMaxAgeTest {
   @TempDir Path directory;
   private Simulation simulation;
@@ -56,6 +59,29 @@ class OverdueMaxAgeTest {
     assertEquals(MISSED, simulation.outcomes("job").getFirst());
     assertEquals(2, simulation.outcomes("job").size());
     assertEquals(calls, simulation.arrivals("job").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SKIP, false, 1", "SKIP, true, 1", "FIRE_LAST, false, 2", "FIRE_LAST, true, 2"})
+  void anOccurrenceThatJitterStillDelaysIsNotPartOfTheBacklog(
+      Misfire misfire, boolean replaced, int calls) {
+    replace(withJitter(every(60, misfire)));
+    Duration offset = simulation.job("job").spec().offset();
+    // The occurrence at 180 s is due, but starts one second from now.
+    simulation.sleep(Duration.between(simulation.now(), in(179).plus(offset)));
+    assertTrue(simulation.now().isAfter(in(180)), offset::toString);
+    if (replaced) {
+      replace(withJitter(every(3_600, misfire)));
+    }
+    simulation.advance(Duration.ofSeconds(5));
+    assertEquals(calls, simulation.arrivals("job").size());
+    assertEquals(COMPLETED, simulation.outcomes("job").get(2));
+  }
+
+  private static JobDraft withJitter(JobDraft draft) {
+    return draft
+        .with(JobSchema.JITTER, Duration.ofSeconds(50))
+        .with(JobSchema.MISFIRE_MAX_AGE, Duration.ofHours(1));
   }
 
   @Test

@@ -109,7 +109,8 @@ public record MisfireRules(DueTimes dueTimes) {
   }
 
   /// Returns the occurrences that a recurring job must catch up on before its schedule is replaced,
-  /// by the rules of [#evaluate]. Returns null if they don't fit into one log entry.
+  /// by the rules of [#afterPause] and [#evaluate]. Returns null if they don't fit into one log
+  /// entry.
   public @Nullable Overdue overdue(Job job, Instant now) {
     Instant newest = job.nextDue();
     boolean running = !job.status().isFinal() && job.status() != JobStatus.PAUSED;
@@ -168,12 +169,14 @@ public record MisfireRules(DueTimes dueTimes) {
 
   /// Returns how many of the instants in `all` the policies drop, starting with the oldest. As in
   /// [#evaluate], `misfire_max_age` applies first, and the misfire policy applies only if the
-  /// oldest remaining instant is a misfire.
+  /// oldest remaining instant is a misfire. Neither applies to an instant after `now`, whose start
+  /// is still delayed by jitter.
   private static int dropped(Policies policies, List<Instant> all, Instant now) {
     int old =
         (int) all.stream().filter(due -> isTooOld(policies, Duration.between(due, now))).count();
-    return old < all.size() && isBacklog(Duration.between(all.get(old), now))
-        ? old + dropped(policies.misfire(), all.size() - old)
+    int started = (int) all.stream().filter(due -> !due.isAfter(now)).count();
+    return old < started && isBacklog(Duration.between(all.get(old), now))
+        ? old + dropped(policies.misfire(), started - old)
         : old;
   }
 }

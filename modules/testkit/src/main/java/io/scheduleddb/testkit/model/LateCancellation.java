@@ -8,7 +8,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -53,47 +53,56 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
         : new LateCancellation(job.with(pause), passed, earliest, latest);
   }
 
-  /// Returns the `recorded` due times that certainly count toward `max_occurrences`.
-  ///
-  /// @param recorded the due times that have an outcome, oldest first. The list must include missed
-  ///   ones: the dispatcher may record the oldest overdue times as missed while the command is in
-  ///   flight, and they determined which times the command dropped.
-  /// @param replaced whether the job may have continued with another schedule, in which case the
-  ///   due times in `passed` don't count
-  /// @param offset the job's jitter offset
-  public List<Instant> counted(List<Instant> recorded, boolean replaced, Duration offset) {
-    return without(recorded, replaced, overdue -> dropped(overdue, latest.minus(offset)));
+  /// Returns the due times that certainly count toward `max_occurrences`.
+  public List<Instant> counted(FinalJobState ending, JobHistory history) {
+    Duration offset = history.jitterOffset();
+    return without(ending, history, overdue -> dropped(overdue, latest.minus(offset)));
   }
 
-  /// Like [#counted], but includes every due time that may have counted. `recorded` must exclude
-  /// missed ones.
-  public List<Instant> countedAtMost(List<Instant> recorded, boolean replaced, Duration offset) {
+  /// Like [#counted], but includes every due time that may have counted.
+  public List<Instant> countedAtMost(FinalJobState ending, JobHistory history) {
+    Duration offset = history.jitterOffset();
     return without(
-        recorded,
-        replaced,
+        ending,
+        history,
         overdue -> droppedAtLeast(overdue, earliest.minus(offset), latest.minus(offset)));
   }
 
+  /// Returns the due times that weren't missed, without those that the policies had dropped.
+  ///
+  /// @param countDropped returns how many of the overdue times outside a pause were dropped
   private List<Instant> without(
-      List<Instant> recorded, boolean replaced, ToIntFunction<List<Instant>> countDropped) {
-    if (replaced) {
-      return recorded.stream().filter(due -> !passed.contains(due)).toList();
+      FinalJobState ending, JobHistory history, ToIntFunction<List<Instant>> countDropped) {
+    List<Instant> counted = new ArrayList<>(history.scheduled(ending.counted()));
+    if (history.phases().size() > 1) {
+      // The job may have continued with another schedule.
+      counted.removeAll(Set.copyOf(passed));
+      return counted;
     }
-    // The job's pending occurrence, which precedes `passed`, was overdue, too.
-    long before = recorded.stream().filter(due -> due.isBefore(passed.getFirst())).count();
-    int pending = (int) Math.max(0, before - 1);
-    List<Instant> overdue = recorded.subList(pending, recorded.size());
+    List<Instant> overdue = overdue(history.scheduled(List.copyOf(ending.recorded())));
     int inPause = (int) overdue.stream().filter(due -> job.missedAt(due) != null).count();
-    List<Instant> later = overdue.subList(inPause, overdue.size());
-    Set<Instant> dropped = new HashSet<>();
     if (inPause > 0) {
       Misfire paused = Objects.requireNonNull(job.missedAt(overdue.getFirst()));
-      dropped.addAll(overdue.subList(0, dropped(paused, inPause)));
+      counted.removeAll(Set.copyOf(overdue.subList(0, dropped(paused, inPause))));
     }
-    if (!later.isEmpty()) {
-      dropped.addAll(later.subList(0, countDropped.applyAsInt(later)));
+    List<Instant> later = overdue.subList(inPause, overdue.size());
+    if (!later.isEmpty() && !(inPause > 0 && hasEndedBefore(later.getFirst(), counted))) {
+      counted.removeAll(Set.copyOf(later.subList(0, countDropped.applyAsInt(later))));
     }
-    return recorded.stream().filter(due -> !dropped.contains(due)).toList();
+    return counted;
+  }
+
+  /// Returns the `recorded` times from the one that was pending when the command was prepared.
+  /// Missed times are included, because the dispatcher may have recorded them since then.
+  private List<Instant> overdue(List<Instant> recorded) {
+    long before = recorded.stream().filter(due -> due.isBefore(passed.getFirst())).count();
+    return recorded.subList((int) Math.max(0, before - 1), recorded.size());
+  }
+
+  /// Returns whether the `counted` times before `due` use up `max_occurrences`.
+  private boolean hasEndedBefore(Instant due, List<Instant> counted) {
+    long max = job.spec().bounds().maxOccurrences();
+    return max > 0 && counted.stream().filter(due::isAfter).count() >= max;
   }
 
   /// Returns a lower bound on the number of occurrences dropped at any time from `from` to `to`. If
@@ -106,8 +115,9 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
 
   /// Returns how many of the oldest overdue occurrences may have been dropped by `now`.
   private int dropped(List<Instant> overdue, Instant now) {
+    int started = (int) overdue.stream().filter(due -> !due.isAfter(now)).count();
     return isMisfire(overdue.getFirst(), now)
-        ? Math.max(tooOld(overdue, now), dropped(job.spec().policies().misfire(), overdue.size()))
+        ? Math.max(tooOld(overdue, now), dropped(job.spec().policies().misfire(), started))
         : 0;
   }
 

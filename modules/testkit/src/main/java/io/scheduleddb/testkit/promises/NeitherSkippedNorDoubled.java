@@ -138,28 +138,20 @@ final class NeitherSkippedNorDoubled extends Promise {
 
   /// Returns the scheduled occurrences that count toward `max_occurrences`.
   private List<Instant> counted(FinalJobState ending, JobHistory history) {
-    List<Instant> recorded = history.scheduled(ending.counted());
     LateCancellation late = cancelled.get(ending.job().number());
-    if (late == null) {
-      return recorded;
-    }
-    List<Instant> all = history.scheduled(List.copyOf(ending.recorded()));
-    List<Instant> kept = late.counted(all, history.phases().size() > 1, history.jitterOffset());
-    return recorded.stream().filter(Set.copyOf(kept)::contains).toList();
+    return late == null ? history.scheduled(ending.counted()) : late.counted(ending, history);
   }
 
   /// Like [#counted], but includes every occurrence that may have counted when the job was
   /// cancelled: one that was close to `misfire_max_age`, and one that the dispatcher processed
   /// while the cancel command was in flight.
   private List<Instant> countedAtMost(FinalJobState ending, JobHistory history) {
-    List<Instant> recorded = history.scheduled(ending.counted());
     LateCancellation late = cancelled.get(ending.job().number());
     Set<Instant> all =
         new TreeSet<>(
             late == null
-                ? recorded
-                : late.countedAtMost(
-                    recorded, history.phases().size() > 1, history.jitterOffset()));
+                ? history.scheduled(ending.counted())
+                : late.countedAtMost(ending, history));
     if (history.phases().size() == 1) {
       all.addAll(history.scheduled(ending.processed()));
     }

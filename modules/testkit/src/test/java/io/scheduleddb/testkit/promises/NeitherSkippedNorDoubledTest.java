@@ -14,6 +14,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -81,16 +82,25 @@ class NeitherSkippedNorDoubledTest {
     assertExceedsLimit(check(Misfire.FIRE_LAST, COMPLETED, MISSED, MISSED, CANCELLED, CANCELLED));
   }
 
+  @Test
+  void expectsNoOutcomeAfterAPauseThatUsedUpTheLimit() {
+    Job job = job(Misfire.SKIP).with(new Pause(due(0).plusSeconds(1), Misfire.FIRE_ALL));
+    assertExceedsLimit(check(job, CANCELLED, CANCELLED, CANCELLED, CANCELLED, CANCELLED));
+  }
+
   private static void assertExceedsLimit(Executable check) {
     String message = assertThrows(BrokenPromiseException.class, check).getMessage();
     assertTrue(message.contains("more than max_occurrences"), message);
   }
 
+  private static Executable check(Misfire misfire, Outcome... outcomes) {
+    return check(job(misfire), outcomes);
+  }
+
   /// Returns the final check of a job that is cancelled just after its last due time. The first due
   /// time that didn't complete was pending when the command was prepared.
-  private static Executable check(Misfire misfire, Outcome... outcomes) {
+  private static Executable check(Job job, Outcome... outcomes) {
     Instant now = due(outcomes.length - 1).plusMillis(200);
-    Job job = job(misfire);
     JobHistory history = new JobHistory(ID, new NaiveCalendars());
     history.store(job, now.plusSeconds(60));
     history.requests().askCancel(now);
@@ -98,7 +108,7 @@ class NeitherSkippedNorDoubledTest {
     int pending = List.of(outcomes).lastIndexOf(COMPLETED) + 1;
     List<Instant> passed =
         IntStream.range(pending + 1, outcomes.length).mapToObj(i -> due(i)).toList();
-    Job cancelled = job.moved(JobStatus.CANCELLED, null, now);
+    Job cancelled = job.moved(JobStatus.CANCELLED, null, now).with(job.pause());
     var checker = new NeitherSkippedNorDoubled();
     checker.logged(
         new LoggedCommand(
