@@ -66,7 +66,9 @@ public enum LogFeature {
   /// An occurrence that may have been attempted keeps that mark when its job leaves its queue.
   TRIED_WITHOUT_QUEUE(RELEASE_1_1),
   /// An occurrence doesn't inherit the queue ticket of a withdrawn one with the same due time.
-  FRESH_TICKETS(RELEASE_1_1);
+  FRESH_TICKETS(RELEASE_1_1),
+  /// A job's mark for rescheduling lasts as long as its schedule, even if its spec is replaced.
+  MARKS_FOLLOW_SCHEDULE(RELEASE_1_1);
 
   private final int since;
 

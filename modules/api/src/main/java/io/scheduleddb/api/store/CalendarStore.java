@@ -34,7 +34,7 @@ public interface CalendarStore {
     /// Returns the pending changes of the calendars after `after`, ordered by name.
     List<Change> changes(String after, int limit);
 
-    /// Returns the numbers of the jobs that are individually marked for rescheduling, in order.
+    /// Returns the numbers of the existing jobs that are marked for rescheduling, in order.
     List<Long> jobsToReschedule(int limit);
   }
 
@@ -65,7 +65,11 @@ public interface CalendarStore {
     /// Records that all jobs of a calendar have been rescheduled.
     void finishRescheduling(String calendar);
 
-    /// Marks or unmarks a job for rescheduling. Deleting the job removes the mark.
+    /// Returns whether a job is marked for rescheduling.
+    boolean needsRescheduling(long job);
+
+    /// Marks or unmarks a job for rescheduling. Deleting or replacing a job that uses calendars
+    /// removes the mark.
     void setNeedsRescheduling(long job, boolean needsRescheduling);
   }
 }

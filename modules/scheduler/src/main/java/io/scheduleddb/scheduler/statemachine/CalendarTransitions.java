@@ -148,6 +148,13 @@ public final class CalendarTransitions {
     context.effects().add(new Inbox.Message.JobsBehind());
   }
 
+  /// Removes the mark of a job that is deleted or gets another schedule.
+  static void unmark(Job job, ApplyContext context) {
+    if (context.has(LogFeature.MARKS_FOLLOW_SCHEDULE)) {
+      context.writer().calendars().setNeedsRescheduling(job.number(), false);
+    }
+  }
+
   private static Stream<JobSpec> specs(Command command) {
     if (!(command instanceof StoringCommand storing)) {
       return Stream.of();

@@ -177,6 +177,7 @@ final class JobTransitions {
       QueueTicketTransitions.leave(entry, context);
     }
     DependencyTransitions.deleting(job, context);
+    CalendarTransitions.unmark(job, context);
     context.writer().delete(job);
     return new Reply.Deleted();
   }

@@ -104,12 +104,19 @@ final class ReplacementTransitions {
     }
   }
 
-  /// Replaces a spec that has the same due instants. Pending entries are kept.
+  /// Replaces a spec that has the same due instants. Pending entries are kept. So is the job's next
+  /// due time, which must therefore still be recomputed if the job was marked for rescheduling.
   private static Reply replaceKeepingSchedule(
       Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     JobCommand.CreateJob create = replace.job();
     Job after = job.replaced(create.spec(), job.nextDue(), job.occurrences(), context.now());
+    boolean marked =
+        context.has(LogFeature.MARKS_FOLLOW_SCHEDULE)
+            && context.writer().calendars().needsRescheduling(job.number());
     context.writer().replace(job, after, create.fingerprint());
+    if (marked) {
+      CalendarTransitions.markForRescheduling(after, context);
+    }
     context.entries(job).forEach(context::changed);
     QueueTicketTransitions.move(job, after, context);
     OverlapTransitions.release(after, context);
@@ -186,6 +193,7 @@ final class ReplacementTransitions {
         job.status() == JobStatus.PAUSED
             ? after
             : after.as(JobStatus.PENDING).because(null).with(null);
+    CalendarTransitions.unmark(job, context);
     context.writer().replace(job, after, replace.job().fingerprint());
     QueueTicketTransitions.move(job, after, context);
     OverlapTransitions.release(after, context);

@@ -53,7 +53,14 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
       "INSERT OR REPLACE INTO calendar_change (calendar, revision, through) VALUES (?, ?, ?)";
   private static final String FOLLOWED = "DELETE FROM calendar_change WHERE calendar = ?";
 
-  private static final String ALL_BEHIND = "SELECT job FROM job_behind ORDER BY job LIMIT ?";
+  /// Ignores the marks of deleted jobs, which no command can remove.
+  private static final String ALL_BEHIND =
+      """
+      SELECT job FROM job_behind WHERE EXISTS (SELECT 1 FROM job WHERE number = job_behind.job)
+      ORDER BY job LIMIT ?\
+      """;
+
+  private static final String IS_BEHIND = "SELECT 1 FROM job_behind WHERE job = ?";
   private static final String BEHIND = "INSERT OR IGNORE INTO job_behind (job) VALUES (?)";
   private static final String NOT_BEHIND = "DELETE FROM job_behind WHERE job = ?";
 
@@ -195,6 +202,11 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   @Override
   public List<Long> jobsToReschedule(int limit) {
     return session.sql(ALL_BEHIND).number(limit).all(Row::number);
+  }
+
+  @Override
+  public boolean needsRescheduling(long job) {
+    return session.sql(IS_BEHIND).number(job).first(Row::number) != null;
   }
 
   @Override

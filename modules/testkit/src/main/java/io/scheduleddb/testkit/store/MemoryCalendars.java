@@ -5,7 +5,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.store.CalendarStore;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The calendars of one transaction.
@@ -97,8 +96,13 @@ record MemoryCalendars(Tables tables, MemoryWriter writer) implements CalendarSt
   }
 
   @Override
+  public boolean needsRescheduling(long job) {
+    return tables.behind.containsKey(job);
+  }
+
+  @Override
   public void setNeedsRescheduling(long job, boolean behind) {
-    if (behind != Objects.requireNonNullElse(tables.behind.get(job), false)) {
+    if (behind != needsRescheduling(job)) {
       writer.set(tables.behind, job, behind ? true : null);
     }
   }

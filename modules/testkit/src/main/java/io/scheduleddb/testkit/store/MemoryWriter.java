@@ -183,7 +183,9 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public void replace(Job before, Job after, @Nullable String fingerprint) {
     update(before, after);
-    set(tables.behind, after.number(), null);
+    if (!before.spec().exclude().calendars().isEmpty()) {
+      set(tables.behind, after.number(), null);
+    }
     set(tables.prints, after.number(), fingerprint);
   }
 
