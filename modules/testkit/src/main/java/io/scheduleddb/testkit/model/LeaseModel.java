@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
@@ -45,6 +46,13 @@ public final class LeaseModel {
   /// The numbers of the jobs that have ever been paused.
   public final Set<Long> everPaused = new HashSet<>();
 
+  /// The executions whose call was in flight when their job was paused. If such a call is lost and
+  /// the job has a handler by then, a worker repeats the attempt.
+  public final Set<ExecutionKey> inFlightAtPause = new HashSet<>();
+
+  /// The numbers of the jobs that have ever had an HTTP target. No other job can have made a call.
+  private final Set<Long> everHttp = new HashSet<>();
+
   public Quota quota = Quota.NONE;
   public boolean deliveriesPaused;
 
@@ -72,11 +80,19 @@ public final class LeaseModel {
   /// Records an accepted command of a user.
   public void change(Command command, Reply reply) {
     switch (reply) {
-      case Reply.Stored(Job job, _) -> jobs.put(job.number(), job);
+      case Reply.Stored(Job job, _) -> {
+        jobs.put(job.number(), job);
+        if (job.spec().target() instanceof Target.Http) {
+          everHttp.add(job.number());
+        }
+      }
       case Reply.Changed(Job job) -> {
         jobs.put(job.number(), job);
         if (job.status() == JobStatus.PAUSED) {
           everPaused.add(job.number());
+        }
+        if (command instanceof PauseCommand.PauseJob pause && everHttp.contains(job.number())) {
+          pause.inFlight().forEach(due -> inFlightAtPause.add(new ExecutionKey(job.number(), due)));
         }
       }
       case Reply.Cancelled(Job job, _) -> {

@@ -153,7 +153,8 @@ final class LeasesFollowPolicies extends LeasePromise {
     Policies policies = lease.spec.policies();
     boolean recurring = lease.spec.schedule().recurring();
     boolean first = lease.id.attempt() == 1;
-    boolean isNew = first && !begun.contains(ExecutionKey.of(lease.id));
+    ExecutionKey key = ExecutionKey.of(lease.id);
+    boolean isNew = first && !begun.contains(key) && !model.inFlightAtPause.contains(key);
     JobStatus status = Objects.requireNonNull(store.job(lease.id.job())).status();
     check(
         !strict || !isNew || !recurring || status != JobStatus.PAUSED,
