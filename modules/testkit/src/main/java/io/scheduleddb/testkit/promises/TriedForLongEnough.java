@@ -6,8 +6,10 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -38,7 +40,13 @@ final class TriedForLongEnough extends Promise {
       switch (logged.command()) {
         case OccurrenceCommand.AdvanceJob(_, _, Instant next) when next != null ->
             advancedTo.put(history, next);
-        case OccurrenceCommand.RecordAttempt _, SlotCommand.ClaimCall _ -> {}
+        case OccurrenceCommand.SkipOccurrences skip
+            when skip.nextDue() != null && skip.entry().due().equals(advancedTo.get(history)) ->
+            advancedTo.put(history, skip.nextDue());
+        case QueueCommand.LineUp lineUp when !lineUp.entry().isFirst() -> {}
+        case OccurrenceCommand.RecordAttempt _,
+            SlotCommand.ClaimCall _,
+            ManualRunCommand.RetryJob _ -> {}
         default -> advancedTo.remove(history);
       }
     }
