@@ -45,6 +45,12 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return null;
   }
 
+  /// Returns whether `due` was a misfire by every node's clock when a cancel was `asked`.
+  public static boolean wasMisfire(Instant due, Instant asked, JobHistory history) {
+    Instant earliest = asked.minusMillis(2 * SimulationSettings.CLOCK_OFF_MS);
+    return isMisfire(due, earliest.minus(history.jitterOffset()));
+  }
+
   /// Returns this cancellation with `pause` attached to the job, unless the job already has a
   /// pause. `pause` is the job's last pause, or null if it was never paused.
   public LateCancellation after(@Nullable Pause pause) {

@@ -101,7 +101,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     if (history.phases().size() == 1) {
       Set<Instant> all = ending.recorded();
       for (Instant due : dues(history.phases().getFirst(), begun(ending, history))) {
-        boolean later = used && !atMost.isEmpty() && due.isAfter(atMost.getLast());
+        boolean later = used && (atMost.isEmpty() || due.isAfter(atMost.getLast()));
         boolean had = all.contains(due) || later || history.mayLack(due, job.status());
         check(had, "an occurrence is skipped", due, recorded, history, job);
       }
@@ -111,18 +111,24 @@ final class NeitherSkippedNorDoubled extends Promise {
     checkNext(ending, used, history);
   }
 
-  /// Returns how many queued occurrences were missed after the cancel request. They still counted
-  /// toward `max_occurrences` when the cancel command was prepared, so the command doesn't list
-  /// later due times to make up for them.
+  /// Returns how many occurrences were missed after the cancel request, but still counted toward
+  /// `max_occurrences` when the cancel command was prepared: they were queued, or none was a
+  /// misfire yet. The command doesn't list later due times to make up for them.
   private static long missedSinceCancel(FinalJobState ending, JobHistory history) {
     Instant asked = history.requests().cancelAsked();
-    if (asked == null || ending.job().status() != JobStatus.CANCELLED || !history.mayWait()) {
+    if (asked == null || ending.job().status() != JobStatus.CANCELLED) {
       return 0;
     }
-    return ending.ledger().stream()
-        .filter(each -> each.outcome() == Outcome.MISSED)
-        .filter(each -> Objects.requireNonNull(each.recordedAt()).isAfter(asked))
-        .count();
+    List<Instant> missed =
+        ending.ledger().stream()
+            .filter(each -> each.outcome() == Outcome.MISSED)
+            .filter(each -> Objects.requireNonNull(each.recordedAt()).isAfter(asked))
+            .map(Execution::due)
+            .toList();
+    boolean counted =
+        history.mayWait()
+            || missed.stream().noneMatch(due -> LateCancellation.wasMisfire(due, asked, history));
+    return counted ? missed.size() : 0;
   }
 
   /// Returns the maximum number of occurrences, or 0 if there is no limit. A job that had reached

@@ -88,6 +88,33 @@ class NeitherSkippedNorDoubledTest {
     assertExceedsLimit(check(job, CANCELLED, CANCELLED, CANCELLED, CANCELLED, CANCELLED));
   }
 
+  /// The only occurrence wasn't a misfire yet, so the command lists no later due time.
+  @Test
+  void expectsNoReplacementForAnOccurrenceThatWasMissedWhileTheCancelWasInFlight() {
+    assertDoesNotThrow(checkSlowCancel(due(0).plusSeconds(7)));
+  }
+
+  @Test
+  void expectsAReplacementForAnOccurrenceThatWasAMisfireBeforeTheCancel() {
+    Executable check = checkSlowCancel(due(0).plusSeconds(14));
+    String message = assertThrows(BrokenPromiseException.class, check).getMessage();
+    assertTrue(message.contains("an occurrence is skipped"), message);
+  }
+
+  /// Returns the final check of a job whose cancel command lists no due time, and whose first
+  /// occurrence is recorded as missed when that command is applied.
+  private static Executable checkSlowCancel(Instant asked) {
+    Instant applied = due(0).plusSeconds(15);
+    Job job = job(Misfire.FIRE_LAST);
+    JobHistory history = new JobHistory(ID, new NaiveCalendars());
+    history.store(job, applied.plusSeconds(60));
+    history.requests().askCancel(asked);
+    Job cancelled = job.moved(JobStatus.CANCELLED, null, applied);
+    List<Execution> ledger = List.of(execution(0, MISSED, applied));
+    FinalJobState ending = new FinalJobState(cancelled, cancelled, ledger, applied);
+    return () -> new NeitherSkippedNorDoubled().ended(ending, history);
+  }
+
   private static void assertExceedsLimit(Executable check) {
     String message = assertThrows(BrokenPromiseException.class, check).getMessage();
     assertTrue(message.contains("more than max_occurrences"), message);
