@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.Socket;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +31,7 @@ final class StalledClientTest {
       try (Socket socket = Wire.connect(server.rest.port())) {
         Wire.send(socket, "GET " + path + HEADERS + "\r\n");
         assertTrue(Wire.head(socket).startsWith("HTTP/1.1 200"));
-        assertTrue(server.cluster.closed.tryAcquire(30, TimeUnit.SECONDS), path);
+        assertTrue(server.cluster.awaitClosedCopy(), path);
       }
     }
   }

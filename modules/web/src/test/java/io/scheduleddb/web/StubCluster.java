@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +29,16 @@ public final class StubCluster implements ClusterService, Snapshots {
   public volatile @Nullable String waitingFor;
   public volatile @Nullable RuntimeException refusal;
   public volatile byte[] snapshot = new byte[0];
-  public final AtomicInteger open = new AtomicInteger();
+  public final AtomicInteger openedCopies = new AtomicInteger();
 
   /// Gains a permit for each copy that is closed.
-  final Semaphore closed = new Semaphore(0);
+  private final Semaphore closed = new Semaphore(0);
+
+  /// Waits until the server closes a copy, which may happen after the client has read its last
+  /// byte. Returns false after 30 seconds.
+  public boolean awaitClosedCopy() throws InterruptedException {
+    return closed.tryAcquire(30, TimeUnit.SECONDS);
+  }
 
   @Override
   public PeerStatus self() {
@@ -103,7 +110,7 @@ public final class StubCluster implements ClusterService, Snapshots {
   @Override
   public Copy open() {
     byte[] bytes = snapshot;
-    open.incrementAndGet();
+    openedCopies.incrementAndGet();
     return new Copy() {
       @Override
       public long size() {
@@ -127,7 +134,6 @@ public final class StubCluster implements ClusterService, Snapshots {
 
       @Override
       public void close() {
-        open.decrementAndGet();
         closed.release();
       }
     };

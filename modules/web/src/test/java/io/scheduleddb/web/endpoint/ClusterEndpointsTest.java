@@ -209,10 +209,10 @@ final class ClusterEndpointsTest {
     assertArrayEquals(content, response.body());
     assertEquals("3/4711", response.headers().firstValue("Scheduled-Db-Position").orElse(""));
     assertEquals("00ff", response.headers().firstValue("Scheduled-Db-Sha256").orElse(""));
-    assertEquals(0, server.cluster.open.get());
+    assertTrue(server.cluster.awaitClosedCopy());
     HttpRequest.Builder head = known("/cluster/snapshot").method("HEAD", BodyPublishers.noBody());
     assertEquals(200, server.send(head).statusCode());
-    assertEquals(0, server.cluster.open.get());
+    assertEquals(1, server.cluster.openedCopies.get());
   }
 
   @Test
@@ -237,7 +237,7 @@ final class ClusterEndpointsTest {
             + StubCluster.ID
             + ", clusterName=test, slotGap=PT10S, node=n1, createdAt=2026-06-01T12:00:00.123Z]",
         server.cluster.asked.getLast());
-    assertEquals(0, server.cluster.open.get());
+    assertTrue(server.cluster.awaitClosedCopy());
   }
 
   @Test
