@@ -5,6 +5,9 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
 import io.scheduleddb.testkit.model.SeenLease;
 import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
@@ -65,13 +68,21 @@ final class LeaseLimitsHold extends LeasePromise {
     }
   }
 
-  private void checkRoom(ExecutionKey starting, QueuePlacement placement, Instant now) {
+  @Override
+  void afterEntry(LogEntry entry, List<Reply> replies, JobStore.Reader store) {
+    // A later redelivery removes the execution from `model.cancelled`, but doesn't resume its call.
+    forgetAbortedCalls();
+  }
+
+  private void forgetAbortedCalls() {
     calls
-        .entrySet()
-        .removeIf(call ->
-            !call.getValue().endsAt().isAfter(now)
-                || !model.jobs.containsKey(call.getKey().job())
-                || model.cancelled.contains(call.getKey()));
+        .keySet()
+        .removeIf(key -> !model.jobs.containsKey(key.job()) || model.cancelled.contains(key));
+  }
+
+  private void checkRoom(ExecutionKey starting, QueuePlacement placement, Instant now) {
+    forgetAbortedCalls();
+    calls.values().removeIf(call -> !call.endsAt().isAfter(now));
     Map<ExecutionKey, QueuePlacement> running = new HashMap<>();
     calls.forEach((key, call) -> running.put(key, call.placement()));
     model.open().forEach(lease -> running.put(ExecutionKey.of(lease.id), lease.spec.placement()));
