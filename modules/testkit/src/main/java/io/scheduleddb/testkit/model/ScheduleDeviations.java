@@ -26,6 +26,7 @@ public final class ScheduleDeviations {
   private final Set<Instant> deferred = new HashSet<>();
   private final List<Gap> gaps = new ArrayList<>();
   private @Nullable Instant last;
+  private @Nullable Instant exhaustedSince;
 
   /// A period without occurrences, between `from` and `to`. It arises when a job has reached its
   /// last occurrence at `from`, and later gets an extra occurrence at `to` to make up for one that
@@ -57,27 +58,32 @@ public final class ScheduleDeviations {
     if (logged.command() instanceof OccurrenceCommand.DeferOccurrence defer) {
       deferred.add(defer.entry().due());
     }
+    Instant time = logged.time();
     switch (logged.command()) {
       case OccurrenceCommand.AdvanceJob advance when advance.nextDue() == null ->
-          end(advance.due());
-      case QueueCommand.LineUp lineUp when lineUp.nextDue() == null -> end(lineUp.entry());
-      case OccurrenceCommand.SkipOccurrences skip when skip.nextDue() == null -> end(skip.entry());
+          end(advance.due(), time);
+      case QueueCommand.LineUp lineUp when lineUp.nextDue() == null -> end(lineUp.entry(), time);
+      case OccurrenceCommand.SkipOccurrences skip when skip.nextDue() == null ->
+          end(skip.entry(), time);
       case OccurrenceCommand.DeferOccurrence defer when defer.nextDue() == null ->
-          end(defer.entry());
+          end(defer.entry(), time);
       default -> {}
     }
   }
 
   /// Records that `entry` is the last occurrence of the schedule. Ignores triggered occurrences. An
   /// earlier occurrence may still be open.
-  private void end(SlotEntry entry) {
+  private void end(SlotEntry entry, Instant time) {
     if (entry.cause().origin() == Origin.SCHEDULED) {
-      end(entry.due());
+      end(entry.due(), time);
     }
   }
 
-  private void end(Instant due) {
-    last = last == null || due.isAfter(last) ? due : last;
+  private void end(Instant due, Instant time) {
+    if (last == null || due.isAfter(last)) {
+      last = due;
+      exhaustedSince = time;
+    }
   }
 
   /// Records that the next due time moved from `from` to `to`. If it moved forward, the due times
@@ -89,9 +95,16 @@ public final class ScheduleDeviations {
       gaps.add(new Gap(last, to));
     }
     if (to != null) {
+      exhaustedSince = null;
       passed.tailSet(to, true).clear();
       gaps.replaceAll(gap -> gap.until(to));
     }
+  }
+
+  /// Returns the log time at which the job reached its last occurrence, or null if it hasn't, or if
+  /// it has been rescheduled to another one since.
+  public @Nullable Instant exhaustedSince() {
+    return exhaustedSince;
   }
 
   boolean isTriggered(Instant due) {

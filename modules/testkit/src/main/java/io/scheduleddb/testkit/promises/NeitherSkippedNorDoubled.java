@@ -97,7 +97,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     }
     check(limit == 0 || recorded.size() <= limit, "more than max_occurrences", recorded, history);
     List<Instant> atMost = countedAtMost(ending, history);
-    boolean used = limit > 0 && atMost.size() + missedSinceCancel(ending, history) >= limit;
+    boolean used = limit > 0 && atMost.size() + missedButNotReplaced(ending, history) >= limit;
     if (history.phases().size() == 1) {
       Set<Instant> all = ending.recorded();
       for (Instant due : dues(history.phases().getFirst(), begun(ending, history))) {
@@ -111,18 +111,21 @@ final class NeitherSkippedNorDoubled extends Promise {
     checkNext(ending, used, history);
   }
 
-  /// Returns how many occurrences were missed after the cancel request, but still counted toward
-  /// `max_occurrences` when the cancel command was prepared: they were queued, or none was a
-  /// misfire yet. The command doesn't list later due times to make up for them.
-  private static long missedSinceCancel(FinalJobState ending, JobHistory history) {
+  /// Returns how many missed occurrences have no replacement among the due times that the cancel
+  /// command lists. Either they still counted toward `max_occurrences` when the command was
+  /// prepared, because they were queued or none was a misfire yet. Or they were missed in a queue
+  /// after the job's last occurrence, and the cancel preceded the job's rescheduling.
+  private static long missedButNotReplaced(FinalJobState ending, JobHistory history) {
     Instant asked = history.requests().cancelAsked();
     if (asked == null || ending.job().status() != JobStatus.CANCELLED) {
       return 0;
     }
+    Instant exhausted = history.mayWait() ? history.deviations().exhaustedSince() : null;
+    Instant since = exhausted != null && exhausted.isBefore(asked) ? exhausted : asked;
     List<Instant> missed =
         ending.ledger().stream()
             .filter(each -> each.outcome() == Outcome.MISSED)
-            .filter(each -> Objects.requireNonNull(each.recordedAt()).isAfter(asked))
+            .filter(each -> Objects.requireNonNull(each.recordedAt()).isAfter(since))
             .map(Execution::due)
             .toList();
     boolean counted =

@@ -11,6 +11,8 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -19,13 +21,17 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.CalendarCommand.RescheduleJob;
 import io.scheduleddb.api.log.JobCommand.CancelJob;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.QueueCommand.LineUp;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -34,7 +40,6 @@ import io.scheduleddb.testkit.model.NaiveCalendars;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -96,9 +101,41 @@ class NeitherSkippedNorDoubledTest {
 
   @Test
   void expectsAReplacementForAnOccurrenceThatWasAMisfireBeforeTheCancel() {
-    Executable check = checkSlowCancel(due(0).plusSeconds(14));
-    String message = assertThrows(BrokenPromiseException.class, check).getMessage();
-    assertTrue(message.contains("an occurrence is skipped"), message);
+    assertSkipped(checkSlowCancel(due(0).plusSeconds(14)));
+  }
+
+  /// The job has no next due time until it is rescheduled, so the command lists none.
+  @Test
+  void expectsNoReplacementIfTheCancelPrecedesTheRescheduling() {
+    assertDoesNotThrow(checkMissedInQueue(null));
+  }
+
+  @Test
+  void expectsTheReplacementThatWasScheduledBeforeTheCancel() {
+    assertSkipped(checkMissedInQueue(due(4)));
+  }
+
+  /// Returns the final check of a job whose only occurrence is missed in a queue before the cancel.
+  ///
+  /// @param replacement the due time that the job gets in between, or null if it gets none
+  private static Executable checkMissedInQueue(Instant replacement) {
+    Instant missed = due(4).minusSeconds(1);
+    Instant asked = due(6);
+    Job job = job(Misfire.FIRE_LAST, new QueuePlacement("main", 5, null));
+    JobHistory history = new JobHistory(ID, new NaiveCalendars());
+    history.store(job, asked.plusSeconds(60));
+    LineUp lineUp = new LineUp(new SlotEntry(1, FIRST, job.number(), FIRST, 1), 1, null);
+    history.log(new LoggedCommand(lineUp, new Reply.Done(), new LogPosition(1, 1), FIRST));
+    if (replacement != null) {
+      RescheduleJob move = new RescheduleJob(ID, null, replacement, List.of());
+      Reply moved = new Reply.Rescheduled(job.number(), true);
+      history.log(new LoggedCommand(move, moved, new LogPosition(1, 2), missed));
+    }
+    history.requests().askCancel(asked);
+    Job cancelled = job.moved(JobStatus.CANCELLED, null, asked);
+    List<Execution> ledger = List.of(execution(0, MISSED, missed));
+    FinalJobState ending = new FinalJobState(cancelled, cancelled, ledger, asked);
+    return () -> new NeitherSkippedNorDoubled().ended(ending, history);
   }
 
   /// Returns the final check of a job whose cancel command lists no due time, and whose first
@@ -113,6 +150,11 @@ class NeitherSkippedNorDoubledTest {
     List<Execution> ledger = List.of(execution(0, MISSED, applied));
     FinalJobState ending = new FinalJobState(cancelled, cancelled, ledger, applied);
     return () -> new NeitherSkippedNorDoubled().ended(ending, history);
+  }
+
+  private static void assertSkipped(Executable check) {
+    String message = assertThrows(BrokenPromiseException.class, check).getMessage();
+    assertTrue(message.contains("an occurrence is skipped"), message);
   }
 
   private static void assertExceedsLimit(Executable check) {
@@ -151,6 +193,10 @@ class NeitherSkippedNorDoubledTest {
   }
 
   private static Job job(Misfire misfire) {
+    return job(misfire, QueuePlacement.NONE);
+  }
+
+  private static Job job(Misfire misfire, QueuePlacement placement) {
     JobSpec spec =
         new JobSpec(
             ID,
@@ -159,8 +205,11 @@ class NeitherSkippedNorDoubledTest {
             new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             TARGET,
             RetryPolicy.DEFAULT,
-            new TreeMap<>(),
-            null);
+            JobMetadata.NONE,
+            null,
+            JobExclusions.NOTHING,
+            placement,
+            JobNotices.NONE);
     return new Job(
         1, spec, JobStatus.PENDING, FIRST, 1, FIRST, FIRST, 1, null, null, null, Streak.NONE);
   }
