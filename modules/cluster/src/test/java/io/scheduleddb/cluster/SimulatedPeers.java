@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
@@ -34,6 +35,9 @@ public final class SimulatedPeers implements PeerLink, Discovery {
 
   /// The nodes that the platform reports as gone.
   public volatile Set<String> gone = Set.of();
+
+  /// The number of calls of [#planFor] that are still to fail.
+  public final AtomicInteger failingLookups = new AtomicInteger();
 
   public void add(String address, ClusterService node) {
     nodes.put(address, node);
@@ -86,6 +90,14 @@ public final class SimulatedPeers implements PeerLink, Discovery {
   @Override
   public Set<String> gone(Set<String> names) {
     return gone;
+  }
+
+  @Override
+  public Plan planFor(String name) {
+    if (failingLookups.getAndDecrement() > 0) {
+      return Plan.UNKNOWN;
+    }
+    return gone.contains(name) ? Plan.REMOVE : Plan.KEEP;
   }
 
   @Override

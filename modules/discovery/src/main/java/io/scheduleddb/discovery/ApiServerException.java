@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class ApiServerException extends IOException {
   private static final long serialVersionUID = 1L;
   private static final int GONE = 410;
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int FIRST_SERVER_ERROR = 500;
 
   private final int status;
 
@@ -32,5 +34,10 @@ final class ApiServerException extends IOException {
   /// Returns whether the requested resource version has expired.
   boolean isGone() {
     return status == GONE;
+  }
+
+  /// Returns whether the server was overloaded or failed, as opposed to rejecting the request.
+  boolean isRetryable() {
+    return status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_ERROR;
   }
 }

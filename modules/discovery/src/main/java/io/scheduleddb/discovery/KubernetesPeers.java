@@ -37,6 +37,26 @@ final class KubernetesPeers implements Discovery {
 
   @Override
   public Set<String> gone(Set<String> nodes) {
+    try {
+      return readGone(nodes);
+    } catch (IOException e) {
+      return Set.of();
+    }
+  }
+
+  @Override
+  public Plan planFor(String pod) {
+    try {
+      return readGone(Set.of(pod)).isEmpty() ? Plan.KEEP : Plan.REMOVE;
+    } catch (ApiServerException e) {
+      return e.isRetryable() ? Plan.UNKNOWN : Plan.KEEP;
+    } catch (IOException e) {
+      return Plan.UNKNOWN;
+    }
+  }
+
+  /// Returns the `nodes` that are beyond the StatefulSet's size, and updates [#lastError].
+  private Set<String> readGone(Set<String> nodes) throws IOException {
     Optional<String> name = StatefulSet.nameFor(node);
     if (name.isEmpty()) {
       return Set.of();
@@ -47,10 +67,11 @@ final class KubernetesPeers implements Discovery {
       return set.map(s -> s.gone(nodes)).orElse(Set.of());
     } catch (IOException | RuntimeException e) {
       statefulSetError = "StatefulSet " + name.get() + " can't be read: " + e.getMessage();
+      throw e instanceof IOException failure ? failure : new IOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return Set.of();
     }
-    return Set.of();
   }
 
   @Override

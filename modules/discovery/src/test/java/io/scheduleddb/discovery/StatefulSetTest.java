@@ -2,9 +2,9 @@ package io.scheduleddb.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.cluster.Discovery;
+import io.scheduleddb.api.cluster.Discovery.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which nodes count as removed, based on the StatefulSet of the pod `db-0`.
@@ -111,10 +112,8 @@ class StatefulSetTest {
     set("", "\"replicas\":1");
     api.refusal = status;
     api.refusedPath = KubernetesApi.SET;
-    assertEquals(Set.of(), discovery.gone(FIVE));
-    Eventually.until(1, api::watching);
-    assertEquals(
-        "StatefulSet db can't be read: " + status + " no permission here", discovery.lastError());
+    Eventually.until(
+        "StatefulSet db can't be read: " + status + " no permission here", this::errorOfLookup);
     api.refusedPath = "";
     Eventually.until(Set.of("db-1", "db-2", "db-3", "db-4"), () -> discovery.gone(FIVE));
     assertNull(discovery.lastError());
@@ -124,8 +123,14 @@ class StatefulSetTest {
   @ValueSource(strings = {"{}", "[]", "{\"metadata\":{\"name\":\"db\"},\"spec\":7}", "<html>"})
   void noNodeIsGoneAfterAMalformedResponse(String response) {
     api.statefulSet = response;
+    Eventually.until(true, () -> errorOfLookup().contains("StatefulSet db"));
+  }
+
+  /// Checks that a lookup finds no node gone, and returns its error. On a busy machine, the first
+  /// connections time out, which is a different error.
+  private String errorOfLookup() {
     assertEquals(Set.of(), discovery.gone(FIVE));
-    assertTrue(String.valueOf(discovery.lastError()).contains("StatefulSet db"));
+    return String.valueOf(discovery.lastError());
   }
 
   @ParameterizedTest
@@ -141,5 +146,30 @@ class StatefulSetTest {
   void noNodeIsGoneWhenTheServerIsUnreachable() {
     api.close();
     assertEquals(Set.of(), discovery.gone(FIVE));
+    assertEquals(Plan.UNKNOWN, discovery.planFor("db-4"));
+  }
+
+  @Test
+  void thePlanForAPodFollowsTheReplicaCount() {
+    set("", "\"replicas\":3");
+    Eventually.until(Plan.REMOVE, () -> discovery.planFor("db-3"));
+    Eventually.until(Plan.KEEP, () -> discovery.planFor("db-2"));
+  }
+
+  /// A pod that may not read its StatefulSet must not delay each of its stops with retries.
+  @ParameterizedTest
+  @CsvSource({
+    "401, KEEP",
+    "403, KEEP",
+    "404, KEEP",
+    "429, UNKNOWN",
+    "500, UNKNOWN",
+    "503, UNKNOWN"
+  })
+  void thePlanIsUnknownOnlyIfARetryMaySucceed(int status, Plan expected) {
+    set("", "\"replicas\":1");
+    api.refusal = status;
+    api.refusedPath = KubernetesApi.SET;
+    Eventually.until(expected, () -> discovery.planFor("db-4"));
   }
 }

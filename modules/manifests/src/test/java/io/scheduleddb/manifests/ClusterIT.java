@@ -12,6 +12,7 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -74,7 +75,7 @@ class ClusterIT {
   }
 
   /// Scaling from three to one removes a majority, which could leave the last node without a
-  /// quorum.
+  /// quorum. The API server is briefly unavailable when the pods are told to stop.
   @Test
   void theNodesOfProductionFormOneClusterWhichShrinksAndGrows() throws Exception {
     Rendering rendering = Renderings.of("production");
@@ -88,6 +89,7 @@ class ClusterIT {
       lead(stays);
       create(stays, "before");
 
+      pods.plane.unavailableUntil = Instant.now().plusSeconds(3);
       pods.plane.replicas = 1;
       List<ServerProcess> leaving = pods.nodes.subList(1, 3);
       assertEquals(List.of(0, 0), terminate(leaving));

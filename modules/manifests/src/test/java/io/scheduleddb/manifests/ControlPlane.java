@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
@@ -43,6 +44,9 @@ final class ControlPlane implements AutoCloseable {
   final Set<String> denied = new ConcurrentSkipListSet<>();
 
   volatile int replicas;
+
+  /// Requests for the StatefulSet get the status 503 until this time.
+  volatile Instant unavailableUntil = Instant.MIN;
 
   ControlPlane(Rendering rendering, InetAddress address, Path folder)
       throws IOException, GeneralSecurityException {
@@ -133,6 +137,8 @@ final class ControlPlane implements AutoCloseable {
       exchange.getResponseBody().flush();
       await();
       exchange.close();
+    } else if (verb.equals("get") && Instant.now().isBefore(unavailableUntil)) {
+      send(exchange, 503, "{\"kind\":\"Status\",\"message\":\"unavailable\"}");
     } else {
       send(exchange, 200, verb.equals("get") ? statefulSet() : slices(query));
     }

@@ -22,6 +22,12 @@ public interface Discovery extends AutoCloseable {
     return Set.of();
   }
 
+  /// Returns whether the platform keeps `node`. Unlike [#gone], this method reports a lookup that
+  /// failed for a reason that may be temporary. May block like [#peers]. Thread-safe.
+  default Plan planFor(String node) {
+    return Plan.KEEP;
+  }
+
   /// Returns a sentence that describes why the last lookup failed, or null if it succeeded.
   default @Nullable String lastError() {
     return null;
@@ -29,6 +35,16 @@ public interface Discovery extends AutoCloseable {
 
   @Override
   void close();
+
+  /// What the platform intends to do with a node.
+  enum Plan {
+    /// The platform will start the node again, or it never reports removals to this node.
+    KEEP,
+    /// The platform has removed the node permanently.
+    REMOVE,
+    /// The lookup failed, and a retry may succeed.
+    UNKNOWN
+  }
 
   /// The settings that a strategy may need. Unset values are null or empty.
   ///

@@ -2,6 +2,7 @@ package io.scheduleddb.cluster.membership;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.cluster.Discovery;
+import io.scheduleddb.api.cluster.Discovery.Plan;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
 import io.scheduleddb.api.log.ClusterView;
@@ -26,6 +27,10 @@ import java.util.stream.Collectors;
 /// later. If those nodes exited immediately, a majority of the voters could disappear before any of
 /// them was removed, and the cluster would lose its quorum. Not thread-safe.
 public final class GracefulLeave {
+  /// How long to retry if the platform can't be asked. A restart is delayed by this much while the
+  /// platform is down, so it is less than Kubernetes' default grace period of 30 s.
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(20);
+
   private final JoinRequest self;
   private final Supplier<ClusterView> view;
   private final Discovery discovery;
@@ -60,12 +65,11 @@ public final class GracefulLeave {
             .map(Member::httpAddress)
             .filter(Objects::nonNull)
             .collect(Collectors.toSet());
-    String node = Peer.nodeOf(self.peer().id());
-    if (others.isEmpty() || !discovery.gone(Set.of(node)).contains(node)) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    if (others.isEmpty() || !isScaledDown()) {
       return false;
     }
     Event.of("leaving").info("this node is being scaled down; waiting for the leader to remove it");
-    long deadline = System.nanoTime() + timeout.toNanos();
     while (!isRemoved(others)) {
       if (System.nanoTime() - deadline > 0) {
         Event.of("left-as-member").warn("this node is shutting down without having been removed");
@@ -74,6 +78,25 @@ public final class GracefulLeave {
       LockSupport.parkNanos(this, pollInterval.toNanos());
     }
     return true;
+  }
+
+  /// Asks the platform, and retries failed lookups. Mistaking a scale-down for a restart can cost
+  /// the cluster its quorum.
+  private boolean isScaledDown() {
+    String node = Peer.nodeOf(self.peer().id());
+    Debouncer<Plan> failing = new Debouncer<>(LOOKUP_TIMEOUT);
+    Plan plan = discovery.planFor(node);
+    while (plan == Plan.UNKNOWN) {
+      if (failing.observe(plan, clock.instant())) {
+        Event.of("scale-down-unknown")
+            .with("reason", discovery.lastError())
+            .warn("this node can't tell whether it is being scaled down, and assumes a restart");
+        return false;
+      }
+      LockSupport.parkNanos(this, pollInterval.toNanos());
+      plan = discovery.planFor(node);
+    }
+    return plan == Plan.REMOVE;
   }
 
   /// Detects a removal in the same way as [ClusterJoiner]. A leader without a majority may start a

@@ -91,6 +91,30 @@ class GracefulLeaveTest {
   }
 
   @Test
+  void aFailedLookupIsRetried() {
+    network.gone = Set.of("s-1");
+    network.failingLookups.set(3);
+    leaderKnows(HERE);
+    assertTrue(leave(AWAY, LONG));
+  }
+
+  @Test
+  void aNodeThatWillReturnStopsWhenTheRetrySucceeds() {
+    network.failingLookups.set(1);
+    assertFalse(leave(AWAY, LONG));
+    assertEquals(1, ticks.get());
+  }
+
+  @Test
+  void aNodeAssumesARestartIfLookupsFailForTwentySeconds() {
+    network.gone = Set.of("s-1");
+    network.failingLookups.set(Integer.MAX_VALUE);
+    assertFalse(leave(AWAY, LONG));
+    assertEquals(5, ticks.get());
+    assertEquals(0, looks.get(), "it didn't wait for its removal");
+  }
+
+  @Test
   void theWaitTimesOut() {
     network.gone = Set.of("s-1");
     network.cut("s-0:8080");

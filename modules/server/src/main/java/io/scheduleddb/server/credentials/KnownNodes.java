@@ -62,6 +62,11 @@ public final class KnownNodes {
       }
 
       @Override
+      public Plan planFor(String node) {
+        return discovery.planFor(node);
+      }
+
+      @Override
       public @Nullable String lastError() {
         return discovery.lastError();
       }
