@@ -170,6 +170,8 @@ class StatefulSetTest {
     set("", "\"replicas\":1");
     api.refusal = status;
     api.refusedPath = KubernetesApi.SET;
-    Eventually.until(expected, () -> discovery.planFor("db-4"));
+    // A connect timeout is also `UNKNOWN`, so wait until requests get the status.
+    Eventually.until(true, () -> errorOfLookup().contains(status + " no permission here"));
+    assertEquals(expected, discovery.planFor("db-4"));
   }
 }

@@ -75,7 +75,7 @@ class ClusterIT {
   }
 
   /// Scaling from three to one removes a majority, which could leave the last node without a
-  /// quorum. The API server is briefly unavailable when the pods are told to stop.
+  /// quorum. The API server is briefly unavailable when the pods receive SIGTERM.
   @Test
   void theNodesOfProductionFormOneClusterWhichShrinksAndGrows() throws Exception {
     Rendering rendering = Renderings.of("production");

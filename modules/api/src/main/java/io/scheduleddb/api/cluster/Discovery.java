@@ -22,7 +22,7 @@ public interface Discovery extends AutoCloseable {
     return Set.of();
   }
 
-  /// Returns whether the platform keeps `node`. Unlike [#gone], this method reports a lookup that
+  /// Returns the platform's plan for `node`. Unlike [#gone], this method reports a lookup that
   /// failed for a reason that may be temporary. May block like [#peers]. Thread-safe.
   default Plan planFor(String node) {
     return Plan.KEEP;

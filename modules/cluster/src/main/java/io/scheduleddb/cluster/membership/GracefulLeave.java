@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /// later. If those nodes exited immediately, a majority of the voters could disappear before any of
 /// them was removed, and the cluster would lose its quorum. Not thread-safe.
 public final class GracefulLeave {
-  /// How long to retry if the platform can't be asked. A restart is delayed by this much while the
+  /// How long to retry if the platform is unreachable. A restart is delayed by this much while the
   /// platform is down, so it is less than Kubernetes' default grace period of 30 s.
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -90,7 +90,7 @@ public final class GracefulLeave {
       if (failing.observe(plan, clock.instant())) {
         Event.of("scale-down-unknown")
             .with("reason", discovery.lastError())
-            .warn("this node can't tell whether it is being scaled down, and assumes a restart");
+            .warn("the scale-down lookup failed; this node is stopping as for a restart");
         return false;
       }
       LockSupport.parkNanos(this, pollInterval.toNanos());
