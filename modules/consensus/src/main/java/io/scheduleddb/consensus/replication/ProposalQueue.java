@@ -19,6 +19,7 @@ final class ProposalQueue {
   private final ScopedValue<List<Proposal>> openGroup = ScopedValue.newInstance();
   private final BlockingQueue<List<Proposal>> groups = new LinkedBlockingQueue<>();
   private Iterator<Proposal> taken = Collections.emptyIterator();
+  private int groupsBeforeCutoff;
 
   /// @param admit decides whether a proposal is queued. A group's proposals are admitted only when
   ///   it ends, so that a slow caller holds none of the capacity that all callers share
@@ -52,6 +53,22 @@ final class ProposalQueue {
       taken = groups.take().iterator();
     }
     return taken.next();
+  }
+
+  /// Limits [#pollBeforeCutoff] to the proposals that are waiting now.
+  void setCutoff() {
+    groupsBeforeCutoff = groups.size();
+  }
+
+  /// Returns null if no proposal from before the last [#setCutoff] is waiting.
+  @Nullable Proposal pollBeforeCutoff() {
+    if (!taken.hasNext()) {
+      if (groupsBeforeCutoff == 0) {
+        return null;
+      }
+      groupsBeforeCutoff--;
+    }
+    return poll();
   }
 
   /// Returns null if no proposal is waiting.

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// which share the network messages and disk syncs. The next entry is replicated while the previous
 /// one is being applied. Only the thread `proposer` reads the queue, so commands are logged in
 /// submission order.
+///
+/// An entry holds only commands that were queued before it was stamped. Its timestamp is the
+/// current time for the state machine, and a command can carry times up to its own submission: a
+/// new job's first execution, for example, is the first one after the request.
 public final class Proposer implements AutoCloseable {
   private final ConsensusOptions.Limits limits;
   private final StateMachine stateMachine;
@@ -99,6 +103,7 @@ public final class Proposer implements AutoCloseable {
         Proposal first = queue.take();
         batchPermits.acquire();
         uncommitted.acquire();
+        queue.setCutoff();
         propose(collect(first, stamper.begin()));
       }
     } catch (InterruptedException e) {
@@ -119,7 +124,7 @@ public final class Proposer implements AutoCloseable {
       add(batch, next);
       boolean full =
           batch.commands() >= limits.batchCommands() || batch.bytes() >= limits.batchBytes();
-      next = full ? null : queue.poll();
+      next = full ? null : queue.pollBeforeCutoff();
     }
     return batch.build();
   }

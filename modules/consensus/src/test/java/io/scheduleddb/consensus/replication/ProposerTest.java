@@ -20,12 +20,12 @@ import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.Leadership;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,13 +35,14 @@ class ProposerTest {
   private final CountingStateMachine machine = new CountingStateMachine();
   private final BlockingQueue<ProposalBatch> log = new LinkedBlockingQueue<>();
   private final BlockingQueue<CompletableFuture<Void>> applied = new LinkedBlockingQueue<>();
+  private final AtomicLong nowMillis = new AtomicLong(1_000);
   private final Proposer proposer = proposer();
 
   private Proposer proposer() {
     Leadership leadership = new Leadership(machine);
     leadership.win(1);
     FormatNegotiation formats = new FormatNegotiation(List::of);
-    EntryClock clock = new EntryClock(InstantSource.system());
+    EntryClock clock = new EntryClock(() -> Instant.ofEpochMilli(nowMillis.get()));
     return new Proposer(
         ConsensusOptions.Limits.DEFAULT,
         machine,
@@ -73,6 +74,39 @@ class ProposerTest {
     assertNull(log.poll(50, TimeUnit.MILLISECONDS), "the first isn't committed");
     first.commit();
     assertEquals(List.of(command(2), command(3)), log.take().content().commands());
+  }
+
+  @Test
+  void aCommandThatArrivesAfterAnEntryIsStampedGoesIntoTheNext() throws Exception {
+    offer(
+        1,
+        () -> {
+          nowMillis.set(2_000);
+          offer(2);
+          proposer.together(() -> offer(3));
+        });
+    ProposalBatch first = log.take();
+    assertEquals(Instant.ofEpochMilli(1_000), first.content().time());
+    assertEquals(List.of(command(1)), first.content().commands());
+    first.commit();
+    ProposalBatch second = log.take();
+    assertEquals(Instant.ofEpochMilli(2_000), second.content().time());
+    assertEquals(List.of(command(2), command(3)), second.content().commands());
+  }
+
+  @Test
+  void aGroupThatExceedsOneEntryContinuesInTheNext() throws Exception {
+    int limit = ConsensusOptions.Limits.DEFAULT.batchCommands();
+    proposer.together(() -> {
+      for (int i = 1; i <= limit + 1; i++) {
+        offer(i);
+      }
+    });
+    ProposalBatch first = log.take();
+    assertEquals(limit, first.content().commands().size());
+    offer(limit + 2);
+    first.commit();
+    assertEquals(List.of(command(limit + 1), command(limit + 2)), log.take().content().commands());
   }
 
   @Test
@@ -140,16 +174,22 @@ class ProposerTest {
   }
 
   private void offer(long number) {
-    proposer.offer(new Proposal(command(number), 10, 1, number, Proposal.ANY, new NoOpListener()));
+    offer(number, () -> {});
+  }
+
+  private void offer(long number, Runnable whileCollected) {
+    proposer.offer(
+        new Proposal(command(number), 10, 1, number, Proposal.ANY, new OnSent(whileCollected)));
   }
 
   private static Command command(long number) {
     return TestNodes.numbered(number);
   }
 
-  private static final class NoOpListener implements Proposal.Listener {
+  private record OnSent(Runnable action) implements Proposal.Listener {
     @Override
     public boolean sent(long term) {
+      action.run();
       return true;
     }
 
