@@ -164,9 +164,19 @@ public final class DeliveryChecker {
     for (Instant due : expected) {
       if (!seen.contains(due)) {
         String state = " isn't in the ledger, and the job is " + found.status();
-        report(Violation.Kind.UNSETTLED, job, "due " + due + state);
+        report(Violation.Kind.UNSETTLED, job, "due " + due + state + timeline(create, found));
       }
     }
+  }
+
+  /// Formats a job's requests and ledger, because a trial can't be replayed.
+  private String timeline(Create create, FinalJob found) {
+    return "; %s, created at %s, cancels %s, ledger %s"
+        .formatted(
+            create,
+            found.createdAt(),
+            cancels.getOrDefault(create.job(), List.of()),
+            found.occurrences());
   }
 
   /// Returns the due times that must have an outcome: those before the end of the history and

@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.checker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.checker.History.Cancel;
 import io.scheduleddb.testkit.checker.History.Create;
@@ -29,11 +30,15 @@ class DeliveryCheckerTest {
   private final Map<String, FinalJob> jobs = new HashMap<>();
 
   private List<Violation.Kind> found() {
+    return violations().stream().map(Violation::kind).toList();
+  }
+
+  private List<Violation> violations() {
     History history =
         new History(creates, cancels, List.of(), deliveries, faults, jobs, DUE.plusSeconds(5));
     Duration second = Duration.ofSeconds(1);
     Tolerance tolerance = new Tolerance(second, second.multipliedBy(2), second, second);
-    return DeliveryChecker.check(history, tolerance).stream().map(Violation::kind).toList();
+    return DeliveryChecker.check(history, tolerance);
   }
 
   private void create(Kind kind) {
@@ -114,6 +119,19 @@ class DeliveryCheckerTest {
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
     settle();
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
+  }
+
+  @Test
+  void aMissingOccurrenceIsReportedWithItsJobsTimeline() {
+    create(DUE, INTERVAL, Kind.OK);
+    Instant asked = DUE.plusSeconds(1);
+    cancels.add(new Cancel("j", asked, asked, Kind.OK, true));
+    Occurrence other = new Occurrence(DUE.plus(INTERVAL), "cancelled");
+    jobs.put("j", new FinalJob("cancelled", DUE.minusMillis(6), List.of(other), ""));
+    String text = violations().toString();
+    for (Object part : List.of(creates.getFirst(), DUE.minusMillis(6), cancels, other)) {
+      assertTrue(text.contains(part.toString()), text);
+    }
   }
 
   @Test
