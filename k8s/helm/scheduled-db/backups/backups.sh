@@ -12,6 +12,8 @@ export LC_ALL=C RCLONE_CONFIG=/dev/null
 PATH=$PATH:/tools
 
 CHECK_PERIOD_SECONDS=300
+# The pod starts together with the nodes, so its first attempt can precede them.
+FIRST_RETRY_SECONDS=5
 work=${BACKUP_WORK_DIR:-/work}
 
 fail() {
@@ -96,11 +98,17 @@ run() {
   write_metrics 0
   rclone serve http --addr "${BACKUP_METRICS_ADDRESS:-:9102}" --dir-cache-time 0s "$work/public" &
   trap exit TERM
+  backoff=$FIRST_RETRY_SECONDS
   while true; do
     # A hung transfer must not block all later backups.
     timeout "${BACKUP_INTERVAL_HOURS}h" sh "$0" check &
-    wait $! || echo "backups: the backup failed, and is retried in $CHECK_PERIOD_SECONDS seconds" >&2
-    sleep $CHECK_PERIOD_SECONDS &
+    if wait $!; then
+      delay=$CHECK_PERIOD_SECONDS backoff=$FIRST_RETRY_SECONDS
+    else
+      delay=$backoff backoff=$((backoff * 2 < CHECK_PERIOD_SECONDS ? backoff * 2 : CHECK_PERIOD_SECONDS))
+      echo "backups: the backup failed, and is retried in $delay seconds" >&2
+    fi
+    sleep "$delay" &
     wait $!
   done
 }

@@ -151,15 +151,9 @@ class ScheduledBackupsIT {
   @Test
   void thePodServesEveryMetricThatTheAlertUses() throws Exception {
     String address = "127.0.0.1:" + NodePlace.freePort();
-    ProcessBuilder builder = new ProcessBuilder("sh", SCRIPT, "run").redirectErrorStream(true);
-    builder.redirectOutput(folder.resolve("log").toFile()).environment().putAll(pod);
-    builder.environment().put("BACKUP_METRICS_ADDRESS", address);
-    Process process = builder.start();
+    Process process = startThePod(address);
     try {
-      Await.until(
-          TIMEOUT,
-          () -> scrape(address).contains(LAST_SUCCESS + "1"),
-          () -> Shell.run(folder, "cat", "log"));
+      Await.until(TIMEOUT, () -> scrape(address).contains(LAST_SUCCESS + "1"), this::log);
       String response = scrape(address);
       assertTrue(response.contains("Content-Type: text/plain"), response);
       String rules =
@@ -173,9 +167,26 @@ class ScheduledBackupsIT {
       assertFalse(used.isEmpty());
       used.forEach(name -> assertTrue(response.contains("\n" + name + "{"), name));
     } finally {
-      Stream.concat(Stream.of(process.toHandle()), process.descendants())
-          .toList()
-          .forEach(ProcessHandle::destroyForcibly);
+      kill(process);
+    }
+  }
+
+  @Test
+  void aPodThatStartsBeforeTheNodesMakesItsFirstBackupSoonAfterThem() throws Exception {
+    String address = "127.0.0.1:" + NodePlace.freePort();
+    Map<String, String> token = Map.of("CLUSTER_TOKEN", TOKEN);
+    try (ServerProcess late = new ServerProcess(IMAGE, folder, NodePlace.onLoopback("n1"), token)) {
+      pod.put("SCHEDULED_DB_URL", late.url());
+      pod.remove("SCHEDULED_DB_CA_FILE");
+      Process process = startThePod(address);
+      try {
+        Await.until(TIMEOUT, () -> log().contains("is retried in"), this::log);
+        late.start().awaitHealthy(TIMEOUT);
+        Await.until(TIMEOUT, () -> scrape(address).contains(LAST_SUCCESS + "1"), this::log);
+        assertEquals(1, backups("list").lines().count());
+      } finally {
+        kill(process);
+      }
     }
   }
 
@@ -196,6 +207,23 @@ class ScheduledBackupsIT {
     for (String name : OLD) {
       Files.writeString(stored.resolve(name), "");
     }
+  }
+
+  private Process startThePod(String metricsAddress) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("sh", SCRIPT, "run").redirectErrorStream(true);
+    builder.redirectOutput(folder.resolve("log").toFile()).environment().putAll(pod);
+    builder.environment().put("BACKUP_METRICS_ADDRESS", metricsAddress);
+    return builder.start();
+  }
+
+  private static void kill(Process process) {
+    Stream.concat(Stream.of(process.toHandle()), process.descendants())
+        .toList()
+        .forEach(ProcessHandle::destroyForcibly);
+  }
+
+  private String log() {
+    return Shell.run(folder, "cat", "log");
   }
 
   private String backups(String action) {
