@@ -3,6 +3,7 @@
 # shellcheck shell=sh
 
 # $1 is the longest wait that the clients accept, such as PT2S. The default is their request timeout.
+# $2 is how long they retry a refused connection. By default, a refused connection uses up an attempt.
 start_load() {
   rm -f load.stop
   echo "$(field "service/$SET-api" .spec.clusterIP) $SET-api.$NAMESPACE.svc" >load.hosts
@@ -10,7 +11,7 @@ start_load() {
   (cd "$ROOT" && exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
     -Djdk.net.hosts.file="$SCRATCH/load.hosts" ${TRUST_STORE:+"-Djavax.net.ssl.trustStore=$TRUST_STORE"} \
     -p "$(simulation_path)" -m io.scheduleddb.testkit/io.scheduleddb.testkit.trial.ServiceTrial \
-    "$(api_url)" "$NODE_ADDRESS" "$SCRATCH/load.stop" "${1:-PT15S}") >load.log 2>&1 &
+    "$(api_url)" "$NODE_ADDRESS" "$SCRATCH/load.stop" "${1:-PT15S}" "${2:-PT0S}") >load.log 2>&1 &
   load=$!
   echo $load >>"$SCRATCH/pids"
   await 120 "the clients' first 50 jobs" has_jobs $((jobs_before + 50))

@@ -22,6 +22,8 @@ public final class ClusterClient implements AutoCloseable {
   /// The status that is reported for a request that got no response but may have reached the node.
   static final int UNKNOWN = 599;
 
+  private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
+
   private final Options options;
   private final List<Target> targets = new CopyOnWriteArrayList<>();
   private final Map<Target, Instant> avoidedUntil = new ConcurrentHashMap<>();
@@ -31,7 +33,13 @@ public final class ClusterClient implements AutoCloseable {
   /// @param retries whether to retry a failed request on another node
   /// @param avoid how long to avoid a node after it failed; zero disables this
   /// @param timeout the request timeout
-  public record Options(boolean retries, Duration avoid, Duration timeout) {}
+  /// @param reconnect how long each attempt keeps connecting to a target that refuses connections;
+  ///   zero disables this
+  public record Options(boolean retries, Duration avoid, Duration timeout, Duration reconnect) {
+    public Options(boolean retries, Duration avoid, Duration timeout) {
+      this(retries, avoid, timeout, Duration.ZERO);
+    }
+  }
 
   private record Target(String node, ApiClient api) {}
 
@@ -91,7 +99,12 @@ public final class ClusterClient implements AutoCloseable {
 
   private Response tryOne(Target target, String method, String path, String body)
       throws InterruptedException {
+    Instant deadline = Instant.now().plus(options.reconnect());
     Response response = ask(target, method, path, body);
+    while (response.status() == UNSENT && Instant.now().isBefore(deadline)) {
+      Await.pause(RECONNECT_PAUSE);
+      response = ask(target, method, path, body);
+    }
     if (!hasResponse(response)) {
       avoidedUntil.put(target, Instant.now().plus(options.avoid()));
     }

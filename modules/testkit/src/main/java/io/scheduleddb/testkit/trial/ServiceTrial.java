@@ -28,9 +28,9 @@ import java.util.concurrent.Future;
 /// Runs the clients of a [Trial] against a load balancer until a file exists, and checks the
 /// guarantees. `scripts/k8s-test` injects the faults.
 ///
-/// The arguments are the URL, the receiver's address, the file, and the longest wait that a client
-/// may have, such as `PT2S`. `SCHEDULED_DB_KEY` may hold an API key. Exits with 1 after a
-/// violation, a failed request or a longer wait.
+/// The arguments are the URL, the receiver's address, the file, the longest wait that a client may
+/// have, such as `PT2S`, and how long a client retries a refused connection. `SCHEDULED_DB_KEY` may
+/// hold an API key. Exits with 1 after a violation, a failed request or a longer wait.
 public final class ServiceTrial {
   /// The pause of each client, which results in ten writes per second.
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -54,7 +54,8 @@ public final class ServiceTrial {
   }
 
   public static void main(String[] arguments) throws Exception {
-    var options = new ClusterClient.Options(true, Duration.ZERO, TIMEOUT);
+    var options =
+        new ClusterClient.Options(true, Duration.ZERO, TIMEOUT, Duration.parse(arguments[4]));
     String key = System.getenv("SCHEDULED_DB_KEY");
     TrialReport report;
     try (ApiClient api = new ApiClient(arguments[0], TIMEOUT, key);

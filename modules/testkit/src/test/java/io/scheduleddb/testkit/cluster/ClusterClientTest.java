@@ -72,6 +72,26 @@ class ClusterClientTest {
   }
 
   @Test
+  void reconnectsOnlyUntilItsLimitAndOnlyIfTheRequestWasNotSent() throws Exception {
+    Duration limit = Duration.ofMillis(300);
+    var options = new ClusterClient.Options(false, Duration.ZERO, LONG, limit);
+    try (Receiver bad = new Receiver().on("/", Behavior.status(503));
+        ServerProcess failing = node(bad, "bad");
+        ServerProcess gone = nobody("gone");
+        ClusterClient gateway = new ClusterClient(options)) {
+      gateway.open(gone);
+      Reached refused = send(gateway, 0);
+      assertEquals(ClusterClient.UNSENT, refused.response().status());
+      assertTrue(refused.took().compareTo(limit) >= 0, refused::toString);
+
+      gateway.shut(gone);
+      gateway.open(failing);
+      assertEquals(503, send(gateway, 0).response().status());
+      assertEquals(1, bad.received().size());
+    }
+  }
+
+  @Test
   void avoidsANodeThatFailed() throws Exception {
     try (Receiver good = new Receiver();
         Receiver bad = new Receiver().on("/", Behavior.status(503));
