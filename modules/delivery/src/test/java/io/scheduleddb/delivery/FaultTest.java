@@ -140,7 +140,8 @@ class FaultTest {
 
   @Test
   void givesUpOnLinesWithoutEnd() throws Exception {
-    for (String more : List.of("X-More: " + "y".repeat(1000) + "\r\n", "y".repeat(1000), "\r\n")) {
+    String filler = "y".repeat(1000);
+    for (String more : List.of("X-More: " + filler + "\r\n", filler, "\r\n".repeat(500))) {
       try (RawReceiver receiver =
           RawReceiver.of((self, socket) -> {
             RawReceiver.send(socket, "HTTP/1.1 100 Continue\r\n");
