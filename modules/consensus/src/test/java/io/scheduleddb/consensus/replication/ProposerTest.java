@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,13 +37,14 @@ class ProposerTest {
   private final BlockingQueue<ProposalBatch> log = new LinkedBlockingQueue<>();
   private final BlockingQueue<CompletableFuture<Void>> applied = new LinkedBlockingQueue<>();
   private final AtomicLong nowMillis = new AtomicLong(1_000);
+  private final AtomicReference<Runnable> afterNextStamp = new AtomicReference<>(() -> {});
   private final Proposer proposer = proposer();
 
   private Proposer proposer() {
     Leadership leadership = new Leadership(machine);
     leadership.win(1);
     FormatNegotiation formats = new FormatNegotiation(List::of);
-    EntryClock clock = new EntryClock(() -> Instant.ofEpochMilli(nowMillis.get()));
+    EntryClock clock = new EntryClock(this::now);
     return new Proposer(
         ConsensusOptions.Limits.DEFAULT,
         machine,
@@ -50,6 +52,12 @@ class ProposerTest {
         new CommandAdmission(formats, () -> null, () -> null),
         new FatalErrors(TestNodes.NO_FAILURE),
         this::append);
+  }
+
+  private Instant now() {
+    Instant now = Instant.ofEpochMilli(nowMillis.get());
+    afterNextStamp.getAndSet(() -> {}).run();
+    return now;
   }
 
   private CompletableFuture<Void> append(ProposalBatch batch) {
@@ -78,13 +86,12 @@ class ProposerTest {
 
   @Test
   void aCommandThatArrivesAfterAnEntryIsStampedGoesIntoTheNext() throws Exception {
-    offer(
-        1,
-        () -> {
-          nowMillis.set(2_000);
-          offer(2);
-          proposer.together(() -> offer(3));
-        });
+    afterNextStamp.set(() -> {
+      nowMillis.set(2_000);
+      offer(2);
+      proposer.together(() -> offer(3));
+    });
+    offer(1);
     ProposalBatch first = log.take();
     assertEquals(Instant.ofEpochMilli(1_000), first.content().time());
     assertEquals(List.of(command(1)), first.content().commands());
@@ -174,22 +181,16 @@ class ProposerTest {
   }
 
   private void offer(long number) {
-    offer(number, () -> {});
-  }
-
-  private void offer(long number, Runnable whileCollected) {
-    proposer.offer(
-        new Proposal(command(number), 10, 1, number, Proposal.ANY, new OnSent(whileCollected)));
+    proposer.offer(new Proposal(command(number), 10, 1, number, Proposal.ANY, new NoOpListener()));
   }
 
   private static Command command(long number) {
     return TestNodes.numbered(number);
   }
 
-  private record OnSent(Runnable action) implements Proposal.Listener {
+  private static final class NoOpListener implements Proposal.Listener {
     @Override
     public boolean sent(long term) {
-      action.run();
       return true;
     }
 
