@@ -36,12 +36,12 @@
     <module>modules/web</module>
     <module>modules/cli</module>
     <module>modules/server</module>
-    <module>modules/testkit</module>
-    <module>modules/monitoring</module>
-    <module>modules/bench</module>
+    <module>modules/testing/testkit</module>
+    <module>modules/testing/bench</module>
     <module>jlink/materials</module>
     <module>jlink/image</module>
-    <module>modules/manifests</module>
+    <module>modules/testing/system</module>
+    <module>modules/testing/deployment</module>
   </modules>
 
   <properties>
@@ -264,11 +264,6 @@
       <dependency>
         <groupId>io.scheduleddb</groupId>
         <artifactId>scheduled-db-testkit</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.scheduleddb</groupId>
-        <artifactId>scheduled-db-monitoring</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -599,8 +594,8 @@
       <modules>
         <module>modules/outbox</module>
         <module>modules/spring</module>
-        <module>modules/libraries</module>
-        <module>modules/libraries-boot4</module>
+        <module>modules/testing/sdk</module>
+        <module>modules/testing/sdk-boot4</module>
       </modules>
     </profile>
     <profile>

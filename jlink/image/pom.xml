@@ -57,53 +57,6 @@
       <artifactId>scheduled-db-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.scheduleddb</groupId>
-      <artifactId>junit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Needed only for its accessibility checking script. -->
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>no.nav.security</groupId>
-      <artifactId>mock-oauth2-server</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp-jvm</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.scheduleddb</groupId>
-      <artifactId>scheduled-db-monitoring</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -261,26 +214,6 @@
                   <outputDirectory>${project.build.directory}/legal/org.eclipse.parsson</outputDirectory>
                 </artifactItem>
               </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <!-- Runs the example that is itself a test, together with the code that it tests. -->
-            <id>examples</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${maven.multiModuleProjectDirectory}/examples/month-in-a-second/src/main/java</source>
-                <source>${maven.multiModuleProjectDirectory}/examples/month-in-a-second/src/test/java</source>
-              </sources>
             </configuration>
           </execution>
         </executions>
@@ -578,11 +511,6 @@
       <plugin>
         <!-- Uses Failsafe, because Surefire runs before the image exists. -->
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <scheduled-db.program>${scheduled-db.image}/bin/scheduled-db</scheduled-db.program>
-          </systemPropertyVariables>
-        </configuration>
         <executions>
           <execution>
             <goals>
@@ -590,23 +518,9 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <!-- These tests spend most of their time waiting for elections and slow receivers. -->
-              <forkCount>2</forkCount>
-              <environmentVariables>
-                <!-- Most nodes exit too soon to benefit from the C2 compiler. Load tests set their own options. -->
-                <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
-              </environmentVariables>
               <systemPropertyVariables>
                 <scheduled-db.image>${scheduled-db.image}</scheduled-db.image>
               </systemPropertyVariables>
-              <excludes>
-                <!-- These need a container image; run them with scripts/container test. -->
-                <exclude>**/Container*IT.java</exclude>
-                <!-- This needs the builds of earlier releases; run it with scripts/soak upgrade. -->
-                <exclude>**/UpgradeIT.java</exclude>
-                <!-- This writes 64 MB to each node's log; run it with scripts/soak catch-up. -->
-                <exclude>**/CatchUpIT.java</exclude>
-              </excludes>
             </configuration>
           </execution>
         </executions>

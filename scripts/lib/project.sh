@@ -38,7 +38,7 @@ EOF
 # Prints the module path for the simulation.
 simulation_path() {
   path=
-  for module in api schedule scheduler testkit; do path=$path:modules/$module/target/classes; done
+  for module in api schedule scheduler testing/testkit; do path=$path:modules/$module/target/classes; done
   echo "${path#:}"
 }
 

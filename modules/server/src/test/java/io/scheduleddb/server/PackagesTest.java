@@ -150,7 +150,11 @@ class PackagesTest {
   @Test
   void classNamesAreUnique() throws IOException {
     Map<String, Set<Path>> files =
-        Stream.concat(sources(Path.of("..")).stream(), sources(Path.of("../../jlink")).stream())
+        Stream.of(
+                sources(Path.of("..")),
+                sources(Path.of("../testing")),
+                sources(Path.of("../../jlink")))
+            .flatMap(List::stream)
             .filter(each -> each.toString().matches(".*/src/(main|test)/java/.*\\.java"))
             .filter(each -> !each.toString().endsWith("-info.java"))
             .filter(each -> !each.startsWith("../client/src/main"))

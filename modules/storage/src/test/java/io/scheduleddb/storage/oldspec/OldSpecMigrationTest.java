@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// [SpecSamples], at position (4, 99).
 @Timeout(120)
 class OldSpecMigrationTest {
-  private static final Path RELEASED = Path.of("../../jlink/image/src/test/resources/released");
+  private static final Path RELEASED = Path.of("../testing/system/src/test/resources/released");
 
   /// The last schema with a column for each field of a job.
   private static final int NEWEST_WITH_COLUMNS = 15;

@@ -1,0 +1,139 @@
+# Checks that each alert in the rule file of the same name fires, but not too early and not in similar harmless cases.
+rule_files: [../../../../../../k8s/base/monitoring/prometheus/rules/storage.yaml]
+evaluation_interval: 1m
+tests:
+  - name: a disk is full
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_storage_full{namespace="p",job="scheduled-db",node="n1"}', values: '0 1x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbStorageFull"}', value: 1}
+  - name: a disk is nearly full
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.75x15'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.8x15'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDiskNearLimit"}', value: 1}
+  - name: a node that doesn't serve yet has no limit
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.2x75'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0x75'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1h10m
+        exp_samples: []
+  - name: a disk fills up by a tenth in six hours
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.45+0.00028x200'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.8x200'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDiskFillsUp"}', value: 1}
+  - name: a disk will be full in five hours
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.6+0.001x50'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.8x50'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDiskFullSoon"}', value: 1}
+  - name: a disk fills up but is far from full
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.1+0.00028x200'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.8x200'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples: []
+  - name: jobs are refused at a limit
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_refusals_total{namespace="p",job="scheduled-db",node="n1",reason="capacity"}', values: '0x5 3x25'}
+      - {series: 'scheduled_db_refusals_total{namespace="p",job="scheduled-db",node="n1",reason="not-found"}', values: '0+12x30'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbCapacityRefusals"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 23m
+        exp_samples: []
+  - name: damaged data is quarantined
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_quarantine_bytes{namespace="p",job="scheduled-db",node="n1"}', values: '0 4096x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDataQuarantined"}', value: 1}
+  - name: replicas keep differing
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_replicas_differ{namespace="p",job="scheduled-db",node="n1"}', values: '0 1x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbReplicasDiffer"}', value: 1}
+  - name: hourly backups stop after the second, and a restart reports 0 briefly
+    interval: 5m
+    input_series:
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '0x11 3600x13 0 3600x30'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '3600x60'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h32m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}
+  - name: the backup pod disappears
+    interval: 5m
+    input_series:
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '600x3 stale'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '3600x3 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h39m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2h42m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}

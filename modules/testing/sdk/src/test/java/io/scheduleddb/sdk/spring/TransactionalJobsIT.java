@@ -1,0 +1,94 @@
+package io.scheduleddb.sdk.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.scheduleddb.client.JobStatus;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.outbox.Outbox;
+import io.scheduleddb.sdk.PollingWait;
+import io.scheduleddb.sdk.spring.ShopApplication.Reminder;
+import io.scheduleddb.spring.ScheduledDbJobs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+
+/// The poll interval is an hour, so these tests pass only if a commit wakes the outbox.
+class TransactionalJobsIT extends ShopTestBase {
+  private static final Instant PLACED = Instant.parse("2027-02-28T10:00:00Z");
+
+  @Autowired private ScheduledDbJobs jobs;
+  @Autowired private Outbox outbox;
+
+  private void awaitSent() throws Exception {
+    PollingWait.until("the outbox is sent", () -> outbox.status().pending() == 0);
+  }
+
+  private static String result(String id) {
+    return NODE.client()
+        .jobs()
+        .executions(id)
+        .findFirst()
+        .orElseThrow()
+        .attempts()
+        .getLast()
+        .responseExcerpt()
+        .orElseThrow();
+  }
+
+  @Test
+  void onlyACommittedJobRunsAndItsPayloadUsesTheApplicationsMapper() throws Exception {
+    Runnable rollback =
+        () -> {
+          throw new IllegalStateException("out of stock");
+        };
+    assertThrows(
+        IllegalStateException.class, () -> orders.place(new Reminder(1, PLACED), rollback));
+    orders.place(new Reminder(2, PLACED), () -> {});
+    awaitSent();
+    assertTrue(NODE.client().jobs().find("order-1").isEmpty());
+    assertEquals(
+        Map.of("order_id", 2L, "placed_at", PLACED.toString()),
+        NODE.client().jobs().get("order-2").payload());
+
+    NODE.advance(Duration.ofHours(1));
+    assertEquals(
+        List.of(new Reminder(2, PLACED)),
+        orders.events().stream().filter(Reminder.class::isInstance).toList());
+    assertTrue(result("order-2").contains("\"order_id\":2"), result("order-2"));
+  }
+
+  @Test
+  void cancellingJoinsTheTransaction() throws Exception {
+    orders.place(new Reminder(3, PLACED), () -> jobs.cancel("order-3"));
+    awaitSent();
+    assertEquals(JobStatus.CANCELLED, NODE.client().jobs().get("order-3").status());
+  }
+
+  @Test
+  void commitsByItselfOutsideATransactionAndConvertsGenericPayloads() throws Exception {
+    String id =
+        jobs.create(
+            NewJob.in(Duration.ZERO).handler("count").payload(List.of(new Reminder(42, PLACED))));
+    awaitSent();
+    NODE.advance(Duration.ofSeconds(1));
+    assertEquals("42", result(id));
+  }
+
+  @Test
+  void healthAndMetricsShowARejectedJob(
+      @Autowired ApplicationContext context, @Autowired MeterRegistry meters) throws Exception {
+    jobs.create(NewJob.in(Duration.ZERO).id("broken").webhookUrl("no-url"));
+    awaitSent();
+    String health = HealthProbe.of(context);
+    assertTrue(health.startsWith("DOWN") && health.contains("for job broken: 400"), health);
+    assertEquals(1, meters.get("scheduled.db.outbox.rejected").gauge().value());
+    assertTrue(outbox.discard(outbox.rejected(1).getFirst().id()));
+  }
+}

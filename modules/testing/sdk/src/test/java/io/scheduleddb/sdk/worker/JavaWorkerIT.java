@@ -1,0 +1,238 @@
+package io.scheduleddb.sdk.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.AfterOutcome;
+import io.scheduleddb.client.Execution;
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.JobGraph;
+import io.scheduleddb.client.Jobs;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Outcome;
+import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.StopReason;
+import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.client.Worker;
+import io.scheduleddb.junit.ScheduledDbExtension;
+import io.scheduleddb.sdk.ChildProgram;
+import io.scheduleddb.sdk.PollingWait;
+import io.scheduleddb.testkit.cluster.NodePlace;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the Java worker against a real node, through the JUnit extension.
+@Timeout(120)
+class JavaWorkerIT {
+  private static final Instant START = Instant.parse("2027-03-01T00:00:00Z");
+
+  @RegisterExtension
+  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt(START);
+
+  private static Worker start(WorkHandler handler) {
+    return NODE.startWorker(NODE.client().worker("q").handle("h", handler));
+  }
+
+  private static NewJob job(String id) {
+    return NewJob.in(Duration.ZERO).id(id).queue("q").handler("h");
+  }
+
+  private static Execution finished(String id) throws Exception {
+    PollingWait.until(
+        id + " has finished",
+        () -> NODE.client().jobs().executions(id).anyMatch(each -> each.outcome().isPresent()));
+    return NODE.client().jobs().executions(id).findFirst().orElseThrow();
+  }
+
+  @Test
+  void advancingTheClockRunsEveryExecutionInOrder() {
+    List<Instant> runs = new CopyOnWriteArrayList<>();
+    start(job -> runs.add(job.scheduledAt()));
+    NODE.client().jobs().create(NewJob.every(Duration.ofHours(1)).queue("q").handler("h"));
+    NODE.advance(Duration.ofDays(1));
+    assertEquals(
+        IntStream.rangeClosed(1, 24).mapToObj(hour -> START.plus(Duration.ofHours(hour))).toList(),
+        runs);
+  }
+
+  @Test
+  void aRetryResumesFromTheCheckpointWithAHigherFence() throws Exception {
+    List<JobContext> attempts = new CopyOnWriteArrayList<>();
+    start(job -> {
+      attempts.add(job);
+      long page = job.checkpoint(Long.class).orElse(0L) + 1;
+      job.saveCheckpoint(page);
+      if (page < 3) {
+        throw new IllegalStateException("page " + page);
+      }
+      job.result(Map.of("pages", page));
+    });
+    NODE.client().jobs().create(job("export").payload(List.of(1234567890123456789L)));
+    NODE.advance(Duration.ofHours(1));
+    List<Execution.Attempt> recorded = finished("export").attempts();
+    assertEquals(3, recorded.size());
+    assertTrue(
+        recorded.get(1).toString().contains("IllegalStateException: page 2"), recorded::toString);
+    assertEquals(Optional.of("{\"pages\":3}"), recorded.get(2).responseExcerpt());
+    assertEquals("[1234567890123456789]", attempts.get(2).payloadJson());
+    assertTrue(attempts.get(2).fence() > attempts.get(1).fence());
+  }
+
+  @Test
+  void aPermanentFailureIsNotRetried() throws Exception {
+    start(_ -> {
+      throw JobFailedException.permanent("no such user");
+    });
+    NODE.client().jobs().create(job("mail"));
+    assertEquals(Optional.of(Outcome.FAILED), finished("mail").outcome());
+    assertEquals(1, finished("mail").attempts().size());
+  }
+
+  @Test
+  void showsProgressAndInterruptsACancelledJob() throws Exception {
+    CompletableFuture<JobContext> running = new CompletableFuture<>();
+    start(job -> {
+      job.progress(0.5, "halfway");
+      running.complete(job);
+      new CountDownLatch(1).await();
+    });
+    NODE.client().jobs().create(job("long"));
+    PollingWait.until(
+        "the progress is listed",
+        () ->
+            NODE.client()
+                .leases()
+                .listByJob("long")
+                .anyMatch(each -> each.progress().equals(Optional.of(0.5))));
+    assertEquals(1, NODE.client().queues().get("q").leased());
+    assertTrue(NODE.client().jobs().cancel("long").isInFlight());
+    assertEquals(Optional.of(Outcome.CANCELLED), finished("long").outcome());
+    assertEquals(Optional.of(StopReason.CANCELLED), running.get().stopReason());
+  }
+
+  @Test
+  void anotherWorkerResumesWhatAShutdownInterrupted() throws Exception {
+    CountDownLatch running = new CountDownLatch(1);
+    Worker first =
+        start(job -> {
+          job.saveCheckpoint("page 7");
+          running.countDown();
+          new CountDownLatch(1).await();
+        });
+    NODE.client().jobs().create(job("export"));
+    running.await();
+    first.close();
+    start(job -> job.result(job.checkpoint(String.class).orElseThrow()));
+    NODE.advance(Duration.ofMinutes(1));
+    assertTrue(
+        finished("export").attempts().get(1).responseExcerpt().orElseThrow().contains("page 7"));
+  }
+
+  @Test
+  void drainsAQueueOnceAlthoughANodeIsUnreachable() throws Exception {
+    int count = 1000;
+    List<String> ids = new CopyOnWriteArrayList<>();
+    ScheduledDbClient client =
+        ScheduledDbClient.of("http://127.0.0.1:" + NodePlace.freePort(), NODE.url());
+    IntStream.range(0, count)
+        .mapToObj(i -> client.jobs().async().create(job("job-" + i)))
+        .toList()
+        .forEach(CompletableFuture::join);
+    NODE.startWorker(client.worker("q").concurrency(200).handle("h", job -> ids.add(job.jobId())));
+    NODE.advance(Duration.ofHours(1));
+    assertEquals(count, ids.size());
+    assertEquals(count, ids.stream().distinct().count());
+  }
+
+  @Test
+  void rejectsAnOversizedCheckpointInTheHandler() throws Exception {
+    start(job ->
+        assertThrows(IllegalArgumentException.class, () -> job.saveCheckpoint("x".repeat(4095))));
+    NODE.client().jobs().create(job("large"));
+    assertEquals(Optional.of(Outcome.COMPLETED), finished("large").outcome());
+  }
+
+  @Test
+  void aTriggeredJobPassesItsResultToItsDependents() {
+    Jobs jobs = NODE.client().jobs();
+    jobs.create(NewJob.manual().id("export").queue("q").handler("h"));
+    jobs.create(NewJob.after("export").id("import").queue("q").handler("h"));
+    jobs.create(
+        NewJob.after("export")
+            .afterOutcome(AfterOutcome.FAILED)
+            .id("alert")
+            .queue("q")
+            .handler("h"));
+    start(job ->
+        job.result(
+            job.predecessors().isEmpty()
+                ? List.of(job.payload())
+                : job.predecessors().getFirst().result()));
+
+    String run = jobs.triggerWith("export", 7).webhookId();
+    assertEquals(
+        Optional.of(Outcome.COMPLETED),
+        NODE.client().executions().await("export", run, Duration.ofMinutes(1)).outcome());
+    NODE.advance(Duration.ofSeconds(1));
+    assertEquals(
+        Map.of("export", "completed", "import", "completed", "alert", "skipped"),
+        jobs.graph("import").steps().stream()
+            .collect(Collectors.toMap(JobGraph.Step::id, JobGraph.Step::state)));
+    assertEquals(
+        Optional.of("[7]"),
+        jobs.executions("import")
+            .findFirst()
+            .orElseThrow()
+            .attempts()
+            .getFirst()
+            .responseExcerpt());
+    assertEquals(2, jobs.list(new JobFilter().after("export")).count());
+  }
+
+  @Test
+  void runsDebouncedAndFixedDelayJobs() {
+    List<String> runs = new CopyOnWriteArrayList<>();
+    start(job ->
+        runs.add(job.jobId() + " " + Duration.between(START, job.scheduledAt()).toSeconds()));
+    Jobs jobs = NODE.client().jobs();
+    jobs.create(NewJob.fixedDelay(Duration.ofMinutes(20)).id("poll").queue("q").handler("h"));
+    for (int i = 0; i < 3; i++) {
+      jobs.replace(
+          "digest",
+          NewJob.debounced(Duration.ofMinutes(10), Duration.ofMinutes(25)).queue("q").handler("h"));
+      NODE.advance(Duration.ofMinutes(9));
+    }
+    assertEquals(List.of("poll 0", "poll 1200", "digest 1500"), runs);
+  }
+
+  @Test
+  void runsTheQuickStart(@TempDir Path folder) throws Exception {
+    try (ChildProgram program =
+        ChildProgram.quickStart(
+            folder,
+            "java-workers.md",
+            text -> text.replace("http://localhost:8080", NODE.url()),
+            ChildProgram.TEST_CLASS_PATH,
+            "Greeter")) {
+      PollingWait.until("the job exists", () -> NODE.client().jobs().find("greet").isPresent());
+      NODE.advance(Duration.ofSeconds(5));
+      program.awaitOutput("Hello, Ada");
+    }
+  }
+}

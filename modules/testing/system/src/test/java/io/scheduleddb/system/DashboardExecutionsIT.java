@@ -1,0 +1,142 @@
+package io.scheduleddb.system;
+
+import static io.scheduleddb.system.NodeUnderTest.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.receiver.Behavior;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/// Follows executions in the dashboard: calls, leases and dependent jobs.
+@Timeout(300)
+class DashboardExecutionsIT {
+  private static final String HOURLY_RETRIES =
+      "\"retry\":{\"initial_backoff\":\"1h\",\"max_backoff\":\"1h\",\"jitter\":\"none\"}";
+
+  @TempDir private static Path folder;
+  private static NodeUnderTest node;
+  private static ApiClient api;
+  private static Browser browser;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Browser.requireInstalled();
+    Path key = Files.writeString(folder.resolve("secrets.key"), "ab".repeat(32));
+    node = new NodeUnderTest(folder, Map.of("SECRETS_KEY_FILE", key.toString()));
+    api = node.api;
+    browser = new Browser(node.node.url());
+  }
+
+  @AfterAll
+  static void stop() {
+    try (NodeUnderTest _ = node;
+        Browser _ = browser) {}
+  }
+
+  private static void awaitExecution(String job, String state) throws Exception {
+    until(() -> api.get("/executions?job=" + job + "&status=" + state).body().contains(job));
+  }
+
+  @Test
+  void anEmptyNamespaceLeadsToAFirstJobAndItsChart() throws Exception {
+    assertEquals(201, api.send("PUT", "/namespaces/fresh", "{}", Map.of()).status());
+    browser.open("fresh", "now").click("Start with an example").type("Delay", "0s");
+    browser.click("Create").sees("The job was created.");
+    until(() -> api.get("/namespaces/fresh/jobs/hello").body().contains("\"completed\""));
+    browser.click("Overview").click("30 days").sees("Calls per 6 hours").sees("100%");
+
+    browser.run("document.querySelector('[role=slider]').focus()");
+    browser.press(Keys.END).sees("1 call, 0 failed").press(Keys.ENTER).click("hello");
+    browser.sees("Execution of hello").sees("HTTP 200");
+  }
+
+  @Test
+  void aTestCallUsesAStoredSecretThatThePageMasks() throws Exception {
+    browser.open("secrets").click("New secret").type("Name", "token").type("Value", "s3cr3t");
+    browser.confirm("Store").sees("{secret:token}");
+    browser.go("jobs/new").type("URL to call", node.receiver.url("/tested")).type("ID", "tested");
+    browser.click("Add header").type("Header 1 name", "X-Token");
+    browser.type("Header 1 value", "{secret:typo}").sees("Warning: ");
+    browser.type("Header 1 value", "{secret:token}").click("Send test call").sees("HTTP 2");
+    assertFalse(browser.expand("Request ").text().contains("s3cr3t"));
+    assertEquals("s3cr3t", node.receiver.received().getLast().headers().get("x-token"));
+    assertEquals(404, api.get("/jobs/tested").status());
+  }
+
+  @Test
+  void anExecutionShowsEachAttemptAndCanBeRetriedAndCancelled() throws Exception {
+    node.receiver.on("/down", Behavior.status(503));
+    String settings =
+        "\"delay\":\"0s\",\"payload\":1234567890123456789,\"webhook_headers\":{\"Authorization\":\"Bearer hidden\"},";
+    node.create("charge", settings + HOURLY_RETRIES, "/down");
+    awaitExecution("charge", "retrying");
+
+    browser
+        .open("executions")
+        .select("State", "Retrying")
+        .type("Error text", "503")
+        .click("charge");
+    browser.sees("Attempt 2 of 5").sees("HTTP 503").sees("********");
+    assertFalse(browser.text().contains("hidden"), browser.text());
+    assertTrue(browser.code("the request body").contains("\"data\": 1234567890123456789"));
+
+    browser.click("Retry now").sees("Request of attempt 2");
+    browser.run("document.querySelector('.timeline button').click()");
+    browser.sees("Request of attempt 1").sees("\"attempt\": 1");
+    browser.click("Cancel execution").type("Reason", "refunded").confirm("Cancel execution");
+    browser.sees("The execution was cancelled.").sees("refunded");
+    awaitExecution("charge", "cancelled");
+  }
+
+  @Test
+  void aWorkersProgressIsShownOnItsQueueAndItsExecution() throws Exception {
+    browser.open("jobs/new").type("ID", "export").click("Delay").type("Delay", "0s");
+    browser.click("Worker").type("Handler", "dump").type("Queue", "exports").click("Create");
+    browser.sees("The job was created.");
+    String poll = "{\"worker\":\"host-1\",\"handlers\":[\"dump\"]}";
+    List<?> leases = (List<?>) api.post("/queues/exports/leases", poll).json().get("leases");
+    String lease =
+        "/leases/" + ((Map<?, ?>) Objects.requireNonNull(leases).getFirst()).get("token");
+    api.post(lease + "/heartbeat", "{\"progress\":0.4,\"message\":\"<i>orders</i>\"}");
+
+    browser.go("queues/exports").sees("host-1").sees("40%").sees("<i>orders</i>");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    browser.click("export").sees("Execution of export").sees("40%");
+    api.post(lease + "/complete", "{\"result\":{\"rows\":7}}");
+    browser.sees("\"rows\": 7").stopsSeeing("40%");
+  }
+
+  @Test
+  void theDependencyGraphFollowsARunAndARedelivery() throws Exception {
+    node.receiver.on("/transform", Behavior.status(404));
+    node.create("extract", "\"manual\":true", "/extract");
+    node.create("transform", "\"after\":[\"extract\"]", "/transform");
+    browser.open("jobs/new").type("ID", "load").click("After jobs");
+    browser.type("After these jobs", "transform").click("No call").click("Create");
+    browser.sees("Dependencies").go("jobs/extract").click("Run now");
+    browser.type("Payload for this run", "[1234567890123456789]").confirm("Run now");
+    awaitExecution("load", "skipped");
+    assertTrue(
+        node.receiver.received().stream()
+            .anyMatch(call -> call.body().contains("[1234567890123456789]")));
+
+    node.receiver.on("/transform", Behavior.status(204));
+    browser.go("jobs/load").sees("Failed").sees("Skipped");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    browser.click("List").click("transform", "transform").sees("Execution of transform");
+    browser.click("Redeliver").confirm("Redeliver").stopsSeeing("Skipped");
+    awaitExecution("load", "completed");
+  }
+}

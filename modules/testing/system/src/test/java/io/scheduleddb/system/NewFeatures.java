@@ -1,0 +1,85 @@
+package io.scheduleddb.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Json;
+import io.scheduleddb.testkit.cluster.ServerProcess;
+import io.scheduleddb.testkit.receiver.Behavior;
+import io.scheduleddb.testkit.receiver.Receiver;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Tries each feature that an earlier release lacks, while a cluster is upgraded from that release.
+final class NewFeatures implements AutoCloseable {
+  private static final Path REQUESTS = Path.of("src/test/resources/upgrade/new-features.txt");
+
+  private final Receiver receiver = new Receiver().on("/broken", Behavior.status(500));
+  private final List<String> requests = new ArrayList<>();
+
+  /// Creates the jobs that the requests refer to.
+  NewFeatures(Release release, ServerProcess node) throws Exception {
+    for (String line : Files.readAllLines(REQUESTS)) {
+      String[] parts = line.split(" ", 2);
+      if (!line.startsWith("#") && Integer.parseInt(parts[0]) > release.logFormat()) {
+        requests.add(parts[1].replace("{url}", receiver.url("")));
+      }
+    }
+    String jobs =
+        """
+        [{"id":"existing","cron_expression":"0 0 1 1 *","webhook_url":"%s"},
+         {"id":"retrying","timestamp":"2026-01-01T00:00:00Z","webhook_url":"%s",
+          "retry":{"initial_backoff":"1h","max_backoff":"1h","jitter":"none"}}]\
+        """
+            .formatted(receiver.url("/"), receiver.url("/broken"));
+    Response response = node.api().post("/jobs/batch?atomic=true", jobs);
+    assertTrue(response.isOk(), response::toString);
+    NodeUnderTest.until(() -> node.api().get("/jobs/retrying/executions").body().contains("500"));
+  }
+
+  /// Asserts that an upgraded node refuses each feature, and names the nodes in `outdated`.
+  void assertRefused(ServerProcess node, String outdated) throws Exception {
+    assertEach(
+        node,
+        response ->
+            response.status() == 503
+                && "/problems/not-upgraded".equals(response.json().get("type"))
+                && String.valueOf(response.json().get("detail")).startsWith(outdated + " run"));
+    String poll = "{\"handlers\":[\"export\"],\"wait\":\"0s\"}";
+    Response leases = node.api().post("/queues/new/leases", poll);
+    assertEquals(200, leases.status(), leases::body);
+    assertEquals(List.of(), Json.objects(leases.json(), "leases"));
+  }
+
+  /// Asserts that a node of the earlier release rejects each feature instead of ignoring a field.
+  void assertUnknown(ServerProcess node) throws Exception {
+    assertEach(node, response -> response.status() / 100 == 4);
+  }
+
+  /// Asserts that each feature is accepted once the node has learned of the last upgrade.
+  void assertAccepted(ServerProcess node) throws Exception {
+    NodeUnderTest.until(() -> node.api().post("/deliveries/resume", "{}").isOk());
+    assertEquals(404, node.api().get("/jobs/new-first").status(), "a refused batch stores nothing");
+    assertEach(node, Response::isOk);
+  }
+
+  private void assertEach(ServerProcess node, Predicate<Response> expected) throws Exception {
+    List<String> unexpected = new ArrayList<>();
+    for (String request : requests) {
+      Response response = ReleasedRequests.send(node.api(), request);
+      if (!expected.test(response)) {
+        unexpected.add(request + "\n  " + response.status() + " " + response.body());
+      }
+    }
+    assertTrue(unexpected.isEmpty(), () -> node.node() + ":\n" + String.join("\n", unexpected));
+  }
+
+  @Override
+  public void close() {
+    receiver.close();
+  }
+}

@@ -1,0 +1,161 @@
+package io.scheduleddb.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Json;
+import io.scheduleddb.testkit.cluster.NodePlace;
+import io.scheduleddb.testkit.cluster.ServerProcess;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Data that earlier releases wrote (`scripts/keep-data`) opens intact. The API returns everything
+/// that it returned then, and may add fields.
+@Timeout(180)
+class ReleasedDataIT {
+  private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
+
+  /// Keeps the aging test data from being purged.
+  private static final String RETENTION = "87840h";
+
+  /// A node extends an overdue lease when it starts, to give the holder time to report.
+  private static final Pattern LEASE_EXPIRY = Pattern.compile(".* leases? (\\d+ )?expires_at");
+
+  @TempDir private Path folder;
+
+  static List<String> releases() throws Exception {
+    try (Stream<Path> all = Files.list(RELEASED)) {
+      return all.filter(Files::isDirectory).map(Path::getFileName).map(Path::toString).toList();
+    }
+  }
+
+  /// Returns the fixtures whose backups are restored. The others come from development versions,
+  /// and their backups need the same migrations as their data directories.
+  static List<String> restored() throws Exception {
+    List<String> development =
+        List.of("20fa503d", "3ad362b9", "6194ea2d", "bda42fb3", "c14c2876", "d74cd4d5");
+    return releases().stream().filter(name -> !development.contains(name)).toList();
+  }
+
+  /// Creates a node with the keys that `scripts/keep-data` uses.
+  private ServerProcess node() throws Exception {
+    Path admin = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator");
+    Path secrets = Files.writeString(folder.resolve("secrets.key"), "%064d".formatted(1));
+    Map<String, String> settings =
+        Map.of(
+            "EXECUTION_HISTORY_RETENTION",
+            RETENTION,
+            "AUDIT_RETENTION",
+            RETENTION,
+            "ADMIN_KEY_FILE",
+            admin.toString(),
+            "SECRETS_KEY_FILE",
+            secrets.toString());
+    return new ServerProcess(NodeUnderTest.IMAGE, folder, NodePlace.onLoopback("n1"), settings);
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void opensTheDataOfANodeThatWasKilled(String release) throws Exception {
+    String archive = RELEASED.resolve(release).resolve("data.tar.gz").toString();
+    Process tar = new ProcessBuilder("tar", "-xzf", archive, "-C", folder.toString()).start();
+    assertEquals(0, tar.waitFor());
+    try (ServerProcess node = node()) {
+      assertSaysTheSame(release, node.start());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("restored")
+  void restoresABackup(String release) throws Exception {
+    Path backup = folder.resolve("backup.db");
+    Path packed = RELEASED.resolve(release).resolve("backup.db.gz");
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(packed))) {
+      Files.copy(in, backup);
+    }
+    try (ServerProcess node = node()) {
+      assertEquals(
+          0, node.run(NodeUnderTest.WAIT_TIMEOUT, "restore", backup.toString()), node::lastOutput);
+      assertSaysTheSame(release, node.start());
+    }
+  }
+
+  private static void assertSaysTheSame(String release, ServerProcess node) throws Exception {
+    ApiClient api = node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).api();
+    NodeUnderTest.until(() -> api.get("/health/ready").isOk());
+    List<String> differences = new ArrayList<>();
+    List<String> responses = Files.readAllLines(RELEASED.resolve(release).resolve("answers.txt"));
+    for (String line : responses) {
+      int space = line.indexOf(' ');
+      String path = line.substring(0, space);
+      Map<String, @Nullable Object> now = api.get(path).json();
+      compare(path, Json.object(line.substring(space)), now, differences);
+    }
+    assertTrue(responses.size() > 50, "answers are missing");
+    assertEquals(List.of(), differences, node::lastOutput);
+    Path lease = RELEASED.resolve(release).resolve("lease.txt");
+    if (Files.exists(lease)) {
+      assertWorkContinues(api, Files.readString(lease).strip());
+    }
+  }
+
+  /// Finishes the work that was open when the data was saved; see `requests/format-18.txt`.
+  private static void assertWorkContinues(ApiClient api, String token) throws Exception {
+    assertEquals(200, api.post("/deliveries/resume", "{}").status());
+    assertEquals(Map.of("page", 4.0), lease(api, "resume").get("checkpoint"));
+
+    Response failed = api.post("/leases/" + token + "/fail", "{\"retry_after\":\"1h\"}");
+    assertEquals(true, failed.json().get("applied"), failed::body);
+    assertTrue(api.post("/jobs/leased/retry", "{}").isOk());
+    Map<String, @Nullable Object> third = lease(api, "export");
+    assertEquals(3.0, third.get("attempt"));
+    assertEquals(Map.of("page", 2.0), third.get("checkpoint"));
+
+    assertTrue(api.post("/leases/" + third.get("token") + "/complete", "{\"result\":4}").isOk());
+    List<Map<String, @Nullable Object>> after = Json.objects(lease(api, "report"), "after");
+    assertEquals(
+        List.of("completed", "leased"), after.stream().map(it -> it.get("job_id")).toList());
+    assertEquals(4.0, after.getLast().get("result"));
+  }
+
+  private static Map<String, @Nullable Object> lease(ApiClient api, String handler)
+      throws Exception {
+    String poll = "{\"handlers\":[\"%s\"],\"wait\":\"15s\"}".formatted(handler);
+    Response response = api.post("/queues/exports/leases", poll);
+    List<Map<String, @Nullable Object>> leases = Json.objects(response.json(), "leases");
+    assertEquals(1, leases.size(), response::body);
+    return leases.getFirst();
+  }
+
+  /// Records where `now` lacks or changes a value of `then`.
+  private static void compare(
+      String place, @Nullable Object then, @Nullable Object now, List<String> differences) {
+    if (then instanceof Map<?, ?> old && now instanceof Map<?, ?> young) {
+      old.forEach(
+          (name, value) -> compare(place + " " + name, value, young.get(name), differences));
+    } else if (then instanceof List<?> old
+        && now instanceof List<?> young
+        && old.size() == young.size()) {
+      for (int i = 0; i < old.size(); i++) {
+        compare(place + " " + i, old.get(i), young.get(i), differences);
+      }
+    } else if (!Objects.equals(then, now) && !LEASE_EXPIRY.matcher(place).matches()) {
+      differences.add(place + ": " + then + " is now " + now);
+    }
+  }
+}
