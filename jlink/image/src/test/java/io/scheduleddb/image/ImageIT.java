@@ -116,14 +116,15 @@ class ImageIT {
   }
 
   @Test
-  void theNoticeHasTheVersionOfEveryLibrary() throws IOException {
-    String notice = Files.readString(IMAGE.resolve("NOTICE"));
+  void theNotificationHasTheVersionOfEveryLibrary() throws IOException {
+    String notification = Files.readString(IMAGE.resolve("NOTICE"));
     Set<String> missing = new TreeSet<>();
     Matcher component =
         COMPONENT.matcher(Files.readString(IMAGE.resolveSibling("scheduled-db.cdx.json")));
     while (component.find()) {
       String version = component.group(3).replace(".Final", "");
-      if (!component.group(1).equals("io.scheduleddb") && !notice.contains(" " + version + " ")) {
+      if (!component.group(1).equals("io.scheduleddb")
+          && !notification.contains(" " + version + " ")) {
         missing.add(component.group(2) + " " + version);
       }
     }

@@ -24,7 +24,7 @@ abstract class CommandLineTest {
   /// The response to each request. The status is 200 unless the text starts with another.
   final Map<String, String> responses = new HashMap<>();
 
-  /// Overrides the response to the first occurrence of a request.
+  /// Overrides the response to the first execution of a request.
   final Map<String, String> first = new HashMap<>();
 
   /// The `Warning` headers of every response.

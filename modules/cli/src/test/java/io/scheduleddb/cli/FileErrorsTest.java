@@ -95,7 +95,7 @@ class FileErrorsTest extends CommandLineTest {
   }
 
   @Test
-  void applyNoticesANullMemberOfAPayload() throws IOException {
+  void applyDetectsANullMemberOfAPayload() throws IOException {
     responses.put("GET /jobs/a", "{\"id\":\"a\",\"payload\":{\"a\":1}}");
     String job = "{\"id\":\"a\",\"payload\":{\"a\":1,\"b\":null}}";
     responses.put("PUT /jobs/a?dry_run=true", "{\"job\":" + job + "}");

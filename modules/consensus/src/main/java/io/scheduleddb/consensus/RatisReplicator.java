@@ -50,7 +50,7 @@ import io.scheduleddb.consensus.ratis.RaftNode;
 import io.scheduleddb.consensus.ratis.RatisMembership;
 import io.scheduleddb.consensus.ratis.RatisStateMachine;
 import io.scheduleddb.consensus.ratis.ReachabilityProbe;
-import io.scheduleddb.consensus.ratis.RemovalNotice;
+import io.scheduleddb.consensus.ratis.RemovalSignal;
 import io.scheduleddb.consensus.ratis.SnapshotInstaller;
 import io.scheduleddb.consensus.ratis.SuccessorSelector;
 import io.scheduleddb.consensus.ratis.Watchdog;
@@ -131,7 +131,7 @@ public final class RatisReplicator implements Replicator {
             new Checkpoints(options.limits(), stateMachine, log, builder.capacity, this::cut),
             requests,
             replicaCheck);
-    RemovalNotice removal = new RemovalNotice(builder.removed);
+    RemovalSignal removal = new RemovalSignal(builder.removed);
     RoleReport roles = new RoleReport(leadership);
     PeerNames names = PeerNames.registered();
     installer = new SnapshotInstaller(options, stateMachine, link, applier);

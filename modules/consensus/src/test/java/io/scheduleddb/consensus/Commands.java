@@ -9,14 +9,14 @@ import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
@@ -30,14 +30,14 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
-import io.scheduleddb.api.log.NoticeCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
@@ -85,7 +85,7 @@ public final class Commands {
 
   private Command command() {
     return switch (random.nextInt(57)) {
-      case 55 -> new DependencyCommand.ReleaseDependents();
+      case 55 -> new DependencyCommand.UnblockDependents();
       case 56 -> new DependencyCommand.MarkRestored(number());
       case 0 -> create();
       case 1 ->
@@ -102,13 +102,13 @@ public final class Commands {
               ? new SlotCommand.CloseSlot(number(), number())
               : new SlotCommand.ClaimCall(entry(), number());
       case 7 ->
-          new SlotCommand.ReleaseGrants(
+          new SlotCommand.RelinquishGrants(
               number(), list(() -> new SlotCommand.InFlight(number(), time()), 3));
-      case 8 -> new OccurrenceCommand.AdvanceJob(number(), time(), maybe(this::time));
+      case 8 -> new ExecutionCommand.AdvanceJob(number(), time(), maybe(this::time));
       case 9 ->
-          new OccurrenceCommand.RecordAttempt(entry(), attempt(), verdict(), random.nextBoolean());
+          new ExecutionCommand.RecordAttempt(entry(), attempt(), verdict(), random.nextBoolean());
       case 10 ->
-          new OccurrenceCommand.SkipOccurrences(
+          new ExecutionCommand.SkipExecutions(
               entry(),
               number(),
               list(this::time, 99),
@@ -119,10 +119,9 @@ public final class Commands {
       case 18 ->
           new CalendarCommand.RescheduleJob(
               id(), maybe(this::time), maybe(this::time), list(this::time, 5));
-      case 12 ->
-          new OccurrenceCommand.DeferOccurrence(entry(), number(), text(), maybe(this::time));
+      case 12 -> new ExecutionCommand.DeferExecution(entry(), number(), text(), maybe(this::time));
       case 13 ->
-          new OccurrenceCommand.ReplaceOccurrences(
+          new ExecutionCommand.ReplaceExecutions(
               id(), entry(), number(), list(this::time, 9), text());
       case 14 -> new JobCommand.CreateJobs(list(this::create, 3), maybe(this::key));
       case 15 -> new JobCommand.UseKey(key());
@@ -133,10 +132,10 @@ public final class Commands {
               id(), maybe(this::time), maybe(this::misfire), maybe(this::text));
       case 33 -> new PauseCommand.PassPause(id(), list(this::time, 99), time());
       case 20 ->
-          new ManualRunCommand.RedeliverOccurrence(
+          new ManualRunCommand.RedeliverExecution(
               id(), time(), maybe(this::text), maybe(this::key));
       case 21 ->
-          new ManualRunCommand.RedeliverOccurrences(
+          new ManualRunCommand.RedeliverExecutions(
               list(() -> new HistoryCommand.Recorded(number(), time(), time()), 9),
               maybe(this::text));
       case 22 ->
@@ -153,7 +152,7 @@ public final class Commands {
       case 28 -> new QueueCommand.PutQueue(queue(), random.nextBoolean());
       case 29 -> new QueueCommand.DeleteQueue(text());
       case 30 -> new QueueCommand.PauseQueue(text(), random.nextBoolean(), maybe(this::text));
-      case 31 -> new QueueCommand.LineUp(entry(), number(), maybe(this::time));
+      case 31 -> new QueueCommand.Enqueue(entry(), number(), maybe(this::time));
       case 32 -> new QueueCommand.Proceed(text());
       case 17 -> Envelope.conditional(id(), expected(), replace());
       case 34 -> new CalendarCommand.NoteZoneData(text());
@@ -176,16 +175,16 @@ public final class Commands {
                           random.nextInt()),
                   3));
       case 45 -> {
-        Notice.Place last =
-            new Notice.Place(text(), random.nextBoolean(), number(), number(), time());
+        Notification.Place last =
+            new Notification.Place(text(), random.nextBoolean(), number(), number(), time());
         long index = 1L + random.nextInt(1_000);
-        yield new NoticeCommand.SendNotices(
-            maybe(() -> new Notice.Place(last.url(), last.alarm(), index, number(), time())),
+        yield new NotificationCommand.SendNotifications(
+            maybe(() -> new Notification.Place(last.url(), last.alarm(), index, number(), time())),
             last,
             list(this::create, 3),
             random.nextBoolean());
       }
-      case 46 -> new NoticeCommand.SetDefaultNotices(notices());
+      case 46 -> new NotificationCommand.SetDefaultNotifications(notifications());
       case 47 ->
           new NamespaceCommand.PutNamespace(
               namespace(),
@@ -202,7 +201,7 @@ public final class Commands {
               maybe(() -> new IdempotencyKey(text(), text())),
               list(this::time, 3));
       case 54 ->
-          new ManualRunCommand.CancelOccurrence(
+          new ManualRunCommand.CancelExecution(
               new JobId("j" + random.nextInt(1_000)), time(), text(), List.of(time()));
       case 50 -> new PauseCommand.PauseDeliveries(maybe(this::text), maybe(this::time));
       case 51 -> new PauseCommand.ResumeDeliveries();
@@ -337,7 +336,7 @@ public final class Commands {
         random.nextBoolean()
             ? QueuePlacement.NONE
             : new QueuePlacement(maybe(this::text), random.nextInt(10), maybe(this::text)),
-        notices());
+        notifications());
   }
 
   private Exclusions calendar() {
@@ -359,16 +358,17 @@ public final class Commands {
         random.nextBoolean(),
         maybe(this::text),
         maybe(this::text),
-        notices(),
+        notifications(),
         null);
   }
 
-  private JobNotices notices() {
-    return JobNotices.of(maybe(this::notice), maybe(this::notice));
+  private JobNotifications notifications() {
+    return JobNotifications.of(maybe(this::notification), maybe(this::notification));
   }
 
-  private NoticeRule notice() {
-    return new NoticeRule(maybe(this::text), 1 + random.nextInt(NoticeRule.MOST_FAILURES));
+  private NotificationRule notification() {
+    return new NotificationRule(
+        maybe(this::text), 1 + random.nextInt(NotificationRule.MOST_FAILURES));
   }
 
   private Schedule schedule() {

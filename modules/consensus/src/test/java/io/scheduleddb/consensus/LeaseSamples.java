@@ -8,9 +8,9 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +56,6 @@ final class LeaseSamples {
     Verdict leased = new Verdict.Leased(new LeaseTerms(Duration.ofHours(2), minute));
     all.put(
         "record-attempt-leased",
-        new OccurrenceCommand.RecordAttempt(entry, accepted, leased, false));
+        new ExecutionCommand.RecordAttempt(entry, accepted, leased, false));
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
@@ -124,7 +124,7 @@ class LogFormatTest {
               own.jitter(),
               own.exclude(),
               own.placement(),
-              JobNotices.NONE);
+              JobNotifications.NONE);
       assertEquals(
           18, LogFormat.of(new JobCommand.CreateJob(spec, Instant.EPOCH, null, null)), sample);
     }
@@ -153,7 +153,7 @@ class LogFormatTest {
     Message message =
         DynamicMessage.parseFrom(
             LogSchema.entry().getFile().findMessageTypeByName("Command"), out.toBytes());
-    return LogFormat.released(since(message, schema));
+    return LogFormat.ofVersion(since(message, schema));
   }
 
   private static int since(Message message, Map<String, Integer> schema) {
@@ -173,7 +173,7 @@ class LogFormatTest {
               // One bit of this field, the scope `work`, is newer than the field.
               case Integer bits
                   when each.getKey().getFullName().endsWith("ApiKey.scopes") && (bits & 16) != 0 ->
-                  Math.max(newest, LogFormat.RELEASE_1_1);
+                  Math.max(newest, LogFormat.VERSION_1_1);
               case EnumValueDescriptor constant ->
                   Math.max(
                       newest,

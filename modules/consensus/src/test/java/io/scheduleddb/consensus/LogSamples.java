@@ -9,17 +9,17 @@ import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
-import io.scheduleddb.api.job.NoticeDestination;
-import io.scheduleddb.api.job.NoticeFormat;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationFormat;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
@@ -34,14 +34,14 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
-import io.scheduleddb.api.log.NoticeCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
@@ -147,7 +147,7 @@ public final class LogSamples {
         spec.jitter(),
         spec.exclude(),
         spec.placement(),
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   public static SortedMap<String, Command> all() {
@@ -227,7 +227,7 @@ public final class LogSamples {
         "create-job-after-unresolved",
         create(new Schedule.After(List.of("export"), AfterOutcome.FAILED, Duration.ZERO, null)));
     all.put("create-job-manual", create(new Schedule.Manual()));
-    all.put("release-dependents", new DependencyCommand.ReleaseDependents());
+    all.put("release-dependents", new DependencyCommand.UnblockDependents());
     all.put("mark-restored", new DependencyCommand.MarkRestored(7));
     all.put(
         "trigger-job-payload",
@@ -325,17 +325,18 @@ public final class LogSamples {
         "put-namespace-bytes",
         new NamespaceCommand.PutNamespace(
             new NamespaceName("b"), new Quota(0, null, null, 0, 1L << 33)));
-    NoticeDestination pagerDuty =
-        new NoticeDestination(
+    NotificationDestination pagerDuty =
+        new NotificationDestination(
             "https://example.com/v2/enqueue",
-            NoticeFormat.PAGERDUTY,
+            NotificationFormat.PAGERDUTY,
             List.of(new Target.Header("X-Team", "a & b")),
             "{secret:pagerduty}");
-    JobNotices notices =
-        new JobNotices(new NoticeRule(2, pagerDuty), new NoticeRule("https://example.com/done"));
+    JobNotifications notifications =
+        new JobNotifications(
+            new NotificationRule(2, pagerDuty), new NotificationRule("https://example.com/done"));
     all.put(
         "put-namespace-notices",
-        new NamespaceCommand.PutNamespace(new NamespaceName("b"), Quota.NONE, notices));
+        new NamespaceCommand.PutNamespace(new NamespaceName("b"), Quota.NONE, notifications));
     all.put(
         "put-namespace-least",
         new NamespaceCommand.PutNamespace(new NamespaceName("b"), Quota.NONE));
@@ -350,8 +351,7 @@ public final class LogSamples {
             new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME)));
     all.put(
         "cancel-occurrence",
-        new ManualRunCommand.CancelOccurrence(
-            new JobId("report"), TIME, "obsolete", List.of(TIME)));
+        new ManualRunCommand.CancelExecution(new JobId("report"), TIME, "obsolete", List.of(TIME)));
     all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
     LeaseSamples.addTo(all, ENTRY, TIME);
     all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());
@@ -405,7 +405,7 @@ public final class LogSamples {
             null,
             new JobExclusions(List.of("holidays", "strikes"), full),
             QueuePlacement.NONE,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     Command create = new JobCommand.CreateJob(excluding, TIME, null, null);
     all.put("reckoned", Envelope.calendarChecked(4_711, create));
   }
@@ -437,18 +437,19 @@ public final class LogSamples {
   private static void putQueues(Map<String, Command> all) {
     Queue queue = new Queue("mail", new Queue.Rate(100, Duration.ofMinutes(1)), 7, 2, true, "full");
     all.put("put-queue", new QueueCommand.PutQueue(queue, true));
-    JobNotices notices =
-        new JobNotices(
-            new NoticeRule("https://example.com/alarms", 3),
-            new NoticeRule("https://example.com/done"));
+    JobNotifications notifications =
+        new JobNotifications(
+            new NotificationRule("https://example.com/alarms", 3),
+            new NotificationRule("https://example.com/done"));
     all.put(
         "put-queue-signed",
         new QueueCommand.PutQueue(
-            new Queue("mail", null, 0, 1, false, null, "billing", JobNotices.NONE, null), false));
+            new Queue("mail", null, 0, 1, false, null, "billing", JobNotifications.NONE, null),
+            false));
     all.put(
         "put-queue-telling",
         new QueueCommand.PutQueue(
-            new Queue("mail", null, 0, 1, false, null, null, notices, null), false));
+            new Queue("mail", null, 0, 1, false, null, null, notifications, null), false));
     all.put(
         "put-queue-oauth",
         new QueueCommand.PutQueue(
@@ -460,40 +461,42 @@ public final class LogSamples {
                 false,
                 null,
                 null,
-                JobNotices.NONE,
+                JobNotifications.NONE,
                 oauth("https://example.com")),
             false));
-    all.put("set-default-notices", new NoticeCommand.SetDefaultNotices(notices));
-    all.put("set-default-notices-least", new NoticeCommand.SetDefaultNotices(JobNotices.NONE));
+    all.put("set-default-notices", new NotificationCommand.SetDefaultNotifications(notifications));
+    all.put(
+        "set-default-notices-least",
+        new NotificationCommand.SetDefaultNotifications(JobNotifications.NONE));
     all.put(
         "send-notices",
-        new NoticeCommand.SendNotices(
+        new NotificationCommand.SendNotifications(
             null,
-            new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
+            new Notification.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME))),
             false));
     all.put(
         "send-notices-overflow",
-        new NoticeCommand.SendNotices(
+        new NotificationCommand.SendNotifications(
             null,
-            new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
+            new Notification.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME))),
             true));
     all.put(
         "send-notices-range",
-        new NoticeCommand.SendNotices(
-            new Notice.Place("https://example.com/alarms", true, 4_700, 41, TIME),
-            new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
+        new NotificationCommand.SendNotifications(
+            new Notification.Place("https://example.com/alarms", true, 4_700, 41, TIME),
+            new Notification.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(),
             false));
-    all.put("create-job-telling", telling(notices));
+    all.put("create-job-telling", telling(notifications));
     all.put("put-queue-least", new QueueCommand.PutQueue(Queue.unlimited("mail"), false));
     all.put("delete-queue", new QueueCommand.DeleteQueue("mail"));
     all.put("pause-queue", new QueueCommand.PauseQueue("mail", true, "receiver is down"));
     all.put("pause-queue-least", new QueueCommand.PauseQueue("mail", false, null));
   }
 
-  private static Command telling(JobNotices notices) {
+  private static Command telling(JobNotifications notifications) {
     JobSpec spec = full();
     Policies policies =
         new Policies(
@@ -514,7 +517,7 @@ public final class LogSamples {
             null,
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
-            notices);
+            notifications);
     return new JobCommand.CreateJob(telling, TIME, null, null);
   }
 
@@ -549,17 +552,17 @@ public final class LogSamples {
         "trigger-job-least",
         new ManualRunCommand.TriggerJob(ID, TIME, null, null, null, List.of(), null));
     all.put(
-        "redeliver-occurrence", new ManualRunCommand.RedeliverOccurrence(ID, TIME, "mended", key));
+        "redeliver-occurrence", new ManualRunCommand.RedeliverExecution(ID, TIME, "mended", key));
     all.put(
         "redeliver-occurrence-least",
-        new ManualRunCommand.RedeliverOccurrence(ID, TIME, null, null));
+        new ManualRunCommand.RedeliverExecution(ID, TIME, null, null));
     HistoryCommand.Recorded recorded = new HistoryCommand.Recorded(42, TIME, TIME.plusSeconds(1));
     all.put(
         "redeliver-occurrences",
-        new ManualRunCommand.RedeliverOccurrences(List.of(recorded, recorded), "mended"));
+        new ManualRunCommand.RedeliverExecutions(List.of(recorded, recorded), "mended"));
     all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));
     all.put(
-        "redeliver-occurrences-least", new ManualRunCommand.RedeliverOccurrences(List.of(), null));
+        "redeliver-occurrences-least", new ManualRunCommand.RedeliverExecutions(List.of(), null));
     all.put(
         "backfill-job",
         new ManualRunCommand.BackfillJob(
@@ -596,47 +599,46 @@ public final class LogSamples {
     SlotEntry asked = new SlotEntry(179_000_000L, TIME, 42, TIME.minusMillis(7), 3, cause);
     all.put(
         "skip-occurrences-asked-for",
-        new OccurrenceCommand.SkipOccurrences(
-            asked, 4_711, List.of(), Outcome.SKIPPED, null, null));
+        new ExecutionCommand.SkipExecutions(asked, 4_711, List.of(), Outcome.SKIPPED, null, null));
     all.put("claim-call", new SlotCommand.ClaimCall(asked, 4_711));
     all.put("grant-slot", new SlotCommand.GrantSlot(179_000_000L, 7, List.of("n1", "n2")));
     all.put("grant-slot-least", new SlotCommand.GrantSlot(0, 0, List.of()));
     all.put("close-slot", new SlotCommand.CloseSlot(-1, Long.MAX_VALUE));
-    all.put("release-grants", new SlotCommand.ReleaseGrants(7, List.of()));
+    all.put("release-grants", new SlotCommand.RelinquishGrants(7, List.of()));
     all.put(
         "release-grants-under-way",
-        new SlotCommand.ReleaseGrants(
+        new SlotCommand.RelinquishGrants(
             7,
             List.of(
                 new SlotCommand.InFlight(179_000_000L, TIME),
                 new SlotCommand.InFlight(179_000_001L, TIME.plusSeconds(10)))));
-    all.put("advance-job", new OccurrenceCommand.AdvanceJob(42, TIME, TIME.plusSeconds(60)));
+    all.put("advance-job", new ExecutionCommand.AdvanceJob(42, TIME, TIME.plusSeconds(60)));
     all.put(
         "advance-job-least",
-        new OccurrenceCommand.AdvanceJob(42, Instant.EPOCH.minusMillis(5), null));
+        new ExecutionCommand.AdvanceJob(42, Instant.EPOCH.minusMillis(5), null));
     all.put("record-attempt-retry", record(fullResult(), new Verdict.Retry(TIME), false));
     all.put(
         "record-attempt-least", record(leastResult(), new Verdict.Final(Outcome.COMPLETED), true));
     all.put(
         "skip-occurrences",
-        new OccurrenceCommand.SkipOccurrences(
+        new ExecutionCommand.SkipExecutions(
             ENTRY, 0, List.of(TIME, TIME), Outcome.MISSED, "outage", TIME));
     all.put(
         "skip-occurrences-least",
-        new OccurrenceCommand.SkipOccurrences(ENTRY, 0, List.of(), Outcome.SKIPPED, null, null));
+        new ExecutionCommand.SkipExecutions(ENTRY, 0, List.of(), Outcome.SKIPPED, null, null));
     all.put(
         "skip-occurrences-fenced",
-        new OccurrenceCommand.SkipOccurrences(
+        new ExecutionCommand.SkipExecutions(
             ENTRY, 4_711, List.of(), Outcome.UNKNOWN, "stopped", TIME));
     all.put(
-        "defer-occurrence", new OccurrenceCommand.DeferOccurrence(ENTRY, 4_711, "one waits", TIME));
-    all.put("defer-occurrence-least", new OccurrenceCommand.DeferOccurrence(ENTRY, 0, "", null));
+        "defer-occurrence", new ExecutionCommand.DeferExecution(ENTRY, 4_711, "one waits", TIME));
+    all.put("defer-occurrence-least", new ExecutionCommand.DeferExecution(ENTRY, 0, "", null));
     all.put(
         "replace-occurrences",
-        new OccurrenceCommand.ReplaceOccurrences(ID, ENTRY, 4_711, List.of(TIME), "replaced"));
+        new ExecutionCommand.ReplaceExecutions(ID, ENTRY, 4_711, List.of(TIME), "replaced"));
     all.put(
         "replace-occurrences-least",
-        new OccurrenceCommand.ReplaceOccurrences(ID, ENTRY, 0, List.of(), ""));
+        new ExecutionCommand.ReplaceExecutions(ID, ENTRY, 0, List.of(), ""));
     all.put(
         "record-attempt-replaced",
         record(leastResult(), new Verdict.Final(Outcome.CANCELLED, "replaced"), false));
@@ -651,15 +653,15 @@ public final class LogSamples {
     all.put("reschedule-job-least", new CalendarCommand.RescheduleJob(ID, null, null, List.of()));
     all.put("check-content", new HistoryCommand.CheckContent());
     all.put("note-zone-data", new CalendarCommand.NoteZoneData("2026a"));
-    all.put("line-up", new QueueCommand.LineUp(ENTRY, 4_711, TIME));
-    all.put("line-up-least", new QueueCommand.LineUp(ENTRY, 0, null));
+    all.put("line-up", new QueueCommand.Enqueue(ENTRY, 4_711, TIME));
+    all.put("line-up-least", new QueueCommand.Enqueue(ENTRY, 0, null));
     all.put("proceed", new QueueCommand.Proceed("mail"));
     all.put("hold-queue", new QueueCommand.HoldQueue("mail", TIME));
     Attempt waited =
         new Attempt(1, "n1", 7, Duration.ZERO, leastResult(), Duration.ofMillis(90_001));
     all.put(
         "record-attempt-waited",
-        new OccurrenceCommand.RecordAttempt(ENTRY, waited, new Verdict.Retry(TIME), false));
+        new ExecutionCommand.RecordAttempt(ENTRY, waited, new Verdict.Retry(TIME), false));
   }
 
   private static Policies policies(Policies.Overlap overlap) {
@@ -680,7 +682,7 @@ public final class LogSamples {
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofMillis(1));
     JobSpec spec =
         new JobSpec(
-            ID, schedule, Bounds.NONE, policies, least, RetryPolicy.DEFAULT, new TreeMap<>(), null);
+            ID, schedule, Bounds.NONE, policies, least, RetryPolicy.SHORT, new TreeMap<>(), null);
     return new JobCommand.CreateJob(spec, TIME, null, null);
   }
 
@@ -697,7 +699,7 @@ public final class LogSamples {
         Duration.ofMinutes(10),
         JobExclusions.NOTHING,
         QueuePlacement.NONE,
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   private static JobSpec uncalled() {
@@ -721,7 +723,7 @@ public final class LogSamples {
         full.bounds(),
         POLICIES,
         TARGET,
-        RetryPolicy.LONG_RUNNING.with(new RetryOn(List.of(causes))),
+        RetryPolicy.DEFAULT.with(new RetryOn(List.of(causes))),
         full.labels(),
         null);
   }
@@ -739,7 +741,7 @@ public final class LogSamples {
         null,
         JobExclusions.NOTHING,
         new QueuePlacement("mail", 9, "customer 7"),
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   private static JobSpec full() {
@@ -756,7 +758,7 @@ public final class LogSamples {
 
   private static Command record(Attempt.Result result, Verdict verdict, boolean pause) {
     Attempt attempt = new Attempt(3, "n1", 4_711, Duration.ofMillis(-2), result);
-    return new OccurrenceCommand.RecordAttempt(ENTRY, attempt, verdict, pause);
+    return new ExecutionCommand.RecordAttempt(ENTRY, attempt, verdict, pause);
   }
 
   private static Attempt.Result fullResult() {

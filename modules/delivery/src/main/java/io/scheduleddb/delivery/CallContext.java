@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The resources that all calls share: the connection pool, the resolver and the deadline thread.
 /// Thread-safe.
 final class CallContext implements AutoCloseable {
-  private final CourierOptions options;
+  private final CallSenderOptions options;
   private final String userAgent;
   private final Resolver resolver;
   private final Dialer dialer;
@@ -24,10 +24,10 @@ final class CallContext implements AutoCloseable {
   private final AccessTokenCache accessTokens = new AccessTokenCache(System::nanoTime);
   private final ScheduledThreadPoolExecutor deadlines;
 
-  CallContext(CourierOptions options) {
+  CallContext(CallSenderOptions options) {
     this.options = options;
     this.userAgent = "scheduled-db/" + options.version();
-    CourierOptions.Network network = options.network();
+    CallSenderOptions.Network network = options.network();
     this.resolver = new Resolver(network.names()::addresses, network.resolverThreads());
     EgressRules rules = network.rules();
     this.dialer =
@@ -43,11 +43,11 @@ final class CallContext implements AutoCloseable {
             () -> pool.sweep(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
   }
 
-  CourierOptions options() {
+  CallSenderOptions options() {
     return options;
   }
 
-  /// Implements [io.scheduleddb.api.delivery.Courier#rejectionReason].
+  /// Implements [io.scheduleddb.api.delivery.CallSender#rejectionReason].
   @Nullable String rejectionReason(String url) {
     return check.rejectionReason(url);
   }
@@ -79,7 +79,7 @@ final class CallContext implements AutoCloseable {
   }
 
   /// Returns a reusable connection to the pool.
-  void release(OriginConnection connection) {
+  void recycle(OriginConnection connection) {
     pool.put(connection, System.nanoTime());
   }
 

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe. The lock covers only map operations, never socket I/O.
 final class ConnectionPool implements AutoCloseable {
   private final Map<Origin, ArrayDeque<OriginConnection>> idle = new HashMap<>();
-  private final CourierOptions.Reuse reuse;
+  private final CallSenderOptions.Reuse reuse;
   private int size;
   private boolean closed;
 
-  ConnectionPool(CourierOptions.Reuse reuse) {
+  ConnectionPool(CallSenderOptions.Reuse reuse) {
     this.reuse = reuse;
   }
 

@@ -1,8 +1,8 @@
 package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier.Caller;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Caller;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.api.secret.SecretMask;
@@ -130,7 +130,7 @@ final class HttpCall implements Runnable {
     } finally {
       responded = connection.reader().hasResponse();
       if (reusable) {
-        context.release(connection);
+        context.recycle(connection);
       } else {
         connection.close();
       }

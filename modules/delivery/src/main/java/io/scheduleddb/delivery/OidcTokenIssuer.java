@@ -1,7 +1,7 @@
 package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.job.Target.Header;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.HttpUrl;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.RequestBody;
 import io.scheduleddb.api.delivery.RequestHeaders;
 import io.scheduleddb.api.job.Target.Header;

@@ -1,6 +1,6 @@
 package io.scheduleddb.delivery;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.job.Target.Header;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

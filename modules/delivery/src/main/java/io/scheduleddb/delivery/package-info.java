@@ -1,6 +1,6 @@
 /// Makes HTTP calls.
 ///
-/// [HttpCourier] starts one [HttpCall] per delivery, each on its own virtual thread. The call
+/// [HttpCallSender] starts one [HttpCall] per delivery, each on its own virtual thread. The call
 /// writes an [OutgoingRequest] to an [OriginConnection] from the [ConnectionPool], and reads a
 /// [PartialResponse]. The [Dialer] opens new connections.
 ///

@@ -26,8 +26,8 @@ class AddressTest {
     return Arrays.stream(literals).map(InetAddress::ofLiteral).toArray(InetAddress[]::new);
   }
 
-  private static Attempt.Result call(HttpCourier courier, int port) throws Exception {
-    return Calls.call(courier, Calls.post("http://receiver:" + port + "/", "1", Calls.LONG));
+  private static Attempt.Result call(HttpCallSender callSender, int port) throws Exception {
+    return Calls.call(callSender, Calls.post("http://receiver:" + port + "/", "1", Calls.LONG));
   }
 
   /// Makes connections to `address` hang, by filling the backlog of a listener that never accepts.
@@ -49,11 +49,11 @@ class AddressTest {
     List<AutoCloseable> open = new ArrayList<>();
     String[] all = {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5", "127.0.0.6", "127.0.0.1"};
     try (RawReceiver receiver = RawReceiver.responding(OK);
-        HttpCourier courier = new HttpCourier(Calls.finding(host -> addresses(all)))) {
+        HttpCallSender callSender = new HttpCallSender(Calls.finding(host -> addresses(all)))) {
       for (String dead : List.of(all).subList(0, 5)) {
         open.addAll(silent(dead, receiver.port()));
       }
-      Attempt.Result result = call(courier, receiver.port());
+      Attempt.Result result = call(callSender, receiver.port());
       assertNull(result.errorType(), result.toString());
     } finally {
       for (AutoCloseable each : open) {
@@ -65,20 +65,20 @@ class AddressTest {
   @Test
   void triesTheNextAddressWhenOneRefuses() throws Exception {
     try (RawReceiver receiver = RawReceiver.responding(OK);
-        HttpCourier courier =
-            new HttpCourier(Calls.finding(host -> addresses("127.0.0.2", "::1", "127.0.0.1")))) {
-      assertEquals(200, call(courier, receiver.port()).httpStatus());
+        HttpCallSender callSender =
+            new HttpCallSender(Calls.finding(host -> addresses("127.0.0.2", "::1", "127.0.0.1")))) {
+      assertEquals(200, call(callSender, receiver.port()).httpStatus());
     }
   }
 
   @Test
   void reportsThatAllAddressesRefusedTheConnection() throws Exception {
     try (SocketChannel deaf = SocketChannel.open();
-        HttpCourier courier =
-            new HttpCourier(Calls.finding(host -> addresses("127.0.0.1", "127.0.0.2")))) {
+        HttpCallSender callSender =
+            new HttpCallSender(Calls.finding(host -> addresses("127.0.0.1", "127.0.0.2")))) {
       deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       int port = deaf.socket().getLocalPort();
-      String message = call(courier, port).errorMessage();
+      String message = call(callSender, port).errorMessage();
       assertEquals("receiver:" + port + ": Connection refused", message);
     }
   }
@@ -86,9 +86,9 @@ class AddressTest {
   @Test
   void followsADnsChangeUnderLoad() throws Exception {
     AtomicReference<String> place = new AtomicReference<>("127.0.0.1");
-    CourierOptions options =
+    CallSenderOptions options =
         Calls.finding(host -> addresses(place.get()))
-            .reusing(new CourierOptions.Reuse(Calls.LONG, Duration.ofMillis(200), 8, 8));
+            .reusing(new CallSenderOptions.Reuse(Calls.LONG, Duration.ofMillis(200), 8, 8));
     try (RawReceiver before = RawReceiver.responding(OK);
         RawReceiver after =
             RawReceiver.on(
@@ -97,12 +97,12 @@ class AddressTest {
                   self.readRequest(socket);
                   RawReceiver.send(socket, OK);
                 });
-        HttpCourier courier = new HttpCourier(options)) {
-      call(courier, before.port());
+        HttpCallSender callSender = new HttpCallSender(options)) {
+      call(callSender, before.port());
       place.set("127.0.0.2");
       long begun = System.nanoTime();
       while (after.requests.isEmpty() && System.nanoTime() - begun < Calls.LONG.toNanos()) {
-        call(courier, before.port());
+        call(callSender, before.port());
       }
       assertEquals(1, after.requests.size());
       assertTrue(before.connections.get() <= 2, "connections " + before.connections);

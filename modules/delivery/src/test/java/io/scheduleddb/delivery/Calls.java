@@ -2,7 +2,7 @@ package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
@@ -21,14 +21,14 @@ final class Calls {
 
   private Calls() {}
 
-  static CourierOptions options() {
-    return CourierOptions.defaults("1.2.3", InstantSource.system());
+  static CallSenderOptions options() {
+    return CallSenderOptions.defaults("1.2.3", InstantSource.system());
   }
 
   /// Returns options that resolve hosts with `names`.
-  static CourierOptions finding(CourierOptions.Names names) {
-    CourierOptions options = options();
-    return options.over(new CourierOptions.Network(names, 2, options.network().tls()));
+  static CallSenderOptions finding(CallSenderOptions.Names names) {
+    CallSenderOptions options = options();
+    return options.over(new CallSenderOptions.Network(names, 2, options.network().tls()));
   }
 
   static Target.Http post(String url, @Nullable String payload, Duration timeout) {
@@ -39,21 +39,21 @@ final class Calls {
     return new Target.Http(url, method, List.of(headers), payload, Target.Body.ENVELOPE, LONG);
   }
 
-  static Courier.Delivery delivery(Target.Http target) {
+  static CallSender.Delivery delivery(Target.Http target) {
     return delivery(target, null);
   }
 
-  static Courier.Delivery delivery(Target.Http target, @Nullable TraceContext trace) {
-    return new Courier.Delivery(new JobId("job-1"), false, target, DUE, 2, "msg_1", 77, trace);
+  static CallSender.Delivery delivery(Target.Http target, @Nullable TraceContext trace) {
+    return new CallSender.Delivery(new JobId("job-1"), false, target, DUE, 2, "msg_1", 77, trace);
   }
 
-  static CompletableFuture<Attempt.Result> start(Courier courier, Target.Http target) {
+  static CompletableFuture<Attempt.Result> start(CallSender callSender, Target.Http target) {
     CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
-    courier.deliver(delivery(target), result::complete);
+    callSender.deliver(delivery(target), result::complete);
     return result;
   }
 
-  static Attempt.Result call(Courier courier, Target.Http target) throws Exception {
-    return start(courier, target).get(20, TimeUnit.SECONDS);
+  static Attempt.Result call(CallSender callSender, Target.Http target) throws Exception {
+    return start(callSender, target).get(20, TimeUnit.SECONDS);
   }
 }

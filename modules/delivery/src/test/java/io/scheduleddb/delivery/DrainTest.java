@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 class DrainTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
-  private final HttpCourier courier = new HttpCourier(Calls.options());
+  private final HttpCallSender callSender = new HttpCallSender(Calls.options());
   private final CountDownLatch arrived = new CountDownLatch(1);
   private final CountDownLatch response = new CountDownLatch(1);
 
   @AfterEach
   void close() {
     response.countDown();
-    courier.close();
+    callSender.close();
   }
 
   private RawReceiver slowReceiver() throws Exception {
@@ -43,10 +43,10 @@ class DrainTest {
     try (RawReceiver receiver = slowReceiver()) {
       List<CompletableFuture<Attempt.Result>> calls = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
-        calls.add(Calls.start(courier, Calls.post(receiver.url("/"), "1", Calls.LONG)));
+        calls.add(Calls.start(callSender, Calls.post(receiver.url("/"), "1", Calls.LONG)));
       }
       arrived.await();
-      courier.drain(Duration.ofMillis(50));
+      callSender.drain(Duration.ofMillis(50));
       for (CompletableFuture<Attempt.Result> call : calls) {
         assertTrue(call.isDone());
         assertEquals(ErrorType.CANCELLED, call.get().errorType());
@@ -58,9 +58,9 @@ class DrainTest {
   void abortsOnlyTheSelectedCall() throws Exception {
     try (RawReceiver receiver = slowReceiver()) {
       var target = Calls.post(receiver.url("/"), "1", Calls.LONG);
-      var other = Calls.start(courier, target);
+      var other = Calls.start(callSender, target);
       CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
-      Courier.Ongoing call = courier.deliver(Calls.delivery(target), result::complete);
+      CallSender.Ongoing call = callSender.deliver(Calls.delivery(target), result::complete);
       arrived.await();
       call.abort();
       assertEquals(ErrorType.CANCELLED, result.get().errorType());
@@ -74,10 +74,10 @@ class DrainTest {
   @Test
   void waitsForCallsThatEndWithinTheGracePeriod() throws Exception {
     try (RawReceiver receiver = slowReceiver()) {
-      var call = Calls.start(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));
+      var call = Calls.start(callSender, Calls.post(receiver.url("/"), "1", Calls.LONG));
       arrived.await();
       response.countDown();
-      courier.drain(Calls.LONG);
+      callSender.drain(Calls.LONG);
       assertEquals(200, call.get().httpStatus());
     }
   }
@@ -85,8 +85,9 @@ class DrainTest {
   @Test
   void makesNoCallAfterItIsClosed() throws Exception {
     try (RawReceiver receiver = RawReceiver.responding(OK)) {
-      courier.close();
-      Attempt.Result result = Calls.call(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));
+      callSender.close();
+      Attempt.Result result =
+          Calls.call(callSender, Calls.post(receiver.url("/"), "1", Calls.LONG));
       assertEquals(ErrorType.CANCELLED, result.errorType());
       assertEquals(0, receiver.connections.get());
     }
@@ -96,11 +97,11 @@ class DrainTest {
   void reportsOnAThreadThatIsNotInterrupted() throws Exception {
     try (RawReceiver receiver = slowReceiver()) {
       CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-      courier.deliver(
+      callSender.deliver(
           Calls.delivery(Calls.post(receiver.url("/"), "1", Calls.LONG)),
           result -> interrupted.complete(Thread.currentThread().isInterrupted()));
       arrived.await();
-      courier.drain(Duration.ZERO);
+      callSender.drain(Duration.ZERO);
       assertFalse(interrupted.get());
     }
   }

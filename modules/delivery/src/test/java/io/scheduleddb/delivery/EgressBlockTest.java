@@ -70,12 +70,13 @@ class EgressBlockTest {
 
   @Test
   void aBlockedCallReportsTheReason() throws Exception {
-    CourierOptions options = Calls.options();
+    CallSenderOptions options = Calls.options();
     EgressRules rules = EgressRules.of(Preset.OPEN, "", "127.0.0.0/8");
     try (RawReceiver receiver = RawReceiver.responding("HTTP/1.1 204 No Content\r\n\r\n");
-        HttpCourier courier = new HttpCourier(options.over(options.network().ruledBy(rules)))) {
+        HttpCallSender callSender =
+            new HttpCallSender(options.over(options.network().ruledBy(rules)))) {
       String url = "http://127.0.0.1:" + receiver.port() + "/";
-      Attempt.Result result = Calls.call(courier, Calls.post(url, "1", Calls.LONG));
+      Attempt.Result result = Calls.call(callSender, Calls.post(url, "1", Calls.LONG));
       assertEquals(ErrorType.BLOCKED, result.errorType());
       assertEquals(
           "127.0.0.1:%d: 127.0.0.1 isn't allowed: EGRESS_DENY has 127.0.0.0/8"

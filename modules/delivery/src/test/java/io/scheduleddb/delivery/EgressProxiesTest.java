@@ -27,17 +27,17 @@ class EgressProxiesTest {
   private static final String OK = "HTTP/1.1 204 No Content\r\n\r\n";
 
   /// Returns options with a proxy, under which no name resolves locally.
-  private static CourierOptions behind(String proxy, EgressRules rules) {
-    CourierOptions options =
+  private static CallSenderOptions behind(String proxy, EgressRules rules) {
+    CallSenderOptions options =
         Calls.finding(host -> {
           throw new UnknownHostException(host);
         });
     return options.over(options.network().ruledBy(rules).by(EgressProxies.of(proxy)));
   }
 
-  private static Attempt.Result call(CourierOptions options, String url) throws Exception {
-    try (HttpCourier courier = new HttpCourier(options)) {
-      return Calls.call(courier, Calls.post(url, "1", Calls.LONG));
+  private static Attempt.Result call(CallSenderOptions options, String url) throws Exception {
+    try (HttpCallSender callSender = new HttpCallSender(options)) {
+      return Calls.call(callSender, Calls.post(url, "1", Calls.LONG));
     }
   }
 

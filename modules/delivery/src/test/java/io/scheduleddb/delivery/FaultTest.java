@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
@@ -26,17 +26,17 @@ import org.junit.jupiter.api.Test;
 class FaultTest {
   private static final Duration SHORT = Duration.ofMillis(400);
 
-  private final Courier courier = new HttpCourier(Calls.options());
+  private final CallSender callSender = new HttpCallSender(Calls.options());
   private final CountDownLatch over = new CountDownLatch(1);
 
   @AfterEach
   void close() {
     over.countDown();
-    courier.close();
+    callSender.close();
   }
 
   private Attempt.Result call(RawReceiver receiver) throws Exception {
-    return Calls.call(courier, Calls.post(receiver.url("/"), "1", SHORT));
+    return Calls.call(callSender, Calls.post(receiver.url("/"), "1", SHORT));
   }
 
   private void assertTimesOut(RawReceiver.Behavior behavior) throws Exception {
@@ -94,7 +94,7 @@ class FaultTest {
   void timesOutWhenTheRequestIsNotRead() throws Exception {
     try (RawReceiver receiver = RawReceiver.of((self, socket) -> over.await())) {
       String payload = '"' + "x".repeat(8 << 20) + '"';
-      assertTimedOut(Calls.call(courier, Calls.post(receiver.url("/"), payload, SHORT)));
+      assertTimedOut(Calls.call(callSender, Calls.post(receiver.url("/"), payload, SHORT)));
     }
   }
 
@@ -110,7 +110,7 @@ class FaultTest {
       Thread.ofVirtual().start(() -> {}).join();
       awaitBacklogFull(full);
       String url = "http://127.0.0.1:" + full.getLocalPort() + "/";
-      assertTimedOut(Calls.call(courier, Calls.post(url, "1", SHORT)));
+      assertTimedOut(Calls.call(callSender, Calls.post(url, "1", SHORT)));
     } finally {
       for (Socket socket : fill) {
         socket.close();
@@ -150,7 +150,7 @@ class FaultTest {
             }
           })) {
         Target.Http target = Calls.post(receiver.url("/"), "1", Calls.LONG);
-        assertFailed(ErrorType.CONNECTION_ERROR, Calls.call(courier, target));
+        assertFailed(ErrorType.CONNECTION_ERROR, Calls.call(callSender, target));
       }
     }
   }
@@ -161,7 +161,7 @@ class FaultTest {
     try (SocketChannel deaf = SocketChannel.open()) {
       deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String place = "127.0.0.1:" + deaf.socket().getLocalPort();
-      Attempt.Result result = Calls.call(courier, Calls.post("http://" + place, "1", SHORT));
+      Attempt.Result result = Calls.call(callSender, Calls.post("http://" + place, "1", SHORT));
       assertFailed(ErrorType.CONNECTION_ERROR, result);
       assertEquals(place + ": Connection refused", result.errorMessage());
     }
@@ -193,13 +193,13 @@ class FaultTest {
   @Test
   void reportsAnUnknownHost() throws Exception {
     Target.Http target = Calls.post("http://no-such-host.invalid/", "1", Calls.LONG);
-    assertFailed(ErrorType.DNS_ERROR, Calls.call(courier, target));
+    assertFailed(ErrorType.DNS_ERROR, Calls.call(callSender, target));
   }
 
   @Test
   void reportsAnInvalidUrl() throws Exception {
-    assertFailed(ErrorType.UNKNOWN, Calls.call(courier, Calls.post("ftp://h/", "1", SHORT)));
-    assertFailed(ErrorType.UNKNOWN, Calls.call(courier, Calls.post("http://a b/", "1", SHORT)));
+    assertFailed(ErrorType.UNKNOWN, Calls.call(callSender, Calls.post("ftp://h/", "1", SHORT)));
+    assertFailed(ErrorType.UNKNOWN, Calls.call(callSender, Calls.post("http://a b/", "1", SHORT)));
   }
 
   @Test
@@ -211,7 +211,7 @@ class FaultTest {
               "POST",
               "\"canary\"",
               new Header("Authorization", "canary"));
-      assertFalse(String.valueOf(Calls.call(courier, target).errorMessage()).contains("canary"));
+      assertFalse(String.valueOf(Calls.call(callSender, target).errorMessage()).contains("canary"));
     }
   }
 

@@ -15,23 +15,24 @@ import org.junit.jupiter.api.Test;
 class KeepAliveTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-  private final HttpCourier courier = new HttpCourier(Calls.options());
+  private final HttpCallSender callSender = new HttpCallSender(Calls.options());
 
   @AfterEach
   void close() {
-    courier.close();
+    callSender.close();
   }
 
-  private static void assertDelivered(HttpCourier courier, RawReceiver receiver) throws Exception {
+  private static void assertDelivered(HttpCallSender callSender, RawReceiver receiver)
+      throws Exception {
     Attempt.Result result =
-        Calls.call(courier, Calls.post(receiver.url("/"), "1", Duration.ofSeconds(3)));
+        Calls.call(callSender, Calls.post(receiver.url("/"), "1", Duration.ofSeconds(3)));
     assertNull(result.errorType(), result.toString());
   }
 
   private int connectionsOfThreeCalls(String response) throws Exception {
     try (RawReceiver receiver = RawReceiver.responding(response)) {
       for (int i = 0; i < 3; i++) {
-        assertDelivered(courier, receiver);
+        assertDelivered(callSender, receiver);
       }
       return receiver.connections.get();
     }
@@ -73,7 +74,7 @@ class KeepAliveTest {
   }
 
   @Test
-  void noticesThatTheReceiverHasClosedAnIdleConnection() throws Exception {
+  void notificationsThatTheReceiverHasClosedAnIdleConnection() throws Exception {
     Semaphore closed = new Semaphore(0);
     try (RawReceiver receiver =
         RawReceiver.of((self, socket) -> {
@@ -83,7 +84,7 @@ class KeepAliveTest {
           closed.release();
         })) {
       for (int i = 0; i < 20; i++) {
-        assertDelivered(courier, receiver);
+        assertDelivered(callSender, receiver);
         closed.acquire();
       }
       assertEquals(20, receiver.requests.size());
@@ -98,8 +99,9 @@ class KeepAliveTest {
           RawReceiver.send(socket, OK);
           self.readRequest(socket);
         })) {
-      assertDelivered(courier, receiver);
-      Attempt.Result result = Calls.call(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));
+      assertDelivered(callSender, receiver);
+      Attempt.Result result =
+          Calls.call(callSender, Calls.post(receiver.url("/"), "1", Calls.LONG));
       assertEquals(ErrorType.CONNECTION_ERROR, result.errorType());
       assertEquals(2, receiver.requests.size());
     }
@@ -107,7 +109,7 @@ class KeepAliveTest {
 
   @Test
   void forgetsAConnectionThatWasIdleForTooLong() throws Exception {
-    try (HttpCourier hasty = new HttpCourier(idle(Duration.ZERO, 8));
+    try (HttpCallSender hasty = new HttpCallSender(idle(Duration.ZERO, 8));
         RawReceiver receiver = RawReceiver.responding(OK)) {
       assertDelivered(hasty, receiver);
       assertDelivered(hasty, receiver);
@@ -117,7 +119,7 @@ class KeepAliveTest {
 
   @Test
   void limitsTheNumberOfIdleConnections() throws Exception {
-    try (HttpCourier frugal = new HttpCourier(idle(Calls.LONG, 1));
+    try (HttpCallSender frugal = new HttpCallSender(idle(Calls.LONG, 1));
         RawReceiver one = RawReceiver.responding(OK);
         RawReceiver other = RawReceiver.responding(OK)) {
       assertDelivered(frugal, one);
@@ -129,8 +131,8 @@ class KeepAliveTest {
     }
   }
 
-  private static CourierOptions idle(Duration limit, int connections) throws IOException {
+  private static CallSenderOptions idle(Duration limit, int connections) throws IOException {
     return Calls.options()
-        .reusing(new CourierOptions.Reuse(limit, Calls.LONG, connections, connections));
+        .reusing(new CallSenderOptions.Reuse(limit, Calls.LONG, connections, connections));
   }
 }

@@ -44,7 +44,7 @@ class OAuthCallTest {
   private volatile String tokenResponse = "{\"access_token\":\"token-1\",\"expires_in\":3600}";
   private volatile String accepted = "token-1";
   private HttpServer server;
-  private HttpCourier courier = new HttpCourier(Calls.options());
+  private HttpCallSender callSender = new HttpCallSender(Calls.options());
 
   @BeforeEach
   void start() throws IOException {
@@ -70,7 +70,7 @@ class OAuthCallTest {
 
   @AfterEach
   void stop() {
-    courier.close();
+    callSender.close();
     server.stop(0);
   }
 
@@ -98,18 +98,18 @@ class OAuthCallTest {
   }
 
   private Attempt.Result call() throws Exception {
-    return Calls.call(courier, target(url("/token")));
+    return Calls.call(callSender, target(url("/token")));
   }
 
-  private void use(CourierOptions options) {
-    courier.close();
-    courier = new HttpCourier(options);
+  private void use(CallSenderOptions options) {
+    callSender.close();
+    callSender = new HttpCallSender(options);
   }
 
   @Test
   void concurrentCallsShareOneTokenThatTheHistoryNeverShows() throws Exception {
     for (CompletableFuture<Attempt.Result> result :
-        Stream.generate(() -> Calls.start(courier, target(url("/token")))).limit(20).toList()) {
+        Stream.generate(() -> Calls.start(callSender, target(url("/token")))).limit(20).toList()) {
       assertEquals(200, result.get().httpStatus());
       assertEquals("got Bearer ***", result.get().excerpt());
     }
@@ -125,7 +125,7 @@ class OAuthCallTest {
   @Test
   void sendsTheCredentialsInTheFormOnRequest() throws Exception {
     Target.Http target = target("").with(client(url("/token"), Authentication.POST));
-    assertEquals(200, Calls.call(courier, target).httpStatus());
+    assertEquals(200, Calls.call(callSender, target).httpStatus());
     assertTrue(tokenRequests.getFirst().startsWith("/token null "));
     assertTrue(tokenRequests.getFirst().endsWith("&client_id=my+id&client_secret=s3%2Bcr%3Aet"));
   }
@@ -172,23 +172,23 @@ class OAuthCallTest {
 
   @Test
   void theEgressRulesApplyToTheTokenEndpoint() throws Exception {
-    CourierOptions options =
+    CallSenderOptions options =
         Calls.finding(_ -> new InetAddress[] {InetAddress.getLoopbackAddress()});
     use(
         options.over(
             options.network().ruledBy(EgressRules.of(EgressRules.Preset.OPEN, "", "id.test"))));
     Attempt.Result result =
-        Calls.call(courier, target(url("/token").replace("127.0.0.1", "id.test")));
+        Calls.call(callSender, target(url("/token").replace("127.0.0.1", "id.test")));
     assertEquals(ErrorType.BLOCKED, result.errorType());
     assertEquals(List.of(), tokenRequests);
   }
 
   @Test
   void theTokenRequestUsesTheProxy() throws Exception {
-    CourierOptions options =
+    CallSenderOptions options =
         Calls.finding(_ -> new InetAddress[] {InetAddress.getLoopbackAddress()});
     use(options.over(options.network().by(EgressProxies.of(url("")))));
-    assertEquals(200, Calls.call(courier, target("http://id.test/token")).httpStatus());
+    assertEquals(200, Calls.call(callSender, target("http://id.test/token")).httpStatus());
     assertTrue(tokenRequests.getFirst().startsWith("http://id.test/token Basic "));
   }
 
@@ -198,7 +198,8 @@ class OAuthCallTest {
       OAuthClient client =
           client("http://127.0.0.1:" + silent.getLocalPort(), Authentication.BASIC);
       Attempt.Result result =
-          Calls.call(courier, Calls.post(url("/hook"), null, Duration.ofMillis(200)).with(client));
+          Calls.call(
+              callSender, Calls.post(url("/hook"), null, Duration.ofMillis(200)).with(client));
       assertEquals(ErrorType.TIMEOUT, result.errorType());
       assertTrue(result.errorMessage().startsWith("OAuth token endpoint"), result::toString);
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,11 +22,11 @@ class OddResponseTest {
   private static final String OK = "HTTP/1.1 200 OK\r\n";
   private static final String NEXT = OK + "Content-Length: 4\r\n\r\nnext";
 
-  private final Courier courier = new HttpCourier(Calls.options());
+  private final CallSender callSender = new HttpCallSender(Calls.options());
 
   @AfterEach
   void close() {
-    courier.close();
+    callSender.close();
   }
 
   /// @param excerpt the recorded part of the body, or null
@@ -102,7 +102,7 @@ class OddResponseTest {
   }
 
   private Attempt.Result call(RawReceiver receiver, Duration timeout) throws Exception {
-    return Calls.call(courier, Calls.post(receiver.url("/"), "1", timeout));
+    return Calls.call(callSender, Calls.post(receiver.url("/"), "1", timeout));
   }
 
   @Test
@@ -149,7 +149,7 @@ class OddResponseTest {
         })) {
       String payload = '"' + "x".repeat(8 << 20) + '"';
       var target = Calls.post(receiver.url("/"), payload, Calls.LONG);
-      assertEquals(413, Calls.call(courier, target).httpStatus());
+      assertEquals(413, Calls.call(callSender, target).httpStatus());
     }
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
@@ -28,7 +28,8 @@ class RequestTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
   private final InstantSource clock = InstantSource.fixed(Calls.DUE.plusMillis(1234));
-  private final HttpCourier courier = new HttpCourier(CourierOptions.defaults("1.2.3", clock));
+  private final HttpCallSender callSender =
+      new HttpCallSender(CallSenderOptions.defaults("1.2.3", clock));
   private RawReceiver receiver;
 
   @BeforeEach
@@ -38,12 +39,12 @@ class RequestTest {
 
   @AfterEach
   void close() throws Exception {
-    courier.close();
+    callSender.close();
     receiver.close();
   }
 
   private String sent(Target.Http target) throws Exception {
-    assertEquals(200, Calls.call(courier, target).httpStatus());
+    assertEquals(200, Calls.call(callSender, target).httpStatus());
     return receiver.requests.getLast();
   }
 
@@ -136,7 +137,7 @@ class RequestTest {
   }
 
   @Test
-  void namesOccurrenceAttemptAndFence() throws Exception {
+  void namesExecutionAttemptAndFence() throws Exception {
     String request = sent(Calls.with(receiver.url("/"), "POST", null));
     assertEquals(List.of("msg_1"), values(request, "webhook-id"));
     assertEquals(List.of("1772600768"), values(request, "webhook-timestamp"));
@@ -153,7 +154,7 @@ class RequestTest {
   @Test
   void sendsTheTraceparentHeader() {
     TraceContext trace = new TraceContext("1".repeat(32), "2".repeat(16), (byte) 1);
-    Courier.Delivery delivery =
+    CallSender.Delivery delivery =
         Calls.delivery(Calls.with(receiver.url("/"), "POST", null, FOREIGN), trace);
     String request = head(delivery);
     assertEquals(List.of(trace.traceparent()), values(request, "traceparent"));
@@ -168,7 +169,7 @@ class RequestTest {
 
   private static final Header FOREIGN = new Header("TraceParent", "00-forged");
 
-  private static String head(Courier.Delivery delivery) {
+  private static String head(CallSender.Delivery delivery) {
     byte[] bytes =
         OutgoingRequest.of(delivery, Calls.DUE, "test", SigningOptions.NONE, EgressProxies.NONE)
             .bytes();
@@ -222,9 +223,9 @@ class RequestTest {
   }
 
   private String sentWithCheckpoint(Target.Http target) throws Exception {
-    var callback = new Courier.Callback("https://jobs.test/leases/sdbl_1", "[\"ü\"]");
+    var callback = new CallSender.Callback("https://jobs.test/leases/sdbl_1", "[\"ü\"]");
     var delivery =
-        new Courier.Delivery(
+        new CallSender.Delivery(
             new JobId("job-1"),
             false,
             target,
@@ -240,7 +241,7 @@ class RequestTest {
             callback,
             null);
     CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
-    courier.deliver(delivery, result::complete);
+    callSender.deliver(delivery, result::complete);
     assertEquals(200, result.get(20, TimeUnit.SECONDS).httpStatus());
     String request = receiver.requests.getLast();
     assertEquals(List.of(callback.url()), values(request, "Scheduled-Lease"));

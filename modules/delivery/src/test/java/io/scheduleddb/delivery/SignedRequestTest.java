@@ -12,7 +12,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import io.scheduleddb.api.access.TokenAudiences;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
@@ -62,8 +62,8 @@ class SignedRequestTest {
             Target.Body.RAW,
             Calls.LONG,
             proof);
-    Courier.Delivery delivery =
-        new Courier.Delivery(
+    CallSender.Delivery delivery =
+        new CallSender.Delivery(
             new JobId(job),
             false,
             target,

@@ -41,7 +41,7 @@ class TlsTest {
 
   @TempDir private static Path dir;
   private static SSLContext tls;
-  private static CourierOptions options;
+  private static CallSenderOptions options;
 
   @BeforeAll
   static void makeCertificate() throws Exception {
@@ -86,7 +86,7 @@ class TlsTest {
     options =
         Calls.options()
             .over(
-                new CourierOptions.Network(
+                new CallSenderOptions.Network(
                     host -> new InetAddress[] {InetAddress.getLoopbackAddress()}, 1, tls));
   }
 
@@ -110,24 +110,24 @@ class TlsTest {
         });
   }
 
-  private static Attempt.Result call(CourierOptions options, String url) throws Exception {
+  private static Attempt.Result call(CallSenderOptions options, String url) throws Exception {
     return call(options, url, Calls.LONG);
   }
 
-  private static Attempt.Result call(CourierOptions options, String url, Duration timeout)
+  private static Attempt.Result call(CallSenderOptions options, String url, Duration timeout)
       throws Exception {
-    try (HttpCourier courier = new HttpCourier(options)) {
-      return Calls.call(courier, Calls.post(url, "1", timeout));
+    try (HttpCallSender callSender = new HttpCallSender(options)) {
+      return Calls.call(callSender, Calls.post(url, "1", timeout));
     }
   }
 
   @Test
   void deliversAndKeepsTheConnection() throws Exception {
     try (RawReceiver receiver = secure();
-        HttpCourier courier = new HttpCourier(options)) {
+        HttpCallSender callSender = new HttpCallSender(options)) {
       String url = "https://localhost:" + receiver.port() + "/";
       for (int i = 0; i < 5; i++) {
-        Attempt.Result result = Calls.call(courier, Calls.post(url, "1", Calls.LONG));
+        Attempt.Result result = Calls.call(callSender, Calls.post(url, "1", Calls.LONG));
         assertEquals(200, result.httpStatus(), result.toString());
       }
       assertTrue(receiver.connections.get() <= 2, "connections " + receiver.connections);
@@ -165,15 +165,15 @@ class TlsTest {
         scheme.equals("https") ? tls.getServerSocketFactory() : ServerSocketFactory.getDefault();
     try (RawReceiver receiver = secure();
         RawReceiver proxy = tunnel(sockets, receiver.port());
-        HttpCourier courier =
-            new HttpCourier(
+        HttpCallSender callSender =
+            new HttpCallSender(
                 options.over(
                     options
                         .network()
                         .by(EgressProxies.of(scheme + "://localhost:" + proxy.port()))))) {
       for (int i = 0; i < 2; i++) {
         Attempt.Result result =
-            Calls.call(courier, Calls.post("https://service/hook", "1", Calls.LONG));
+            Calls.call(callSender, Calls.post("https://service/hook", "1", Calls.LONG));
         assertEquals(200, result.httpStatus(), result.toString());
       }
       assertTrue(proxy.requests.getFirst().startsWith("CONNECT service:443 HTTP/1.1\r\n"));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,15 +19,15 @@ import org.junit.jupiter.api.Test;
 class WithheldTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
-  private final HttpCourier courier = new HttpCourier(Calls.options());
+  private final HttpCallSender callSender = new HttpCallSender(Calls.options());
 
   @AfterEach
   void close() {
-    courier.close();
+    callSender.close();
   }
 
   /// Allows or forbids a call, and records its result, which is null if the call was withheld.
-  private static final class GatedCaller implements Courier.Caller {
+  private static final class GatedCaller implements CallSender.Caller {
     final CompletableFuture<Attempt.@Nullable Result> done = new CompletableFuture<>();
     final AtomicInteger asked = new AtomicInteger();
     private final boolean open;
@@ -55,7 +55,7 @@ class WithheldTest {
 
   private GatedCaller call(String url, boolean open) throws Exception {
     GatedCaller doorkeeper = new GatedCaller(open);
-    courier.deliver(Calls.delivery(Calls.post(url, "1", Calls.LONG)), doorkeeper);
+    callSender.deliver(Calls.delivery(Calls.post(url, "1", Calls.LONG)), doorkeeper);
     doorkeeper.done.get(20, TimeUnit.SECONDS);
     return doorkeeper;
   }
@@ -66,7 +66,7 @@ class WithheldTest {
     try (RawReceiver receiver =
         RawReceiver.of((_, socket) -> firstByte.complete(socket.getInputStream().read()))) {
       assertNull(call(receiver.url("/"), false).done.get());
-      courier.close();
+      callSender.close();
       assertEquals(-1, firstByte.get(20, TimeUnit.SECONDS), "closed without a byte");
     }
   }

@@ -98,8 +98,8 @@ final class GossipPeers implements Discovery {
     }
   }
 
-  /// Leaves the group and waits until that is done. The other members notice immediately, instead
-  /// of after missed heartbeats.
+  /// Leaves the group and waits until that is done. The other members notification immediately,
+  /// instead of after missed heartbeats.
   @Override
   public void close() {
     stopped.countDown();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Compares random rules with the lib-recur library, in local time.
 class RecurrenceComparisonTest {
   private static final int RULES = 6_000;
-  private static final int OCCURRENCES = 20;
+  private static final int EXECUTIONS = 20;
 
   @Test
   void isDueWhenLibRecurSays() throws InvalidRecurrenceRuleException {
@@ -41,7 +41,7 @@ class RecurrenceComparisonTest {
           "seed " + seed + ": " + rule + " from " + start);
       compared += theirs.size();
     }
-    assertTrue(compared > RULES * OCCURRENCES / 3, "compared only " + compared);
+    assertTrue(compared > RULES * EXECUTIONS / 3, "compared only " + compared);
   }
 
   /// Returns whether lib-recur interprets the rule differently or has a bug:
@@ -89,7 +89,7 @@ class RecurrenceComparisonTest {
     List<LocalDateTime> due = new ArrayList<>();
     try {
       RecurrenceRuleIterator iterator = theirRule.iterator(first);
-      while (due.size() < OCCURRENCES && iterator.hasNext()) {
+      while (due.size() < EXECUTIONS && iterator.hasNext()) {
         due.add(local(iterator.nextDateTime()));
       }
     } catch (IllegalArgumentException | IllegalStateException e) {

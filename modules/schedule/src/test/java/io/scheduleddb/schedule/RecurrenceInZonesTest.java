@@ -89,7 +89,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void countIncludesOccurrencesInThePast() {
+  void countIncludesExecutionsInThePast() {
     var ten = rule("FREQ=DAILY;COUNT=10", "2026-01-01T08:00:00Z");
     assertEquals(LocalDateTime.parse("2026-01-10T09:00:00"), ten.end());
     assertEquals(

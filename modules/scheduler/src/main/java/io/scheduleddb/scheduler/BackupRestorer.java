@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
@@ -9,9 +9,9 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.DependencyCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 ///   after a crash ([io.scheduleddb.api.delivery.Grant#uncertainUntil]).
 /// - An at-most-once job gets the outcome `unknown` for each scheduled time that has passed,
 ///   including times that have no entry in the backup. The job then continues with its next future
-///   time. Its occurrences that were waiting also get the outcome `unknown`, whether they were
-///   waiting in a queue, for an earlier occurrence, or as part of a redelivery or backfill. So do
-///   its leased occurrences.
+///   time. Its executions that were waiting also get the outcome `unknown`, whether they were
+///   waiting in a queue, for an earlier execution, or as part of a redelivery or backfill. So do
+///   its leased executions.
 /// - An at-most-once job whose predecessors may have ended gets the outcome `unknown` when it is
 ///   released.
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
@@ -80,15 +80,15 @@ public final class BackupRestorer {
     this.now = now;
   }
 
-  /// Applies the changes and returns the number of occurrences recorded as unknown. Afterward, the
+  /// Applies the changes and returns the number of executions recorded as unknown. Afterward, the
   /// store holds the last log position that was used.
   public long run() {
     markDependents();
     makeUncertain();
     boolean more = true;
     while (more) {
-      // Recording an outcome can store the job's next occurrence, which may be overdue too, or
-      // release a waiting occurrence. Repeat until nothing changes.
+      // Recording an outcome can store the job's next execution, which may be overdue too, or
+      // release a waiting execution. Repeat until nothing changes.
       boolean past = settles(() -> forEachSlot(this::settle));
       more = past || settles(() -> untimedSlots().forEach(this::settle));
     }
@@ -106,7 +106,7 @@ public final class BackupRestorer {
         .distinct();
   }
 
-  /// Runs `work` and returns whether it settled any occurrence.
+  /// Runs `work` and returns whether it settled any execution.
   private boolean settles(Runnable work) {
     long before = unknown;
     work.run();
@@ -119,7 +119,7 @@ public final class BackupRestorer {
     OutcomeSignal signal;
     while ((signal = store.reader().dependencies().firstSignal()) != null) {
       apply(dependents.mark(signal.job()));
-      apply(List.of(new DependencyCommand.ReleaseDependents()));
+      apply(List.of(new DependencyCommand.UnblockDependents()));
     }
     LongConsumer markSlot =
         slot -> {
@@ -145,7 +145,7 @@ public final class BackupRestorer {
       commands.add(new SlotCommand.GrantSlot(slot, next.term(), List.of(options.node())));
       past.add(new SlotCommand.InFlight(slot, now));
     }
-    commands.add(new SlotCommand.ReleaseGrants(next.term(), past));
+    commands.add(new SlotCommand.RelinquishGrants(next.term(), past));
     apply(commands);
   }
 
@@ -189,11 +189,11 @@ public final class BackupRestorer {
 
   /// Returns the command that records `unknown` for an entry, and for up to 1,000 later due times
   /// of its job that have already passed.
-  private OccurrenceCommand.SkipOccurrences unknown(SlotEntry entry, Job job) {
+  private ExecutionCommand.SkipExecutions unknown(SlotEntry entry, Job job) {
     List<Instant> passed =
         entry.due().equals(job.nextDue()) ? dueTimes.passed(job, now) : List.<Instant>of();
     Instant last = passed.isEmpty() ? entry.due() : passed.getLast();
-    return new OccurrenceCommand.SkipOccurrences(
+    return new ExecutionCommand.SkipExecutions(
         entry, 0, passed, Outcome.UNKNOWN, REASON, dueTimes.after(job, last, passed.size()));
   }
 
@@ -206,7 +206,7 @@ public final class BackupRestorer {
             .apply(List.of(new LogEntry(next, now, List.copyOf(commands))))
             .getFirst();
     for (int i = 0; i < replies.size(); i++) {
-      if (commands.get(i) instanceof OccurrenceCommand.SkipOccurrences skip
+      if (commands.get(i) instanceof ExecutionCommand.SkipExecutions skip
           && replies.get(i) instanceof Reply.Done) {
         unknown += 1 + skip.others().size();
       }

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -163,7 +163,7 @@ public final class RestoreForecast {
     Instant oldest = maxAge == null ? first : nominal.minus(maxAge);
     long maxOccurrences = job.spec().bounds().maxOccurrences();
     long most =
-        maxOccurrences == 0 ? limit : Math.min(limit, maxOccurrences - job.occurrences() + 1);
+        maxOccurrences == 0 ? limit : Math.min(limit, maxOccurrences - job.executions() + 1);
     Instant due = oldest.isAfter(first) ? next(job, oldest.minusMillis(1)) : first;
     int count = 0;
     while (!due.isAfter(nominal) && ++count < most) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Finds the at-most-once jobs that the cluster of a backup may have released since it was made:
+/// Finds the at-most-once jobs that the cluster of a backup may have unblocked since it was made:
 /// those that depend, directly or indirectly, on a job that may have run.
 final class RestoredDependents {
   private final JobStore.Reader reader;

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.cluster.CallExchange;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
@@ -22,34 +22,35 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.delegation.CallDelegation;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
 import io.scheduleddb.scheduler.dispatch.CallStarter;
 import io.scheduleddb.scheduler.dispatch.Dispatcher;
 import io.scheduleddb.scheduler.dispatch.DueEntryProcessor;
 import io.scheduleddb.scheduler.dispatch.FailureReporter;
-import io.scheduleddb.scheduler.dispatch.SecretCourier;
+import io.scheduleddb.scheduler.dispatch.SecretCallSender;
+import io.scheduleddb.scheduler.explain.ExecutionExplainer;
 import io.scheduleddb.scheduler.explain.Explainer;
-import io.scheduleddb.scheduler.explain.OccurrenceExplainer;
 import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
-import io.scheduleddb.scheduler.leader.DependentReleaser;
+import io.scheduleddb.scheduler.leader.DependentUnblocker;
 import io.scheduleddb.scheduler.leader.EarlyPurger;
 import io.scheduleddb.scheduler.leader.Housekeeper;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
 import io.scheduleddb.scheduler.leader.LeaseTimer;
-import io.scheduleddb.scheduler.leader.NoticeSender;
+import io.scheduleddb.scheduler.leader.NotificationSender;
 import io.scheduleddb.scheduler.leader.PauseTimer;
-import io.scheduleddb.scheduler.leader.QueueReleaser;
+import io.scheduleddb.scheduler.leader.QueueAdmitter;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.SlotReader;
-import io.scheduleddb.scheduler.notice.NoticeOrigin;
-import io.scheduleddb.scheduler.notice.RoutingKeyCourier;
-import io.scheduleddb.scheduler.notice.TestNoticeSender;
+import io.scheduleddb.scheduler.notification.NotificationOrigin;
+import io.scheduleddb.scheduler.notification.RoutingKeyCallSender;
+import io.scheduleddb.scheduler.notification.TestNotificationSender;
 import io.scheduleddb.scheduler.policy.Backoff;
 import io.scheduleddb.scheduler.policy.DueTimes;
-import io.scheduleddb.scheduler.policy.FollowingOccurrences;
+import io.scheduleddb.scheduler.policy.FollowingExecutions;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.search.DeferredSearches;
@@ -65,7 +66,7 @@ import io.scheduleddb.scheduler.service.ReplicatedInsightService;
 import io.scheduleddb.scheduler.service.ReplicatedJobService;
 import io.scheduleddb.scheduler.service.ReplicatedLeaseService;
 import io.scheduleddb.scheduler.service.ReplicatedNamespaceService;
-import io.scheduleddb.scheduler.service.ReplicatedNoticeService;
+import io.scheduleddb.scheduler.service.ReplicatedNotificationService;
 import io.scheduleddb.scheduler.service.ReplicatedOverviewService;
 import io.scheduleddb.scheduler.service.ReplicatedPauseService;
 import io.scheduleddb.scheduler.service.ReplicatedQueueService;
@@ -73,7 +74,6 @@ import io.scheduleddb.scheduler.service.ReplicatedRedeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedSecretService;
 import io.scheduleddb.scheduler.service.TestCallSender;
 import io.scheduleddb.scheduler.service.ZoneRescheduler;
-import io.scheduleddb.scheduler.sharing.CallSharing;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -137,34 +137,34 @@ public final class Scheduler {
 
   /// Connects the scheduler to its log, for a standalone node that has no secrets.
   public Running connect(
-      Replicator replicator, Courier courier, Capacity capacity, Tracing tracing) {
-    return connect(replicator, courier, capacity, tracing, SecretCipher.NONE, CallExchange.NONE);
+      Replicator replicator, CallSender callSender, Capacity capacity, Tracing tracing) {
+    return connect(replicator, callSender, capacity, tracing, SecretCipher.NONE, CallExchange.NONE);
   }
 
   /// Connects the scheduler to its log.
   ///
-  /// @param calls the courier that makes this node's calls
+  /// @param calls the call sender that makes this node's calls
   /// @param exchange the channel through which calls are shared with other nodes
   public Running connect(
       Replicator replicator,
-      Courier calls,
+      CallSender calls,
       Capacity capacity,
       Tracing tracing,
       SecretCipher cipher,
       CallExchange exchange) {
-    CallSharing sharing = new CallSharing(options, exchange, calls, cipher, clock, random);
-    Courier courier = withCredentials(sharing.courier(), cipher);
+    CallDelegation delegation = new CallDelegation(options, exchange, calls, cipher, clock, random);
+    CallSender callSender = withCredentials(delegation.callSender(), cipher);
     fence.connect(replicator::mayDeliver);
     CommandSender commandSender = new CommandSender(replicator, inbox);
     DueTimes dueTimes = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
     LeaseTokens tokens = new LeaseTokens(store.reader().leases(), replicator);
     Dispatcher dispatcher =
-        dispatcher(capacity, commandSender, searches, courier, tracing, tokens, sharing);
+        dispatcher(capacity, commandSender, searches, callSender, tracing, tokens, delegation);
     CommandClient commandClient = new CommandClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission =
-        new JobAdmission(options.defaults(), ids, dueTimes, commandClient, courier);
+        new JobAdmission(options.defaults(), ids, dueTimes, commandClient, callSender);
     ReplicatedJobService jobs =
         new ReplicatedJobService(
             options,
@@ -180,7 +180,7 @@ public final class Scheduler {
         new ReplicatedRedeliveryService(commandClient, dueTimes, clock);
     InsightService insight = insight(commandClient, capacity, dueTimes);
     ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
-    ReplicatedQueueService queues = new ReplicatedQueueService(commandClient, courier, clock);
+    ReplicatedQueueService queues = new ReplicatedQueueService(commandClient, callSender, clock);
     ReplicatedApiKeyService keys = new ReplicatedApiKeyService(commandClient, clock);
     ReplicatedSecretService secrets = new ReplicatedSecretService(commandClient, cipher, clock);
     ReplicatedAuditService audit = new ReplicatedAuditService(commandClient);
@@ -208,38 +208,39 @@ public final class Scheduler {
                     retryRules(dueTimes),
                     tracing,
                     clock)),
-            notices(commandClient, withCredentials(calls, cipher)),
+            notifications(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
-    return new Running(dispatcher, purger, services, fence, inbox, sharing, searches);
+    return new Running(dispatcher, purger, services, fence, inbox, delegation, searches);
   }
 
-  private Courier withCredentials(Courier calls, SecretCipher cipher) {
+  private CallSender withCredentials(CallSender calls, SecretCipher cipher) {
     String signingSecret = options.defaults().signingSecret();
-    return new SecretCourier(
-        new RoutingKeyCourier(calls), store.reader(), cipher, signingSecret, clock);
+    return new SecretCallSender(
+        new RoutingKeyCallSender(calls), store.reader(), cipher, signingSecret, clock);
   }
 
-  private ExecutionService executions(CommandClient commandClient, Courier local) {
+  private ExecutionService executions(CommandClient commandClient, CallSender local) {
     TestCallSender testCalls = new TestCallSender(store.reader(), local, clock);
     return new ReplicatedExecutionService(
         commandClient, options.slots(), jobLocks, stateMachine.waiters(), testCalls, clock);
   }
 
-  private ReplicatedNoticeService notices(CommandClient commandClient, Courier local) {
-    NoticeOrigin origin = NoticeOrigin.of(options.defaults().notices());
-    return new ReplicatedNoticeService(
-        commandClient, local, new TestNoticeSender(local, origin, clock));
+  private ReplicatedNotificationService notifications(
+      CommandClient commandClient, CallSender local) {
+    NotificationOrigin origin = NotificationOrigin.of(options.defaults().notifications());
+    return new ReplicatedNotificationService(
+        commandClient, local, new TestNotificationSender(local, origin, clock));
   }
 
   private Dispatcher dispatcher(
       Capacity capacity,
       CommandSender commandSender,
       DeferredSearches searches,
-      Courier courier,
+      CallSender callSender,
       Tracing tracing,
       LeaseTokens tokens,
-      CallSharing sharing) {
+      CallDelegation delegation) {
     JobStore.Reader reader = store.reader();
     DueTimes dueTimes = new DueTimes(calendars, searches);
     LeaderContext context =
@@ -253,38 +254,38 @@ public final class Scheduler {
         new DueEntryProcessor(
             context,
             slotReader,
-            new CallStarter(context, courier, tracing, tokens, clock),
+            new CallStarter(context, callSender, tracing, tokens, clock),
             new AttemptEvaluator(context, retries, telemetry, deliveryPause, failures));
     List<LeaderTask> tasks =
         List.of(
-            new QueueReleaser(context, processor::isCrowded, processor::inFlight),
-            new DependentReleaser(context, processor::isCrowded),
+            new QueueAdmitter(context, processor::isCrowded, processor::inFlight),
+            new DependentUnblocker(context, processor::isCrowded),
             new PauseTimer(context),
             new LeaseTimer(context, retries),
-            new NoticeSender(context, capacity),
+            new NotificationSender(context, capacity),
             processor,
             new CalendarRescheduler(context),
             new Housekeeper(context));
-    SlotGranter granter = new SlotGranter(context, slotReader, tracing, sharing::owners);
-    return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, sharing);
+    SlotGranter granter = new SlotGranter(context, slotReader, tracing, delegation::owners);
+    return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, delegation);
   }
 
   private RetryRules retryRules(DueTimes dueTimes) {
     JobStore.Reader reader = store.reader();
     return new RetryRules(
         new Backoff(random),
-        new FollowingOccurrences(reader, dueTimes),
+        new FollowingExecutions(reader, dueTimes),
         new ThrottledReceivers(reader),
         reader);
   }
 
   private InsightService insight(
       CommandClient commandClient, Capacity capacity, DueTimes dueTimes) {
-    OccurrenceExplainer occurrences =
-        new OccurrenceExplainer(options, store.reader(), dueTimes, jobLocks.calls());
+    ExecutionExplainer executions =
+        new ExecutionExplainer(options, store.reader(), dueTimes, jobLocks.calls());
     return new ReplicatedInsightService(
         commandClient,
-        new Explainer(store.reader(), dueTimes, occurrences),
+        new Explainer(store.reader(), dueTimes, executions),
         new JobSimulator(options, capacity, temporaryStores, store.reader(), clock)::play,
         new ZoneRescheduler(commandClient, dueTimes, clock),
         clock);
@@ -297,7 +298,7 @@ public final class Scheduler {
     private final Services services;
     private final DeliveryFence fence;
     private final Inbox inbox;
-    private final CallSharing sharing;
+    private final CallDelegation delegation;
     private final DeferredSearches searches;
 
     Running(
@@ -306,9 +307,9 @@ public final class Scheduler {
         Services services,
         DeliveryFence fence,
         Inbox inbox,
-        CallSharing sharing,
+        CallDelegation delegation,
         DeferredSearches searches) {
-      this.sharing = sharing;
+      this.delegation = delegation;
       this.searches = searches;
       this.dispatcher = dispatcher;
       this.purger = purger;
@@ -350,7 +351,7 @@ public final class Scheduler {
     /// Handles a message from a node that makes calls for this one; see [CallExchange#ask].
     /// Thread-safe.
     public CompletableFuture<byte[]> respondToDelegate(byte[] message) {
-      return sharing.respond(message);
+      return delegation.respond(message);
     }
 
     /// Returns whether every call that this node has made is recorded. Thread-safe.
@@ -359,19 +360,19 @@ public final class Scheduler {
     }
 
     /// Immediately stops starting calls. The caller must keep calling [#step]. The future completes
-    /// once all calls in flight are recorded and the grants are released, or once this node is no
-    /// longer the leader and so can't record anything.
+    /// once all calls in flight are recorded and the grants are relinquished, or once this node is
+    /// no longer the leader and so can't record anything.
     public CompletableFuture<Void> stop() {
       fence.shut();
       inbox.put(new Inbox.Message.Stop());
       return dispatcher.stopped();
     }
 
-    /// Releases the grants after [#stop] without waiting for calls in flight. Those calls become
-    /// uncertain. Call this before transferring leadership, so that the successor doesn't have to
-    /// wait. Returns the same future as `stop`. Calls that end while this node is still the leader
-    /// are recorded, and the successor repeats the others.
-    public CompletableFuture<Void> releaseGrants() {
+    /// Relinquishes the grants after [#stop] without waiting for calls in flight. Those calls
+    /// become uncertain. Call this before transferring leadership, so that the successor doesn't
+    /// have to wait. Returns the same future as `stop`. Calls that end while this node is still the
+    /// leader are recorded, and the successor repeats the others.
+    public CompletableFuture<Void> relinquishGrants() {
       inbox.put(new Inbox.Message.GiveBack());
       return dispatcher.stopped();
     }

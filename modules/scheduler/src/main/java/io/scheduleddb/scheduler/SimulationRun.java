@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -17,8 +17,8 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.JobSimulation.End;
-import io.scheduleddb.api.service.JobSimulation.Occurrence;
 import io.scheduleddb.api.service.JobSimulation.Outage;
+import io.scheduleddb.api.service.JobSimulation.SimulatedExecution;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -46,9 +46,9 @@ import org.jspecify.annotations.Nullable;
 /// Runs a real [Scheduler] with a clock that jumps from event to event, a private log and a
 /// scripted receiver. Confined to one thread.
 final class SimulationRun {
-  /// The maximum number of simulated occurrences. Each one takes a few milliseconds and adds up to
-  /// a kilobyte to the response.
-  static final int MAX_OCCURRENCES = 1_000;
+  /// The maximum number of simulated executions. Each one takes a few milliseconds and adds up to a
+  /// kilobyte to the response.
+  static final int MAX_EXECUTIONS = 1_000;
 
   static final int MAX_CALLS = 3_000;
 
@@ -64,7 +64,7 @@ final class SimulationRun {
   private final JobSimulation.Script script;
   private final BooleanSupplier isOverdue;
   private final SingleNodeLog log;
-  private final ScriptedCourier courier;
+  private final ScriptedCallSender callSender;
   private final ScriptedLeases leases;
   private final Random random = new Random(1);
   private StateMachine node;
@@ -96,7 +96,7 @@ final class SimulationRun {
     this.now = script.from().truncatedTo(ChronoUnit.MILLIS);
     this.log = new SingleNodeLog(() -> now, new Peer("", "", ""), this::submitted);
     this.leases = new ScriptedLeases(script.receiver(), () -> now);
-    this.courier = new ScriptedCourier(script.receiver(), leases, () -> now);
+    this.callSender = new ScriptedCallSender(script.receiver(), leases, () -> now);
     Scheduler first = node();
     this.node = first.stateMachine();
     this.scheduler = connected(first);
@@ -108,7 +108,7 @@ final class SimulationRun {
   }
 
   private Scheduler.Running connected(Scheduler created) {
-    return created.connect(log, courier, () -> null, Tracing.NONE);
+    return created.connect(log, callSender, () -> null, Tracing.NONE);
   }
 
   /// Creates the job and plays the script.
@@ -155,7 +155,7 @@ final class SimulationRun {
                       new Schedule.After(
                           draft.get(JobSchema.AFTER, List.of()), outcome, delay, repeats)));
     }
-    return new JobSimulation(after, occurrences(job.number()), now, end);
+    return new JobSimulation(after, executions(job.number()), now, end);
   }
 
   private Job create(JobDraft draft) {
@@ -170,7 +170,7 @@ final class SimulationRun {
       if (end != End.COMPLETE) {
         return end;
       }
-      courier.forget();
+      callSender.forget();
       now = outage.to();
       Scheduler restarted = node();
       node = restarted.stateMachine();
@@ -194,7 +194,7 @@ final class SimulationRun {
               idle
                   ? later(wake, earlier(idleUntil(job), idleUntil(source == 0 ? job : source)))
                   : wake,
-              earlier(courier.next(), leases.next()));
+              earlier(callSender.next(), leases.next()));
       // The scheduler also knows when a lease expires.
       next = earlier(next, scheduler.next());
       next = later(next, now.plusMillis(1));
@@ -210,7 +210,7 @@ final class SimulationRun {
   /// the time at which the scheduler must be stepped again.
   private Instant settle() {
     Instant wake = scheduler.step(now);
-    while (log.work(node) || courier.work() || useLeases()) {
+    while (log.work(node) || callSender.work() || useLeases()) {
       wake = scheduler.step(now);
     }
     return wake;
@@ -230,7 +230,7 @@ final class SimulationRun {
       boolean reported = leases.report(service);
       List<GrantedLease> granted = poll == null ? List.of() : service.lease(poll);
       granted.forEach(
-          lease -> leases.begin(lease.token(), lease.terms(), courier.attempt(lease.due())));
+          lease -> leases.begin(lease.token(), lease.terms(), callSender.attempt(lease.due())));
       return reported || !granted.isEmpty();
     } finally {
       isServing = false;
@@ -243,10 +243,10 @@ final class SimulationRun {
       return End.OVER;
     }
     Job counted = source == 0 ? job : Objects.requireNonNull(store.reader().job(source));
-    if (counted.occurrences() > MAX_OCCURRENCES) {
-      return End.MOST_OCCURRENCES;
+    if (counted.executions() > MAX_EXECUTIONS) {
+      return End.MOST_EXECUTIONS;
     }
-    if (courier.count() >= MAX_CALLS) {
+    if (callSender.count() >= MAX_CALLS) {
       return End.MOST_CALLS;
     }
     return isOverdue.getAsBoolean() ? End.TIME : End.COMPLETE;
@@ -270,7 +270,7 @@ final class SimulationRun {
   }
 
   /// Returns the time at which the rate limit of the job's queue allows the next start. A queued
-  /// occurrence may also wait for a call to end, but that is a separate event.
+  /// execution may also wait for a call to end, but that is a separate event.
   private Instant nextQueueStart(long number) {
     Job job = Objects.requireNonNull(store.reader().job(number));
     long micros = store.write(writer -> writer.queues().nextStart(job.spec().placement().name()));
@@ -286,11 +286,11 @@ final class SimulationRun {
     return one.isAfter(other) ? one : other;
   }
 
-  /// Returns the occurrences in the ledger, and those that are open.
-  private List<Occurrence> occurrences(long job) {
+  /// Returns the executions in the history, and those that are open.
+  private List<SimulatedExecution> executions(long job) {
     List<Execution> all = new ArrayList<>();
     Set<Instant> known = new HashSet<>();
-    int most = MAX_OCCURRENCES + DueTimes.MAX_AT_ONCE;
+    int most = MAX_EXECUTIONS + DueTimes.MAX_AT_ONCE;
     for (Execution execution : store.reader().executions(job, null, most)) {
       all.add(execution);
       known.add(execution.due());
@@ -303,7 +303,7 @@ final class SimulationRun {
     }
     return all.stream()
         .sorted(Comparator.comparing(Execution::due))
-        .map(each -> new Occurrence(each, courier.calls(each.due())))
+        .map(each -> new SimulatedExecution(each, callSender.calls(each.due())))
         .toList();
   }
 }

@@ -1,11 +1,11 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.CallExchange;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
@@ -53,7 +53,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private final JobStore store;
   private final Slots slots;
   private final SingleNodeLog log;
-  private final TimedCourier calls;
+  private final TimedCallSender calls;
   private final AwaitedWorkers workers;
   private final StateMachine node;
   private final Scheduler.Running scheduler;
@@ -75,7 +75,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
       SchedulerOptions options,
       JobStore store,
       Telemetry.Deliveries telemetry,
-      Courier courier,
+      CallSender callSender,
       SecretCipher cipher,
       Peer self,
       @Nullable TemporaryStores temporaryStores) {}
@@ -91,7 +91,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     this.visible = start;
     this.now = start;
     this.log = new SingleNodeLog(() -> now, parts.self, wake);
-    this.calls = new TimedCourier(parts.courier, () -> now, wake);
+    this.calls = new TimedCallSender(parts.callSender, () -> now, wake);
     // A fixed seed makes test failures reproducible.
     Random random = new Random(1);
     Scheduler created =

@@ -9,8 +9,8 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.store.MemoryJobStore;
@@ -65,7 +65,7 @@ class AtMostOnceFailoverTest {
           if (called.size() == isolatedAfter) {
             first.isolate();
           }
-          return new SimulatedCourier.Response(200, Duration.ofSeconds(1));
+          return new SimulatedCallSender.Response(200, Duration.ofSeconds(1));
         };
     cluster.advance(Duration.ofSeconds(1));
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.JobId;
@@ -21,7 +21,7 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
 import io.scheduleddb.api.service.RedeliveryService.Backfilled;
 import io.scheduleddb.api.service.RedeliveryService.Plan;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +45,7 @@ class BackfillTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(1));
     simulation.advance(Duration.ofSeconds(10));
     create(Bounds.NONE);
   }
@@ -92,10 +92,10 @@ class BackfillTest {
       Duration apart = Duration.between(arrivals.get(i - 1), arrivals.get(i));
       assertTrue(apart.compareTo(Duration.ofSeconds(1)) >= 0, "one at a time: " + apart);
     }
-    Execution first = simulation.ledger("r").getFirst();
+    Execution first = simulation.history("r").getFirst();
     assertEquals(Origin.BACKFILLED, first.origin());
     assertEquals("a new report", first.reason());
-    assertEquals(1, simulation.job("r").occurrences(), "they don't count for max_occurrences");
+    assertEquals(1, simulation.job("r").executions(), "they don't count for max_occurrences");
   }
 
   @Test
@@ -116,7 +116,7 @@ class BackfillTest {
     assertEquals(new Backfilled(0, 3, null), backfill(span(0, 121, null, true)), "none twice");
     advance(10);
     assertEquals(6, simulation.deliveries().size());
-    assertEquals(2, simulation.ledger("r").get(1).attempts().size());
+    assertEquals(2, simulation.history("r").get(1).attempts().size());
   }
 
   @Test
@@ -185,10 +185,10 @@ class BackfillTest {
   void listsPendingExecutions() {
     backfill(span(-600, 0, null, false));
     advance(3);
-    List<Execution> ledger = simulation.ledger("r");
-    assertEquals(10, ledger.size());
-    assertNull(ledger.getLast().outcome());
-    assertEquals(Origin.BACKFILLED, ledger.getLast().origin());
+    List<Execution> history = simulation.history("r");
+    assertEquals(10, history.size());
+    assertNull(history.getLast().outcome());
+    assertEquals(Origin.BACKFILLED, history.getLast().origin());
   }
 
   @Test

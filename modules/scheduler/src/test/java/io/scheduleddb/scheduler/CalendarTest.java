@@ -12,7 +12,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -38,7 +38,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -121,7 +121,7 @@ class CalendarTest {
         List.of(in(30), in(40), in(50)),
         simulation.ask(jobs -> jobs.next(new JobId("a"), 10, Consistency.LOCAL)));
     assertEquals(List.of(in(30), in(40), in(50)), arrivalsAfter(80));
-    assertEquals(3, simulation.ledger("a").size());
+    assertEquals(3, simulation.history("a").size());
   }
 
   private List<Instant> next(JobValues when) {
@@ -173,7 +173,7 @@ class CalendarTest {
     create("a", 0);
     put(closed(10, 35));
     assertEquals(List.of(in(40)), arrivalsAfter(45));
-    assertEquals(1, simulation.ledger("a").size(), "what is excluded has no outcome");
+    assertEquals(1, simulation.history("a").size(), "what is excluded has no outcome");
   }
 
   @Test
@@ -208,7 +208,7 @@ class CalendarTest {
   }
 
   @Test
-  void aJobThatMissedOccurrencesKeepsTheRestAfterACalendarChange() {
+  void aJobThatMissedExecutionsKeepsTheRestAfterACalendarChange() {
     put(closed());
     create("a", 3);
     Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
@@ -222,7 +222,7 @@ class CalendarTest {
     assertEquals(3, outcomes.stream().filter(Outcome.COMPLETED::equals).count(), "" + outcomes);
     assertEquals(Outcome.MISSED, outcomes.getFirst());
     assertEquals(JobStatus.COMPLETED, simulation.job("b").status());
-    assertEquals(3, simulation.job("b").occurrences());
+    assertEquals(3, simulation.job("b").executions());
   }
 
   @Test
@@ -268,7 +268,7 @@ class CalendarTest {
     put(closed(10, 50));
     create("a", 0);
     simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
-    assertEquals(List.of(in(50)), simulation.ledger("a").stream().map(Execution::due).toList());
+    assertEquals(List.of(in(50)), simulation.history("a").stream().map(Execution::due).toList());
     put(closed());
     simulation.apply(replace(every(5, 0)));
     put(closed(5, 50));
@@ -284,7 +284,7 @@ class CalendarTest {
     return new JobCommand.ReplaceJob(by, simulation.now(), List.of(), List.of(), List.of());
   }
 
-  /// Replaces the schedule of job "a", with a first occurrence at 10 s.
+  /// Replaces the schedule of job "a", with a first execution at 10 s.
   private JobCommand.ReplaceJob replace(Schedule schedule) {
     JobSpec spec = simulation.job("a").spec().with(schedule);
     return replace(new JobCommand.CreateJob(spec, in(10), null, null));
@@ -302,11 +302,11 @@ class CalendarTest {
         null,
         spec.exclude(),
         QueuePlacement.NONE,
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   @Test
-  void aChangeSkipsAnOccurrenceThatIsAlreadyDue() {
+  void aChangeSkipsAnExecutionThatIsAlreadyDue() {
     put(closed());
     create("a", 0);
     simulation.advance(Duration.ofMillis(8_999));
@@ -318,7 +318,7 @@ class CalendarTest {
   }
 
   @Test
-  void anUncertainOccurrenceIsRedeliveredEvenAfterBeingRequeued() {
+  void anUncertainExecutionIsRedeliveredEvenAfterBeingRequeued() {
     put(closed());
     create("a", 0);
     JobSpec spec = like(simulation.job("a").spec(), "b", simulation.job("a").spec().policies());
@@ -331,7 +331,7 @@ class CalendarTest {
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(1, simulation.arrivals("b").size());
     simulation.crash();
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(3));
     simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
     simulation.advance(Duration.ofSeconds(2));
     put(closed(10, 100));
@@ -342,7 +342,7 @@ class CalendarTest {
   }
 
   @Test
-  void anUncertainOccurrenceIsNotSkippedAfterItsJobLeavesTheQueue() {
+  void anUncertainExecutionIsNotSkippedAfterItsJobLeavesTheQueue() {
     put(closed());
     create("a", 0);
     JobSpec spec = like(simulation.job("a").spec(), "b", simulation.job("a").spec().policies());
@@ -351,7 +351,7 @@ class CalendarTest {
     simulation.receiver = _ -> null;
     simulation.advance(Duration.ofSeconds(10));
     simulation.crash();
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(3));
     simulation.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
     simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
     simulation.advance(Duration.ofSeconds(2));
@@ -365,7 +365,7 @@ class CalendarTest {
 
   /// The earlier leader's call used the job's spec of that time.
   @Test
-  void anUncertainOccurrenceIsNotSkippedAfterItsUrlIsRemoved() {
+  void anUncertainExecutionIsNotSkippedAfterItsUrlIsRemoved() {
     put(closed());
     create("a", 0);
     simulation.receiver = _ -> null;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.LeaseTerms;
@@ -22,7 +22,7 @@ import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.Explanation;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,12 +66,12 @@ class CallbackCallTest {
 
   /// Creates the job, and advances until a second after its first call has started.
   private void call(int status, Duration responseTime) {
-    simulation.receiver = _ -> new SimulatedCourier.Response(status, responseTime);
+    simulation.receiver = _ -> new SimulatedCallSender.Response(status, responseTime);
     simulation.apply(LeaseFixture.with(TARGET, QueuePlacement.NONE, JobSamples.once("job", DUE)));
     leases.advance(5);
   }
 
-  private Courier.Callback callback() {
+  private CallSender.Callback callback() {
     return Objects.requireNonNull(simulation.deliveries().getLast().callback());
   }
 
@@ -187,7 +187,7 @@ class CallbackCallTest {
   }
 
   @Test
-  void aReportCannotEndAnOccurrenceBeforeItsJobHasAdvanced() {
+  void aReportCannotEndAnExecutionBeforeItsJobHasAdvanced() {
     Duration hour = Duration.ofHours(1);
     simulation.apply(
         LeaseFixture.with(TARGET, QueuePlacement.NONE, JobSamples.every("job", hour, DUE)));

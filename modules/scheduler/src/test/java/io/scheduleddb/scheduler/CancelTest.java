@@ -13,7 +13,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,7 @@ class CancelTest {
     }
   }
 
-  /// The leader accepts the cancel before the call's result is logged, and so lists the occurrence
+  /// The leader accepts the cancel before the call's result is logged, and so lists the execution
   /// as in flight.
   @Test
   void endsAWaitingRedeliveryWhosePreviousCallHasJustEnded() {
@@ -54,10 +54,10 @@ class CancelTest {
       simulation.advance(Duration.ofSeconds(10));
       simulation.logBehavior = () -> new LogBehavior(true, true, Duration.ofSeconds(3));
       simulation.advance(Duration.ofSeconds(2));
-      simulation.post(new ManualRunCommand.RedeliverOccurrence(id, in(10), null, null));
+      simulation.post(new ManualRunCommand.RedeliverExecution(id, in(10), null, null));
       simulation.post(new JobCommand.CancelJob(id, null, List.of(), List.of()));
       simulation.advance(Duration.ofSeconds(30));
-      assertEquals(Outcome.CANCELLED, simulation.ledger("r").getFirst().outcome());
+      assertEquals(Outcome.CANCELLED, simulation.history("r").getFirst().outcome());
       assertEquals(List.of(in(10)), simulation.arrivals("r"));
     }
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
@@ -18,7 +18,7 @@ import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +86,7 @@ class CatchUpTest {
   @Test
   void aBurstDoesNotSlowDownWhenItBecomesLate() {
     try (Simulation simulation = new Simulation(directory, 1, limits(8, 8, 1))) {
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(1));
       simulation.advance(Duration.ofSeconds(1));
       for (int i = 0; i < 200; i++) {
         simulation.apply(JobSamples.once("burst" + i, in(2)));
@@ -110,7 +110,7 @@ class CatchUpTest {
         }
         assertEquals(2, started);
         assertPunctual(simulation);
-        simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+        simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(3));
         simulation.crash();
         simulation.advance(Duration.ofSeconds(50));
         for (int i = 0; i < LEFT; i++) {
@@ -122,13 +122,13 @@ class CatchUpTest {
     }
   }
 
-  private static SimulatedCourier.Response hangsWhenLate(Courier.Delivery delivery) {
+  private static SimulatedCallSender.Response hangsWhenLate(CallSender.Delivery delivery) {
     boolean late = delivery.job().value().startsWith("left");
-    return late ? null : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+    return late ? null : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
   }
 
   @Test
-  void recordingMissedOccurrencesDoesNotSaturateTheLog() {
+  void recordingMissedExecutionsDoesNotSaturateTheLog() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 5_000; i++) {
         Schedule once = new Schedule.Once(in(5));
@@ -159,8 +159,8 @@ class CatchUpTest {
       simulation.depose();
       simulation.advance(Duration.ofSeconds(500));
       assertEquals(List.of(), simulation.arrivals("left300"));
-      assertEquals(in(302), simulation.ledger("left300").getFirst().due());
-      assertTrue(simulation.ledger("left300").getFirst().recordedAt().equals(before));
+      assertEquals(in(302), simulation.history("left300").getFirst().due());
+      assertTrue(simulation.history("left300").getFirst().recordedAt().equals(before));
       assertEquals(1, simulation.arrivals("left399").size());
       assertPunctual(simulation);
     }
@@ -215,7 +215,7 @@ class CatchUpTest {
   @MethodSource("callQuotas")
   void aBacklogThatWaitsForItsQuotaDoesNotBlockOtherNamespaces(Quota quota) {
     try (Simulation simulation = new Simulation(directory, 1, limits(16, 4, 500))) {
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(20));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(20));
       simulation.advance(Duration.ofSeconds(1));
       simulation.apply(new NamespaceCommand.PutNamespace(new NamespaceName("team"), quota));
       for (int i = 0; i < 50; i++) {

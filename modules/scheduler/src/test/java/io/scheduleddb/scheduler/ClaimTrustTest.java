@@ -44,7 +44,7 @@ class ClaimTrustTest {
   /// Grants the slot again, and returns whether the call counts as possibly made.
   private boolean isUncertainIn(long term) {
     SlotCommand.GrantSlot command = new SlotCommand.GrantSlot(slot, term, MEMBERS);
-    apply(term, DUE.plusSeconds(5), LogFormat.RELEASE_1_1, command);
+    apply(term, DUE.plusSeconds(5), LogFormat.VERSION_1_1, command);
     Grant grant = store.reader().grants().getFirst();
     var due = store.reader().due(slot, null, 1, Long.MAX_VALUE).getFirst();
     return DispatchRules.earlierHolderMayHaveCalled(store.reader(), due.entry(), due.job(), grant);
@@ -52,20 +52,20 @@ class ClaimTrustTest {
 
   @Test
   void aMissingClaimIsTrustedAfterAFailover() {
-    begin(LogFormat.RELEASE_1_1);
+    begin(LogFormat.VERSION_1_1);
     assertFalse(isUncertainIn(2));
   }
 
   @Test
   void aMissingClaimIsNotTrustedAfterARecoveryEvenIfTheSameMembersHaveRejoined() {
-    begin(LogFormat.RELEASE_1_1);
+    begin(LogFormat.VERSION_1_1);
     assertTrue(isUncertainIn(2 + RECOVERY_TERM_GAP));
     assertTrue(isUncertainIn(3 + RECOVERY_TERM_GAP), "after a further failover");
   }
 
   @Test
   void aMissingClaimIsNotTrustedIfTheSlotWasGrantedBeforeTheUpgrade() {
-    begin(LogFormat.RELEASE_1_0);
+    begin(LogFormat.VERSION_1_0);
     assertTrue(isUncertainIn(2));
     assertTrue(isUncertainIn(3), "after a further failover");
   }

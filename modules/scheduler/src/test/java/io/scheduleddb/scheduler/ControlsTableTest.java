@@ -3,9 +3,9 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -14,7 +14,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
 import io.scheduleddb.testkit.checker.ManualTable;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,8 +103,8 @@ class ControlsTableTest {
 
   private static void redeliver(Simulation simulation, String which) {
     if (which.equals("failed")) {
-      LedgerEntry.Filter failed =
-          new LedgerEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
+      HistoryEntry.Filter failed =
+          new HistoryEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
       simulation.askServices(services -> services.redeliveries().redeliver(failed, null, 10, null));
     } else {
       simulation.askServices(
@@ -113,7 +113,7 @@ class ControlsTableTest {
   }
 
   private static String describeResult(Simulation simulation, Instant due) {
-    return simulation.ledger("job").stream()
+    return simulation.history("job").stream()
         .filter(execution -> execution.due().equals(due))
         .findFirst()
         .map(ControlsTableTest::describeResult)

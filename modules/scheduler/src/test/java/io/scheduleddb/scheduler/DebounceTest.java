@@ -13,7 +13,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.fuzzing.Simulate;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class DebounceTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(20));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(20));
   }
 
   @AfterEach

@@ -14,7 +14,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

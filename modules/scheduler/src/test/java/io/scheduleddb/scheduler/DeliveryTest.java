@@ -21,13 +21,13 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The life cycle of occurrences, as observed by receivers and in the ledger.
+/// The life cycle of executions, as observed by receivers and in the history.
 class DeliveryTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -57,8 +57,8 @@ class DeliveryTest {
     simulation.close();
   }
 
-  private SimulatedCourier.Response status(int status) {
-    return new SimulatedCourier.Response(status, Duration.ofMillis(3));
+  private SimulatedCallSender.Response status(int status) {
+    return new SimulatedCallSender.Response(status, Duration.ofMillis(3));
   }
 
   @Test
@@ -75,7 +75,7 @@ class DeliveryTest {
     simulation.apply(JobSamples.once("late", in(-3600)));
     simulation.advance(SECOND);
     assertEquals(List.of(in(1)), simulation.arrivals("late"));
-    assertEquals(in(-3600), simulation.ledger("late").getFirst().due());
+    assertEquals(in(-3600), simulation.history("late").getFirst().due());
   }
 
   @Test
@@ -98,7 +98,7 @@ class DeliveryTest {
     assertEquals(
         List.of(in(5), in(6).plusMillis(3), in(8).plusMillis(6)), simulation.arrivals("a"));
     assertEquals(List.of(Outcome.FAILED), simulation.outcomes("a"));
-    assertEquals(3, simulation.ledger("a").getFirst().attempts().size());
+    assertEquals(3, simulation.history("a").getFirst().attempts().size());
     assertEquals(JobStatus.FAILED, simulation.job("a").status());
   }
 
@@ -113,7 +113,7 @@ class DeliveryTest {
 
   @Test
   void endsAsTimeoutWhenTheLastAttemptTimesOut() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(0, SECOND);
+    simulation.receiver = _ -> new SimulatedCallSender.Response(0, SECOND);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(60));
     assertEquals(JobStatus.TIMEOUT, simulation.job("a").status());
@@ -142,7 +142,7 @@ class DeliveryTest {
   }
 
   @Test
-  void endsAfterTheLastOccurrence() {
+  void endsAfterTheLastExecution() {
     simulation.apply(
         JobSamples.every("r", SECOND, in(1), JobSamples.RECURRING, new Bounds(null, null, 3)));
     simulation.advance(Duration.ofSeconds(20));
@@ -151,8 +151,8 @@ class DeliveryTest {
   }
 
   @Test
-  void skipsAnOccurrenceWhileThePreviousOneIsOpen() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(2500));
+  void skipsAnExecutionWhileThePreviousOneIsOpen() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(2500));
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofSeconds(7));
     assertEquals(List.of(in(2), in(5), in(8)), simulation.arrivals("r"));
@@ -168,8 +168,8 @@ class DeliveryTest {
   }
 
   @Test
-  void deliversOverlappingOccurrencesWhenTheJobAllowsIt() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(2500));
+  void deliversOverlappingExecutionsWhenTheJobAllowsIt() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(2500));
     Policies allow = new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", SECOND, in(1), allow, Bounds.NONE));
     simulation.advance(Duration.ofSeconds(7));
@@ -201,7 +201,7 @@ class DeliveryTest {
       simulation.advance(Duration.ofSeconds(10));
       assertEquals(1, simulation.arrivals(id).size(), id);
       assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes(id));
-      assertEquals(2, simulation.ledger(id).getFirst().attempts().size());
+      assertEquals(2, simulation.history(id).getFirst().attempts().size());
     }
   }
 
@@ -244,7 +244,7 @@ class DeliveryTest {
     simulation.advance(Duration.ofSeconds(20));
     assertEquals(List.of(in(130)), simulation.arrivals("once"));
     assertEquals(7, simulation.arrivals("FIRE_ALL").size());
-    assertEquals(7, simulation.ledger("FIRE_ALL").size());
+    assertEquals(7, simulation.history("FIRE_ALL").size());
     assertEquals(List.of(in(21), in(130), in(141)), simulation.arrivals("FIRE_LAST"));
     assertEquals(
         List.of(
@@ -257,11 +257,11 @@ class DeliveryTest {
             Outcome.COMPLETED),
         simulation.outcomes("FIRE_LAST"));
     assertEquals(List.of(in(21), in(141)), simulation.arrivals("SKIP"));
-    assertEquals(7, simulation.ledger("SKIP").size());
+    assertEquals(7, simulation.history("SKIP").size());
   }
 
   @Test
-  void cancelsAnOccurrenceThatHasNotStarted() {
+  void cancelsAnExecutionThatHasNotStarted() {
     simulation.apply(JobSamples.once("a", in(5)));
     Reply reply = simulation.apply(new JobCommand.CancelJob(new JobId("a"), "no need", List.of()));
     assertEquals(false, assertInstanceOf(Reply.Cancelled.class, reply).inFlight());
@@ -272,7 +272,7 @@ class DeliveryTest {
   }
 
   @Test
-  void aCancelEndsOccurrencesThatBecameDueDuringAnOutage() {
+  void aCancelEndsExecutionsThatBecameDueDuringAnOutage() {
     simulation.apply(JobSamples.every("a", Duration.ofSeconds(60), in(-50)));
     simulation.advance(Duration.ofSeconds(20));
     simulation.sleep(Duration.ofSeconds(200));
@@ -287,7 +287,7 @@ class DeliveryTest {
 
   @Test
   void aLateCancelReportsInFlight() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, SECOND);
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, SECOND);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(4500));
     Reply reply = simulation.apply(new JobCommand.CancelJob(new JobId("a"), null, List.of()));
@@ -392,15 +392,15 @@ class DeliveryTest {
     simulation.sleep(Duration.ofDays(29));
     simulation.advance(Duration.ofMinutes(2));
     assertEquals(JobStatus.COMPLETED, simulation.job("done").status());
-    assertEquals(10, simulation.ledger("r").size());
+    assertEquals(10, simulation.history("r").size());
     simulation.sleep(Duration.ofDays(1));
     simulation.advance(Duration.ofMinutes(2));
     assertNull(simulation.store().reader().job(new JobId("done")));
     assertEquals(JobStatus.PENDING, simulation.job("later").status());
-    assertEquals(List.of(), simulation.ledger("r"), "the ledger of a live job is cut as well");
+    assertEquals(List.of(), simulation.history("r"), "the ledger of a live job is cut as well");
   }
 
-  /// A deposed leader may have decided to skip an occurrence that its successor delivers.
+  /// A deposed leader may have decided to skip an execution that its successor delivers.
   @Test
   void aSkipCommandAppliesOnlyUnderItsOwnGrant() {
     simulation.apply(JobSamples.once("job", in(20)));
@@ -411,8 +411,7 @@ class DeliveryTest {
     SlotEntry entry =
         simulation.store().reader().entries(simulation.job("job").number()).getFirst();
     Command late =
-        new OccurrenceCommand.SkipOccurrences(
-            entry, fence, List.of(), Outcome.MISSED, "late", null);
+        new ExecutionCommand.SkipExecutions(entry, fence, List.of(), Outcome.MISSED, "late", null);
     assertEquals(new Reply.Stale(), simulation.apply(late));
     simulation.advance(Duration.ofSeconds(3));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job"));

@@ -13,7 +13,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,7 @@ class DependentPauseTest {
 
   @Test
   void aCallInFlightContinues() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(5));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(5));
     createRecurring();
     follow("second", "first", 0);
     advanceTo(27);
@@ -89,7 +89,7 @@ class DependentPauseTest {
   void anAutomaticPauseStopsTheExecutionsThatWaitForTheirDelay() {
     simulation.receiver =
         call ->
-            new SimulatedCourier.Response(
+            new SimulatedCallSender.Response(
                 call.job().value().equals("second") ? 410 : 200, Duration.ZERO);
     createRecurring();
     follow("second", "first", 30);

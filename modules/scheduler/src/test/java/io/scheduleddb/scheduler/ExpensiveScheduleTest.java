@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.CalendarCommand;
@@ -110,7 +110,7 @@ class ExpensiveScheduleTest {
             plain.jitter(),
             new JobExclusions(calendars, null),
             plain.placement(),
-            JobNotices.NONE);
+            JobNotifications.NONE);
     Reply reply = simulation.apply(new JobCommand.CreateJob(spec, first, null, null));
     assertInstanceOf(Reply.Stored.class, reply);
   }

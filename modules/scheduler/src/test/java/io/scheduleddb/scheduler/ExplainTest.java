@@ -23,7 +23,7 @@ import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,7 +199,7 @@ class ExplainTest {
   }
 
   @Test
-  void namesThePolicyThatSkippedAnOccurrence() {
+  void namesThePolicyThatSkippedAnExecution() {
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(90));
     create();
     simulation.advance(Duration.ofSeconds(125));
@@ -210,7 +210,7 @@ class ExplainTest {
   }
 
   @Test
-  void reportsWhatAQueuedOccurrenceWaitsFor() {
+  void reportsWhatAQueuedExecutionWaitsFor() {
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(90));
     create(overlap(Overlap.QUEUE), Bounds.NONE);
     simulation.advance(Duration.ofSeconds(125));
@@ -280,14 +280,14 @@ class ExplainTest {
   }
 
   @Test
-  void explainsARequestedOccurrence() {
+  void explainsARequestedExecution() {
     create();
     simulation.ask(jobs -> {
       var none = new io.scheduleddb.api.log.Precondition.None();
       return jobs.trigger(JOB, null, "a test", null, none);
     });
     simulation.advance(Duration.ofSeconds(2));
-    Instant at = simulation.ledger("minutely").getFirst().due();
+    Instant at = simulation.history("minutely").getFirst().due();
     assertExplained(at, Verdict.RAN, Code.REQUESTED, Code.ATTEMPT, Code.OUTCOME);
   }
 
@@ -324,7 +324,7 @@ class ExplainTest {
   }
 
   @Test
-  void explainsAnOccurrenceComputedWithOtherTimeZoneData() {
+  void explainsAnExecutionComputedWithOtherTimeZoneData() {
     MovingZone.set(2);
     Schedule schedule = new Schedule.Cron("0 16 * * *", MovingZone.ID);
     Instant next = in(7200);

@@ -4,10 +4,10 @@ import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,8 @@ class FenceHeaderTest {
 
     assertIncreasing(3);
     assertEquals(
-        sent(), simulation.ledger("a").getFirst().attempts().stream().map(Attempt::fence).toList());
+        sent(),
+        simulation.history("a").getFirst().attempts().stream().map(Attempt::fence).toList());
   }
 
   @Test

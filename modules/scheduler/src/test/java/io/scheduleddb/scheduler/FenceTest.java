@@ -13,7 +13,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,13 +75,13 @@ class FenceTest {
     simulation.advance(Duration.ofSeconds(4));
     assertEquals(1, simulation.arrivals("a").size());
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
-    assertEquals(1, simulation.ledger("a").getFirst().attempts().getFirst().number());
+    assertEquals(1, simulation.history("a").getFirst().attempts().getFirst().number());
     assertEquals(1, simulation.arrivals("r").size(), "advanced once, delivered once");
     simulation.advance(Duration.ofSeconds(5));
     assertEquals(2, simulation.arrivals("r").size());
   }
 
-  /// The job is about to advance past the occurrence, so it can no longer be missed.
+  /// The job is about to advance past the execution, so it can no longer be missed.
   @Test
   void theOnlyCallOfAJobIsMadeHoweverLongItWasWithheld() {
     simulation.connecting = SECOND;
@@ -143,14 +143,14 @@ class FenceTest {
         delivery ->
             delivery.job().value().equals("hangs")
                 ? null
-                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+                : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
     simulation.apply(JobSamples.atMostOnce("hangs", in(5)));
     simulation.apply(JobSamples.atMostOnce("later", in(6)));
     simulation.advance(Duration.ofMillis(4_500));
     var stopped = simulation.scheduler().stop();
     simulation.advance(Duration.ofSeconds(2));
     assertFalse(stopped.isDone());
-    var _ = simulation.scheduler().releaseGrants();
+    var _ = simulation.scheduler().relinquishGrants();
     simulation.advance(Duration.ofMillis(100));
     assertTrue(stopped.isDone());
     simulation.crash();

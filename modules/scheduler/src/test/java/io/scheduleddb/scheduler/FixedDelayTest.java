@@ -18,7 +18,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ class FixedDelayTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Response(status, Duration.ofSeconds(20));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(status, Duration.ofSeconds(20));
   }
 
   @AfterEach
@@ -136,7 +136,7 @@ class FixedDelayTest {
   @Test
   void theDefaultRetriesAreShort() {
     put();
-    assertEquals(RetryPolicy.DEFAULT, simulation.job("poll").spec().retry());
+    assertEquals(RetryPolicy.SHORT, simulation.job("poll").spec().retry());
   }
 
   @Test

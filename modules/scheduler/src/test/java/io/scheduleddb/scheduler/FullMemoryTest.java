@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ class FullMemoryTest {
   }
 
   @Test
-  void readsARetryEvenIfOccurrencesWaitingForItFillTheBuffer() {
+  void readsARetryEvenIfExecutionsWaitingForItFillTheBuffer() {
     Policies all = new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     try (Simulation simulation = simulation(Duration.ofSeconds(10))) {
       Instant recovery = in(130);
@@ -59,7 +59,7 @@ class FullMemoryTest {
       for (int i = 0; i < JOBS; i++) {
         assertEquals(
             List.of(in(40), in(80), in(120), in(160)),
-            simulation.ledger("job" + i).stream().map(each -> each.due()).toList());
+            simulation.history("job" + i).stream().map(each -> each.due()).toList());
       }
     }
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A replacement that shortens a job's jitter applies to the pending occurrence.
+/// A replacement that shortens a job's jitter applies to the pending execution.
 class JitterReplacementTest {
   /// Gives job "a" an offset of 28.315 s, which exceeds the misfire threshold.
   private static final Duration JITTER = Duration.ofSeconds(50);
@@ -42,7 +42,7 @@ class JitterReplacementTest {
 
   @ParameterizedTest
   @CsvSource({"60,", "120,", "60, key", "120, key"})
-  void thePendingOccurrenceStartsOnTimeAfterTheJitterIsRemoved(int interval, @Nullable String key) {
+  void thePendingExecutionStartsOnTimeAfterTheJitterIsRemoved(int interval, @Nullable String key) {
     replace(every(60).with(JobSchema.JITTER, JITTER).with(JobSchema.CONCURRENCY_KEY, key));
     replace(every(interval).with(JobSchema.CONCURRENCY_KEY, key));
     simulation.advance(Duration.ofSeconds(100));
@@ -51,7 +51,7 @@ class JitterReplacementTest {
   }
 
   @Test
-  void anOccurrenceWhoseNewStartHasPassedStartsImmediately() {
+  void anExecutionWhoseNewStartHasPassedStartsImmediately() {
     replace(every(60).with(JobSchema.JITTER, JITTER));
     simulation.advance(Duration.ofSeconds(64));
     replace(every(60));
@@ -61,7 +61,7 @@ class JitterReplacementTest {
 
   @ParameterizedTest
   @ValueSource(ints = {60, 120})
-  void thePendingOccurrenceKeepsItsStartInFormat17(int interval) {
+  void thePendingExecutionKeepsItsStartInFormat17(int interval) {
     simulation.format = 17;
     replace(every(60).with(JobSchema.JITTER, JITTER));
     replace(every(interval));

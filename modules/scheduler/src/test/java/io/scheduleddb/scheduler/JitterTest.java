@@ -9,7 +9,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jitter delays all occurrences of a job by the same job-specific offset.
+/// Jitter delays all executions of a job by the same job-specific offset.
 class JitterTest {
   private static final Duration JITTER = Duration.ofSeconds(50);
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -69,7 +69,7 @@ class JitterTest {
             JITTER,
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
-            JobNotices.NONE),
+            JobNotifications.NONE),
         create.firstDue(),
         null,
         null);
@@ -85,7 +85,7 @@ class JitterTest {
   }
 
   @Test
-  void everyOccurrenceIsDelayedByTheSameOffset() {
+  void everyExecutionIsDelayedByTheSameOffset() {
     every("nightly", Misfire.FIRE_LAST, Overlap.SKIP);
     Duration offset = offset("nightly");
     assertTrue(offset.compareTo(Duration.ofSeconds(5)) > 0 && offset.compareTo(JITTER) < 0);
@@ -95,10 +95,10 @@ class JitterTest {
       starts.add(in(due).plus(offset));
     }
     assertEquals(starts, simulation.arrivals("nightly"));
-    List<Execution> ledger = simulation.ledger("nightly");
-    assertEquals(in(60), ledger.getFirst().due());
+    List<Execution> history = simulation.history("nightly");
+    assertEquals(in(60), history.getFirst().due());
     assertEquals(in(60), simulation.deliveries().getFirst().due());
-    assertEquals(Duration.ZERO, ledger.getFirst().attempts().getFirst().lateness());
+    assertEquals(Duration.ZERO, history.getFirst().attempts().getFirst().lateness());
   }
 
   @Test
@@ -127,10 +127,10 @@ class JitterTest {
   }
 
   @Test
-  void fireLastChoosesTheLastOccurrenceThatShouldHaveStarted() {
+  void fireLastChoosesTheLastExecutionThatShouldHaveStarted() {
     every("last", Misfire.FIRE_LAST, Overlap.SKIP);
     Duration offset = offset("last");
-    // The occurrences at 60 s and 120 s should have started; the one at 180 s starts later.
+    // The executions at 60 s and 120 s should have started; the one at 180 s starts later.
     simulation.sleep(Duration.ofSeconds(181));
     simulation.crash();
     simulation.advance(Duration.ofSeconds(57));
@@ -144,7 +144,7 @@ class JitterTest {
     simulation.receiver = _ -> null;
     every("nightly", Misfire.FIRE_LAST, Overlap.REPLACE);
     simulation.advance(Duration.ofSeconds(120));
-    assertEquals(List.of(), simulation.ledger("nightly"));
+    assertEquals(List.of(), simulation.history("nightly"));
     simulation.advance(offset("nightly"));
     assertEquals(List.of(Outcome.CANCELLED), simulation.outcomes("nightly"));
     assertEquals(in(120).plus(offset("nightly")), simulation.arrivals("nightly").getLast());

@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -95,7 +95,7 @@ final class JobSamples {
             spec.jitter(),
             spec.exclude(),
             placement,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     return new JobCommand.CreateJob(inLine, create.firstDue(), null, null);
   }
 
@@ -116,7 +116,7 @@ final class JobSamples {
             spec.jitter(),
             spec.exclude(),
             spec.placement(),
-            JobNotices.NONE);
+            JobNotifications.NONE);
     return new JobCommand.CreateJob(uncalled, create.firstDue(), null, null);
   }
 

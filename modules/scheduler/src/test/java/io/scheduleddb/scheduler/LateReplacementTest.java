@@ -7,7 +7,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,8 +47,7 @@ class LateReplacementTest {
   void anAcceptedRedeliveryIsStillMade() {
     simulation.advance(Duration.between(simulation.now(), in(90)));
     assertEquals(List.of(Outcome.FAILED), simulation.outcomes("job"));
-    simulation.apply(
-        new ManualRunCommand.RedeliverOccurrence(new JobId("job"), in(60), null, null));
+    simulation.apply(new ManualRunCommand.RedeliverExecution(new JobId("job"), in(60), null, null));
     replace();
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job"));
   }

@@ -45,7 +45,7 @@ record LeaseFixture(Simulation simulation) {
             spec.jitter(),
             spec.exclude(),
             placement,
-            spec.notices());
+            spec.notifications());
     return new JobCommand.CreateJob(changed, create.firstDue(), null, null);
   }
 
@@ -101,7 +101,7 @@ record LeaseFixture(Simulation simulation) {
   }
 
   List<Attempt> attempts(String id) {
-    return simulation.ledger(id).getFirst().attempts();
+    return simulation.history(id).getFirst().attempts();
   }
 
   static ReportResult applied(Outcome outcome) {

@@ -7,8 +7,8 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class LimitsTest {
   }
 
   /// Returns a receiver whose hanging hosts respond with `hangs`; all others respond immediately.
-  private static SimulatedCourier.Receiver hanging(Response hangs) {
+  private static SimulatedCallSender.Receiver hanging(Response hangs) {
     Response good = new Response(200, Duration.ofMillis(3));
     return delivery -> delivery.target().url().contains("hangs") ? hangs : good;
   }

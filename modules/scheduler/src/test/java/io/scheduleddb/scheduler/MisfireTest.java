@@ -52,20 +52,20 @@ class MisfireTest {
   }
 
   private List<Execution> missed(String job) {
-    return simulation.ledger(job).stream()
+    return simulation.history(job).stream()
         .filter(each -> each.outcome() == Outcome.MISSED)
         .toList();
   }
 
   @Test
-  void anOccurrenceOlderThanTheMaxAgeIsMissedUnderEveryPolicy() {
+  void anExecutionOlderThanTheMaxAgeIsMissedUnderEveryPolicy() {
     for (Misfire misfire : Misfire.values()) {
       Policies policies = policies(misfire, Duration.ofSeconds(150));
       simulation.apply(JobSamples.every(misfire.name(), MINUTE, in(0), policies, Bounds.NONE));
     }
     // 60 s to 540 s are due during the outage. At 579 s, only the last two are recent enough.
     outage(Duration.ofSeconds(578));
-    assertEquals(9, simulation.ledger("SKIP").size());
+    assertEquals(9, simulation.history("SKIP").size());
     assertEquals(2, simulation.arrivals("FIRE_ALL").size());
     assertEquals(1, simulation.arrivals("FIRE_LAST").size());
     assertEquals(List.of(), simulation.arrivals("SKIP"));
@@ -97,7 +97,7 @@ class MisfireTest {
   }
 
   @Test
-  void missedOccurrencesDoNotCountTowardMaxOccurrences() {
+  void missedExecutionsDoNotCountTowardMaxOccurrences() {
     Bounds three = new Bounds(null, null, 3);
     for (Misfire misfire : Misfire.values()) {
       Policies old = policies(misfire, Duration.ofSeconds(150));
@@ -115,7 +115,7 @@ class MisfireTest {
   }
 
   @Test
-  void everyMissedOccurrenceIsRecordedAcrossManyLogEntries() {
+  void everyMissedExecutionIsRecordedAcrossManyLogEntries() {
     for (Misfire misfire : List.of(Misfire.SKIP, Misfire.FIRE_LAST)) {
       simulation.apply(
           JobSamples.every(misfire.name(), MINUTE, in(0), policies(misfire, null), Bounds.NONE));

@@ -58,7 +58,7 @@ class MissingKeyTest implements SecretCipher {
       simulation.advance(Duration.ofSeconds(6));
       for (String held : List.of("signed", "url")) {
         assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes(held));
-        assertEquals(1, simulation.ledger(held).getFirst().attempts().size());
+        assertEquals(1, simulation.history(held).getFirst().attempts().size());
       }
     }
   }

@@ -12,11 +12,11 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.Scope;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
@@ -29,7 +29,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +111,7 @@ class NamespaceTest {
         Set.of("report", "billing/report", "shop/report", "billing/invoice"),
         Set.copyOf(
             simulation.deliveries().stream()
-                .map(Courier.Delivery::job)
+                .map(CallSender.Delivery::job)
                 .map(JobId::value)
                 .toList()));
     assertEquals(
@@ -289,7 +289,7 @@ class NamespaceTest {
   /// Returns the arrival times of a namespace's calls, in order.
   private List<Instant> arrivals(NamespaceName namespace) {
     return simulation.deliveries().stream()
-        .map(Courier.Delivery::job)
+        .map(CallSender.Delivery::job)
         .filter(job -> job.namespace().equals(namespace))
         .distinct()
         .flatMap(job -> simulation.arrivals(job.value()).stream())
@@ -372,21 +372,21 @@ class NamespaceTest {
   }
 
   @Test
-  void aDeletedNamespaceSendsNoNotices() {
+  void aDeletedNamespaceSendsNoNotifications() {
     simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
     for (int i = 0; i < 25; i++) {
       JobDraft failing =
           draft(BILLING, "job-" + i, 5)
               .with(JobSchema.MAX_ATTEMPTS, 1L)
-              .with(JobSchema.ON_FAILURE, new NoticeRule("http://alarms.test/"));
+              .with(JobSchema.ON_FAILURE, new NotificationRule("http://alarms.test/"));
       simulation.ask(jobs -> jobs.create(failing));
     }
     simulation.advance(Duration.ofSeconds(10));
-    var notices = simulation.store().reader().notices();
-    assertEquals(1, notices.recipients(9).size());
+    var notifications = simulation.store().reader().notifications();
+    assertEquals(1, notifications.recipients(9).size());
     simulation.askServices(services -> services.namespaces().delete(BILLING, true));
     simulation.advance(Duration.ofMinutes(2));
-    assertEquals(List.of(), notices.recipients(9));
+    assertEquals(List.of(), notifications.recipients(9));
     assertEquals(0, simulation.store().reader().counts().get(JobStatus.PENDING));
   }
 }

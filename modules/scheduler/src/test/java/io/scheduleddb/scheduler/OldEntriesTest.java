@@ -14,12 +14,12 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.StateMachine;
@@ -65,7 +65,7 @@ class OldEntriesTest {
     List<Command> commands =
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0)),
-            new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
+            new ExecutionCommand.AdvanceJob(1, in(10), in(20)),
             new PauseCommand.PauseJob(ID, null, inFlight),
             new JobCommand.CancelJob(ID, null, inFlight));
     apply(store, format, commands);
@@ -74,7 +74,7 @@ class OldEntriesTest {
         .toList();
   }
 
-  /// Returns the occurrence count of a job that missed three occurrences and continues.
+  /// Returns the execution count of a job that missed three executions and continues.
   private static long counted(int format) {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     apply(
@@ -82,23 +82,23 @@ class OldEntriesTest {
         format,
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0)),
-            new OccurrenceCommand.SkipOccurrences(
+            new ExecutionCommand.SkipExecutions(
                 new SlotEntry(Simulation.START.getEpochSecond() / 10 + 1, in(10), 1, in(10), 1),
                 0,
                 List.of(in(20), in(30)),
                 Outcome.MISSED,
                 null,
                 in(40))));
-    return Objects.requireNonNull(store.reader().job(ID)).occurrences();
+    return Objects.requireNonNull(store.reader().job(ID)).executions();
   }
 
   @Test
-  void missedOccurrencesAreNotCountedSinceRelease1() {
-    assertEquals(4, counted(LogFormat.RELEASE_0_1));
-    assertEquals(1, counted(LogFormat.RELEASE_1_0));
+  void missedExecutionsAreNotCountedSinceRelease1() {
+    assertEquals(4, counted(LogFormat.VERSION_0_1));
+    assertEquals(1, counted(LogFormat.VERSION_1_0));
   }
 
-  /// Returns the occurrence count of a job that missed an occurrence after advancing past it.
+  /// Returns the execution count of a job that missed an execution after advancing past it.
   private static long countedAfterAnAdvance(int format) {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     SlotEntry first =
@@ -108,19 +108,19 @@ class OldEntriesTest {
         format,
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0)),
-            new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
-            new OccurrenceCommand.SkipOccurrences(
+            new ExecutionCommand.AdvanceJob(1, in(10), in(20)),
+            new ExecutionCommand.SkipExecutions(
                 first, 0, List.of(), Outcome.MISSED, null, in(20))));
-    return Objects.requireNonNull(store.reader().job(ID)).occurrences();
+    return Objects.requireNonNull(store.reader().job(ID)).executions();
   }
 
   @Test
-  void occurrencesMissedAfterAnAdvanceAreNotCountedSinceRelease1() {
-    assertEquals(2, countedAfterAnAdvance(LogFormat.RELEASE_0_1));
-    assertEquals(1, countedAfterAnAdvance(LogFormat.RELEASE_1_0));
+  void executionsMissedAfterAnAdvanceAreNotCountedSinceRelease1() {
+    assertEquals(2, countedAfterAnAdvance(LogFormat.VERSION_0_1));
+    assertEquals(1, countedAfterAnAdvance(LogFormat.VERSION_1_0));
   }
 
-  /// Returns the reason of an occurrence that a replacement of its job records as missed.
+  /// Returns the reason of an execution that a replacement of its job records as missed.
   private static @Nullable String reasonOfMissed(int format) {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     JobCommand.CreateJob slower = JobSamples.every("r", Duration.ofHours(1), in(0));
@@ -152,8 +152,8 @@ class OldEntriesTest {
         List.of(
             JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, Bounds.NONE),
             new SlotCommand.GrantSlot(first.slot(), 1, List.of("n1")),
-            new OccurrenceCommand.AdvanceJob(1, in(10), in(20)),
-            new OccurrenceCommand.RecordAttempt(
+            new ExecutionCommand.AdvanceJob(1, in(10), in(20)),
+            new ExecutionCommand.RecordAttempt(
                 first,
                 new Attempt(1, "n1", 2, Duration.ZERO, result),
                 new Verdict.Final(Outcome.FAILED, null),
@@ -163,16 +163,16 @@ class OldEntriesTest {
 
   @Test
   void storedReasonsKeepTheirOldWordingInOldEntries() {
-    assertEquals("left behind by an outage", reasonOfMissed(LogFormat.RELEASE_1_0));
-    assertEquals("it was due during an outage", reasonOfMissed(LogFormat.RELEASE_1_1));
+    assertEquals("left behind by an outage", reasonOfMissed(LogFormat.VERSION_1_0));
+    assertEquals("it was due during an outage", reasonOfMissed(LogFormat.VERSION_1_1));
     assertEquals(
-        "1 or more occurrences in a row have failed", reasonOfPause(LogFormat.RELEASE_1_0));
-    assertEquals("1 or more executions in a row have failed", reasonOfPause(LogFormat.RELEASE_1_1));
+        "1 or more occurrences in a row have failed", reasonOfPause(LogFormat.VERSION_1_0));
+    assertEquals("1 or more executions in a row have failed", reasonOfPause(LogFormat.VERSION_1_1));
   }
 
   @Test
-  void cancellingAPausedJobRecordsItsNextOccurrenceAfterTheFirstFormat() {
+  void cancellingAPausedJobRecordsItsNextExecutionAfterTheFirstFormat() {
     assertEquals(List.of(), outcomes(LogFormat.FIRST));
-    assertEquals(List.of(Outcome.CANCELLED), outcomes(LogFormat.RELEASE_0_1));
+    assertEquals(List.of(Outcome.CANCELLED), outcomes(LogFormat.VERSION_0_1));
   }
 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -124,7 +124,7 @@ class OpenLimitTest {
     assertEquals(
         "job \"a\" has reached the limit of 10000 open executions; retry when some have ended",
         assertInstanceOf(Reply.Refused.class, trigger()).problem().detail());
-    simulation.format = LogFormat.RELEASE_1_0;
+    simulation.format = LogFormat.VERSION_1_0;
     assertInstanceOf(Reply.Placed.class, trigger());
   }
 

@@ -57,7 +57,7 @@ class OverdueAfterPauseTest {
     "FIRE_LAST, FIRE_LAST, 20, MCMMM",
     "FIRE_ALL, FIRE_LAST, 3600, CCMMC"
   })
-  void aReplacementDoesNotChangeWhichOccurrencesAreDelivered(
+  void aReplacementDoesNotChangeWhichExecutionsAreDelivered(
       Misfire inPause, Misfire misfire, int maxAge, String outcomes) {
     JobDraft draft = every(60, misfire).with(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(maxAge));
     JobId untouched = new JobId("untouched");
@@ -107,7 +107,7 @@ class OverdueAfterPauseTest {
   }
 
   private String letters(String id) {
-    return simulation.ledger(id).stream()
+    return simulation.history(id).stream()
         .filter(execution -> execution.due().isBefore(OUTAGE_END))
         .map(Execution::outcome)
         .map(Outcome::name)

@@ -48,7 +48,7 @@ class OverdueMaxAgeTest {
     "FIRE_LAST, 135, false, 1", "FIRE_LAST, 135, true, 1",
     "FIRE_LAST, 150, false, 0", "FIRE_LAST, 150, true, 0"
   })
-  void aReplacementDoesNotChangeWhichOverdueOccurrencesAreDelivered(
+  void aReplacementDoesNotChangeWhichOverdueExecutionsAreDelivered(
       Misfire misfire, int now, boolean replaced, int calls) {
     replace(every(60, misfire));
     simulation.sleep(Duration.between(simulation.now(), in(now)));
@@ -63,11 +63,11 @@ class OverdueMaxAgeTest {
 
   @ParameterizedTest
   @CsvSource({"SKIP, false, 1", "SKIP, true, 1", "FIRE_LAST, false, 2", "FIRE_LAST, true, 2"})
-  void anOccurrenceThatJitterStillDelaysIsNotPartOfTheBacklog(
+  void anExecutionThatJitterStillDelaysIsNotPartOfTheBacklog(
       Misfire misfire, boolean replaced, int calls) {
     replace(withJitter(every(60, misfire)));
     Duration offset = simulation.job("job").spec().offset();
-    // The occurrence at 180 s is due, but starts one second from now.
+    // The execution at 180 s is due, but starts one second from now.
     simulation.sleep(Duration.between(simulation.now(), in(179).plus(offset)));
     assertTrue(simulation.now().isAfter(in(180)), offset::toString);
     if (replaced) {
@@ -85,12 +85,12 @@ class OverdueMaxAgeTest {
   }
 
   @Test
-  void aCancellationCountsTheOccurrencesThatAreNotMisfiresTowardMaxOccurrences() {
+  void aCancellationCountsTheExecutionsThatAreNotMisfiresTowardMaxOccurrences() {
     replace(
         every(4, Misfire.SKIP)
             .with(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(11))
             .with(JobSchema.MAX_OCCURRENCES, 2L));
-    // The occurrence at 60 s is too old. Those at 64 s and 68 s use up the limit.
+    // The execution at 60 s is too old. Those at 64 s and 68 s use up the limit.
     simulation.sleep(Duration.between(simulation.now(), in(73)));
     simulation.ask(jobs -> jobs.cancel(new JobId("job"), null, Precondition.none()));
     assertEquals(List.of(CANCELLED, CANCELLED, CANCELLED), simulation.outcomes("job"));

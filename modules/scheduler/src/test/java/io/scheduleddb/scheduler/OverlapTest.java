@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
@@ -22,7 +22,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The overlap policies `queue` and `replace`. Job `r` is due at 20 s, 40 s, 60 s and so on. A
-/// waiting occurrence starts a millisecond after the earlier one ends.
+/// waiting execution starts a millisecond after the earlier one ends.
 class OverlapTest {
   private static final Duration EVERY = Duration.ofSeconds(20);
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -67,7 +67,7 @@ class OverlapTest {
         delivery -> {
           boolean slow = delivery.due().equals(in(20)) && delivery.attempt() == 1;
           Duration after = slow ? first : Duration.ofMillis(3);
-          return after == null ? null : new SimulatedCourier.Response(200, after);
+          return after == null ? null : new SimulatedCallSender.Response(200, after);
         };
   }
 
@@ -76,11 +76,11 @@ class OverlapTest {
   }
 
   private List<Instant> dues() {
-    return simulation.deliveries().stream().map(Courier.Delivery::due).toList();
+    return simulation.deliveries().stream().map(CallSender.Delivery::due).toList();
   }
 
   private Execution executed(int second) {
-    return simulation.ledger("r").stream()
+    return simulation.history("r").stream()
         .filter(each -> each.due().equals(in(second)))
         .findFirst()
         .orElseThrow();
@@ -91,7 +91,7 @@ class OverlapTest {
   }
 
   @Test
-  void oneOccurrenceWaitsAndFurtherOnesAreSkipped() {
+  void oneExecutionWaitsAndFurtherOnesAreSkipped() {
     responses(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(79);
@@ -106,12 +106,12 @@ class OverlapTest {
     assertEquals(in(80), dues().getLast());
   }
 
-  /// The deferral is logged a second time while the deferred occurrence is in flight.
+  /// The deferral is logged a second time while the deferred execution is in flight.
   @Test
   void aDeferralWhoseReplyIsLostIsAppliedOnce() {
     simulation.receiver =
         delivery ->
-            new SimulatedCourier.Response(200, delivery.due().equals(in(20)) ? EVERY : SECOND);
+            new SimulatedCallSender.Response(200, delivery.due().equals(in(20)) ? EVERY : SECOND);
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     simulation.logBehavior =
         () -> new LogBehavior(true, !simulation.now().equals(in(40)), Duration.ZERO);
@@ -121,12 +121,12 @@ class OverlapTest {
   }
 
   @Test
-  void aWaitingOccurrenceStartsAfterTheLastAttemptOfTheEarlierOne() {
+  void aWaitingExecutionStartsAfterTheLastAttemptOfTheEarlierOne() {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
-                ? new SimulatedCourier.Response(500, Duration.ofSeconds(15))
-                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+                ? new SimulatedCallSender.Response(500, Duration.ofSeconds(15))
+                : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(79);
     // Three calls of 15 s, with backoffs of 1 s and 2 s.
@@ -138,7 +138,7 @@ class OverlapTest {
   }
 
   @Test
-  void aWaitingOccurrenceSurvivesACrashWithoutBecomingUncertain() {
+  void aWaitingExecutionSurvivesACrashWithoutBecomingUncertain() {
     responses(null);
     create(Overlap.QUEUE, Guarantee.AT_MOST_ONCE);
     advanceTo(45);
@@ -150,12 +150,12 @@ class OverlapTest {
   }
 
   @Test
-  void afterACrashTheEarlierOccurrenceIsRepeatedFirst() {
+  void afterACrashTheEarlierExecutionIsRepeatedFirst() {
     responses(null);
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
     simulation.crash();
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(5));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(5));
     advanceTo(59);
     assertEquals(List.of(in(20), in(20), in(40)), dues());
     assertEquals(
@@ -164,7 +164,7 @@ class OverlapTest {
   }
 
   @Test
-  void aPauseSkipsAWaitingOccurrenceAndACancelEndsIt() {
+  void aPauseSkipsAWaitingExecutionAndACancelEndsIt() {
     responses(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
@@ -177,7 +177,7 @@ class OverlapTest {
     simulation.receiver = _ -> null;
     advanceTo(145);
     simulation.apply(new JobCommand.CancelJob(new JobId("c"), "enough", List.of()));
-    Execution only = simulation.ledger("c").getFirst();
+    Execution only = simulation.history("c").getFirst();
     assertEquals(in(140), only.due(), "the call of the one before is under way");
     assertEquals(Outcome.CANCELLED, only.outcome());
   }
@@ -187,7 +187,7 @@ class OverlapTest {
   }
 
   @Test
-  void aJobCompletesAfterItsLastOccurrenceHasWaitedAndEnded() {
+  void aJobCompletesAfterItsLastExecutionHasWaitedAndEnded() {
     responses(Duration.ofSeconds(30));
     create(queue(), new Bounds(null, null, 2));
     advanceTo(49);
@@ -210,15 +210,15 @@ class OverlapTest {
   }
 
   @Test
-  void replaceEndsTheRetriesOfTheEarlierOccurrence() {
+  void replaceEndsTheRetriesOfTheEarlierExecution() {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
-                ? new SimulatedCourier.Response(503, Duration.ofMillis(18_500))
-                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+                ? new SimulatedCallSender.Response(503, Duration.ofMillis(18_500))
+                : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(39);
-    simulation.receiver = _ -> new SimulatedCourier.Response(503, Duration.ofMillis(3));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(503, Duration.ofMillis(3));
     advanceTo(61);
     // The call at 20 s takes 18.5 s. Its retry at 39.5 s is replaced at 40 s, and the replacement
     // is retried at 41 s and 43 s.
@@ -233,8 +233,8 @@ class OverlapTest {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
-                ? new SimulatedCourier.Response(503, Duration.ofMillis(19_500))
-                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+                ? new SimulatedCallSender.Response(503, Duration.ofMillis(19_500))
+                : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(59);
     assertEquals(List.of(in(20), in(40)), dues());
@@ -253,7 +253,7 @@ class OverlapTest {
   }
 
   @Test
-  void anUncertainOccurrenceEndsAccordingToItsGuarantee() {
+  void anUncertainExecutionEndsAccordingToItsGuarantee() {
     for (Guarantee guarantee : Guarantee.values()) {
       String id = guarantee.name();
       Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.REPLACE, guarantee);
@@ -262,11 +262,11 @@ class OverlapTest {
       simulation.receiver = _ -> null;
       simulation.advance(Duration.ofMillis(39_900));
       simulation.crash();
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(3));
       simulation.sleep(Duration.ofMillis(150));
       simulation.advance(Duration.ofSeconds(5));
       boolean once = guarantee == Guarantee.AT_MOST_ONCE;
-      // The second occurrence was never claimed, so it is delivered under either guarantee.
+      // The second execution was never claimed, so it is delivered under either guarantee.
       assertEquals(
           List.of(once ? Outcome.UNKNOWN : Outcome.CANCELLED, Outcome.COMPLETED),
           simulation.outcomes(id).subList(0, 2),
@@ -282,7 +282,7 @@ class OverlapTest {
       Policies policies = new Policies(Misfire.FIRE_ALL, overlap, Guarantee.AT_LEAST_ONCE);
       simulation.apply(
           JobSamples.every(id, EVERY, simulation.now(), policies, new Bounds(null, null, 5)));
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(3));
       simulation.sleep(Duration.ofSeconds(115));
       simulation.crash();
       simulation.advance(Duration.ofSeconds(30));
@@ -296,7 +296,7 @@ class OverlapTest {
   }
 
   @Test
-  void aPauseSkipsAnOccurrenceWhoseWaitHasEndedIfItHasNotStarted() {
+  void aPauseSkipsAnExecutionWhoseWaitHasEndedIfItHasNotStarted() {
     responses(Duration.ofSeconds(25));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(42);
@@ -313,7 +313,7 @@ class OverlapTest {
   void aLostCallOfADependentJobIsRepeatedWhileAnEarlierRunWaitsForIt() {
     // The first run of `r` ends after the second, whose dependent call is then still in flight.
     responses(Duration.ofSeconds(25));
-    SimulatedCourier.Receiver others = simulation.receiver;
+    SimulatedCallSender.Receiver others = simulation.receiver;
     simulation.receiver = call -> call.job().value().equals("r") ? others.receive(call) : null;
     create(
         new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE),
@@ -327,7 +327,7 @@ class OverlapTest {
     simulation.ask(jobs -> jobs.create(new JobDraft(dependent, null, null, NamespaceName.DEFAULT)));
     advanceTo(48);
     assertEquals(1, simulation.arrivals("d").size());
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, SECOND);
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, SECOND);
     simulation.loseCalls();
     advanceTo(60);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("d"));

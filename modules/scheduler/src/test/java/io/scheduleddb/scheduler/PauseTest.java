@@ -9,7 +9,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -27,7 +27,7 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Pauses, and the occurrences that become due during them. The jobs are due every ten seconds.
+/// Pauses, and the executions that become due during them. The jobs are due every ten seconds.
 class PauseTest {
   private static final Duration TEN = Duration.ofSeconds(10);
   private static final Precondition ANY = Precondition.none();
@@ -76,11 +76,11 @@ class PauseTest {
   }
 
   private List<Instant> dues() {
-    return simulation.ledger("r").stream().map(Execution::due).toList();
+    return simulation.history("r").stream().map(Execution::due).toList();
   }
 
   @Test
-  void occurrencesDuringAPauseAreMissedByDefault() {
+  void executionsDuringAPauseAreMissedByDefault() {
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -91,13 +91,13 @@ class PauseTest {
     assertEquals(
         List.of(Outcome.MISSED, Outcome.MISSED, Outcome.MISSED, Outcome.COMPLETED),
         simulation.outcomes("r"));
-    assertEquals(Pause.REASON, simulation.ledger("r").getFirst().reason());
+    assertEquals(Pause.REASON, simulation.history("r").getFirst().reason());
     assertNull(simulation.job("r").pause(), "nothing is left of it");
   }
 
   @Test
   void fireLastAndFireAllDeliverSequentially() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(1));
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -181,7 +181,7 @@ class PauseTest {
   }
 
   @Test
-  void missedOccurrencesDoNotCountTowardMaxOccurrences() {
+  void missedExecutionsDoNotCountTowardMaxOccurrences() {
     every(new Bounds(null, null, 2));
     pause(null, null);
     advance(60);
@@ -192,7 +192,7 @@ class PauseTest {
   }
 
   @Test
-  void aJobWhoseLastOccurrenceWasSkippedCompletesOnResume() {
+  void aJobWhoseLastExecutionWasSkippedCompletesOnResume() {
     simulation.apply(new QueueCommand.PauseQueue("mail", true, null));
     JobCommand.CreateJob once =
         JobSamples.every("r", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1));
@@ -221,7 +221,7 @@ class PauseTest {
   }
 
   @Test
-  void recordsThousandsOfMissedOccurrencesInSeveralLogEntries() {
+  void recordsThousandsOfMissedExecutionsInSeveralLogEntries() {
     simulation.apply(JobSamples.every("r", Duration.ofSeconds(1), in(0)));
     pause(null, null);
     simulation.sleep(Duration.ofSeconds(2_500));
@@ -235,7 +235,7 @@ class PauseTest {
   }
 
   @Test
-  void anOccurrenceDelayedByJitterIsNotMissed() {
+  void anExecutionDelayedByJitterIsNotMissed() {
     JobCommand.CreateJob plain = JobSamples.every("r", Duration.ofMinutes(10), in(0));
     JobSpec spec = plain.spec();
     JobSpec spread =
@@ -250,7 +250,7 @@ class PauseTest {
             Duration.ofMinutes(5),
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     simulation.apply(new JobCommand.CreateJob(spread, in(600), null, null));
     advance(600);
     pause(null, null);
@@ -282,7 +282,7 @@ class PauseTest {
   }
 
   @Test
-  void aCancelOrANewScheduleRecordsTheMissedOccurrences() {
+  void aCancelOrANewScheduleRecordsTheMissedExecutions() {
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -307,12 +307,15 @@ class PauseTest {
     advance(10);
     assertEquals(List.of(in(42)), simulation.arrivals("r"));
     assertEquals(List.of(in(10), in(20), in(30), in(42)), dues());
-    simulation.ledger("r").subList(0, 3).forEach(each -> assertEquals(Pause.REASON, each.reason()));
+    simulation
+        .history("r")
+        .subList(0, 3)
+        .forEach(each -> assertEquals(Pause.REASON, each.reason()));
   }
 
   @Test
-  void theBacklogWaitsForOpenOccurrencesUnderEveryOverlapPolicy() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(65));
+  void theBacklogWaitsForOpenExecutionsUnderEveryOverlapPolicy() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(65));
     for (Overlap overlap : List.of(Overlap.SKIP, Overlap.REPLACE, Overlap.QUEUE)) {
       Policies policies = new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
       Instant anchor = simulation.now().minusSeconds(59);
@@ -330,8 +333,8 @@ class PauseTest {
   }
 
   @Test
-  void anOccurrenceThatIsBeingSkippedIsNotCalledWhenAPauseBringsItBack() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(9));
+  void anExecutionThatIsBeingSkippedIsNotCalledWhenAPauseBringsItBack() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(9));
     every(Bounds.NONE);
     advance(17);
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(1_500));

@@ -24,7 +24,7 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.store.QueueStore.Load;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +91,7 @@ class QueueTest {
   }
 
   private Execution last(String id) {
-    return simulation.ledger(id).getLast();
+    return simulation.history(id).getLast();
   }
 
   private Load load() {
@@ -179,7 +179,7 @@ class QueueTest {
   }
 
   @Test
-  void aPauseAlsoStopsReleasedOccurrences() {
+  void aPauseAlsoStopsReleasedExecutions() {
     set(concurrency(1));
     create(2, 10, mail());
     simulation.receiver = _ -> new Response(503, SECOND);
@@ -228,7 +228,7 @@ class QueueTest {
     create("moved", 10, mail());
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(3));
     advanceTo(11);
-    // The proposer's clock is behind, so it withdraws the queued occurrence as not yet due.
+    // The proposer's clock is behind, so it withdraws the queued execution as not yet due.
     JobCommand.CreateJob hourly = JobSamples.every("moved", Duration.ofHours(1), in(10 - 3_600));
     simulation.apply(new JobCommand.ReplaceJob(hourly, in(9), List.of(), List.of(), List.of()));
     assertEquals(0, load().waiting());
@@ -248,9 +248,9 @@ class QueueTest {
     assertTrue(!simulation.arrivals("c").getFirst().isBefore(in(20)));
   }
 
-  /// Otherwise a later occurrence would be delivered before it.
+  /// Otherwise a later execution would be delivered before it.
   @Test
-  void anOccurrenceKeepsItsKeyUntilItsOutcome() {
+  void anExecutionKeepsItsKeyUntilItsOutcome() {
     simulation.receiver =
         delivery -> new Response(delivery.attempt() == 1 ? 503 : 200, Duration.ofMillis(5));
     create("a", 10, keyed("k"));
@@ -298,7 +298,7 @@ class QueueTest {
   }
 
   @Test
-  void aQueuedOccurrenceIsNotMissedUntilItIsTooOld() {
+  void aQueuedExecutionIsNotMissedUntilItIsTooOld() {
     pause(true);
     Policies policies =
         new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10), 0);
@@ -310,11 +310,11 @@ class QueueTest {
     simulation.advance(SECOND);
     pause(false);
     advanceTo(890);
-    List<Execution> ledger = simulation.ledger("r");
+    List<Execution> history = simulation.history("r");
     assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
-    assertEquals(in(300), ledger.getFirst().due());
+    assertEquals(in(300), history.getFirst().due());
     assertEquals(
-        "an earlier execution was still waiting for queue \"mail\"", ledger.getLast().reason());
+        "an earlier execution was still waiting for queue \"mail\"", history.getLast().reason());
     advanceTo(899);
     pause(true);
     advanceTo(1_600);
@@ -322,12 +322,12 @@ class QueueTest {
     advanceTo(1_620);
     assertEquals(
         "older than misfire_max_age PT10M after waiting for queue \"mail\"",
-        simulation.ledger("r").get(2).reason());
+        simulation.history("r").get(2).reason());
     assertEquals(Outcome.MISSED, simulation.outcomes("r").get(2));
   }
 
   @Test
-  void occurrencesMissedInAQueueDoNotCountTowardMaxOccurrences() {
+  void executionsMissedInAQueueDoNotCountTowardMaxOccurrences() {
     missInLine("first", 0);
     missInLine("second", 200);
   }
@@ -349,7 +349,7 @@ class QueueTest {
   }
 
   @Test
-  void aJobCompletesWhenAPauseSkipsItsLastOccurrence() {
+  void aJobCompletesWhenAPauseSkipsItsLastExecution() {
     pause(true);
     Policies policies = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     Bounds once = new Bounds(null, null, 1);
@@ -415,10 +415,10 @@ class QueueTest {
         .forEach(i -> assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job-" + i)));
   }
 
-  /// Queuing an occurrence releases an earlier one of the same job that is too old by then. That
-  /// one isn't counted, and the job advances from its updated state.
+  /// Queuing an execution releases an earlier one of the same job that is too old by then. That one
+  /// isn't counted, and the job advances from its updated state.
   @Test
-  void aTooOldOccurrenceIsNotCountedWhenTheNextIsQueued() {
+  void aTooOldExecutionIsNotCountedWhenTheNextIsQueued() {
     Policies policies =
         new Policies(
             Misfire.FIRE_ALL, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12), 0);
@@ -435,14 +435,14 @@ class QueueTest {
             .findFirst()
             .orElseThrow();
     assertEquals(
-        new Reply.Done(), simulation.apply(new QueueCommand.LineUp(next, grant.fence(), in(40))));
+        new Reply.Done(), simulation.apply(new QueueCommand.Enqueue(next, grant.fence(), in(40))));
     assertEquals(List.of(Outcome.MISSED), simulation.outcomes("r"));
     assertEquals(in(40), simulation.job("r").nextDue());
-    assertEquals(3, simulation.job("r").occurrences(), "those of 20, 30 and 40 s");
+    assertEquals(3, simulation.job("r").executions(), "those of 20, 30 and 40 s");
   }
 
   @Test
-  void aPausedJobGetsAnotherOccurrenceForOneMissedInTheQueue() {
+  void aPausedJobGetsAnotherExecutionForOneMissedInTheQueue() {
     set(concurrency(1));
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(25));
     Policies policies =
@@ -457,7 +457,7 @@ class QueueTest {
     simulation.apply(
         new ManualRunCommand.TriggerJob(id, in(21), null, null, null, List.of(), null));
     advanceTo(34);
-    // The pause is logged right after the first call ends, when the second occurrence is too old.
+    // The pause is logged right after the first call ends, when the second execution is too old.
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
     advanceTo(36);
     simulation.post(new PauseCommand.PauseJob(id, null, List.of()));
@@ -474,7 +474,7 @@ class QueueTest {
   }
 
   @Test
-  void aQueuedTriggerWaitsForAnEarlierOccurrenceThatArrivesLater() {
+  void aQueuedTriggerWaitsForAnEarlierExecutionThatArrivesLater() {
     Policies skip = new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     JobCommand.CreateJob job =
         JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
@@ -496,7 +496,7 @@ class QueueTest {
   }
 
   @Test
-  void anOccurrenceIsQueuedWhileATriggerOfItsJobIsApplied() {
+  void anExecutionIsQueuedWhileATriggerOfItsJobIsApplied() {
     set(concurrency(5));
     Policies skip = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     JobCommand.CreateJob job =

@@ -6,7 +6,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.QueueCommand;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

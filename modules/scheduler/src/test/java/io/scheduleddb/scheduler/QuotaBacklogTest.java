@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -12,9 +12,9 @@ import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.access.Scope;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
@@ -34,7 +34,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -206,10 +206,10 @@ class QuotaTest {
     simulation.advance(Duration.ofHours(1));
 
     assertEquals(119, simulation.arrivals("team/a").size());
-    assertEquals(119, simulation.ledger("unlimited").size());
+    assertEquals(119, simulation.history("unlimited").size());
     assertTrue(usage().total() > 17_000 && usage().total() < 19_000, () -> usage().toString());
-    assertEquals(in(3_600), simulation.ledger("team/a").getLast().due());
-    assertEquals(simulation.ledger("team/a").size(), simulation.ledger("team/b").size(), 1);
+    assertEquals(in(3_600), simulation.history("team/a").getLast().due());
+    assertEquals(simulation.history("team/a").size(), simulation.history("team/b").size(), 1);
     assertFalse(isRefused(JobSamples.once("team/new", in(9_000))));
   }
 
@@ -217,7 +217,7 @@ class QuotaTest {
     for (int i = 0; i < 3; i++) {
       JobDraft draft =
           JobSamples.draft("team/j" + i, Duration.ofSeconds(1), in(2), Bounds.NONE)
-              .with(JobSchema.ON_SUCCESS, new NoticeRule(DONE + i));
+              .with(JobSchema.ON_SUCCESS, new NotificationRule(DONE + i));
       simulation.ask(jobs -> jobs.create(new JobDraft(draft.values(), null, null, TEAM)));
     }
   }
@@ -227,8 +227,10 @@ class QuotaTest {
     for (int second = 0; second < 200; second++) {
       simulation.advance(Duration.ofSeconds(1));
       assertTrue(jobs() <= 4, () -> jobs() + " jobs");
-      var notices = simulation.store().reader().notices();
-      notices.recipients(9).forEach(each -> assertTrue(notices.notices(each, 999).size() <= 101));
+      var notifications = simulation.store().reader().notifications();
+      notifications
+          .recipients(9)
+          .forEach(each -> assertTrue(notifications.notifications(each, 999).size() <= 101));
     }
     simulation.advance(Duration.ofMillis(500));
     int completed = 0;
@@ -238,7 +240,7 @@ class QuotaTest {
     }
     simulation.advance(Duration.ofMinutes(10));
     Map<Instant, Integer> reported = new HashMap<>();
-    for (Courier.Delivery call : simulation.deliveries()) {
+    for (CallSender.Delivery call : simulation.deliveries()) {
       if (call.target().url().startsWith(DONE)) {
         Matcher count = COUNT.matcher(String.valueOf(call.target().payload()));
         reported.put(call.due(), count.find() ? Integer.parseInt(count.group(1)) : 1);

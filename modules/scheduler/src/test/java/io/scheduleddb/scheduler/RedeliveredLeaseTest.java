@@ -70,12 +70,11 @@ class RedeliveredLeaseTest {
   private void releaseNextLeaseAndCancel() {
     workers.report(workers.take(), RELEASE);
     simulation.apply(
-        new ManualRunCommand.CancelOccurrence(first.job(), first.due(), "enough", List.of()));
+        new ManualRunCommand.CancelExecution(first.job(), first.due(), "enough", List.of()));
   }
 
   private void redeliver() {
-    simulation.apply(
-        new ManualRunCommand.RedeliverOccurrence(first.job(), first.due(), null, null));
+    simulation.apply(new ManualRunCommand.RedeliverExecution(first.job(), first.due(), null, null));
     workers.advance(1);
   }
 }

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -26,7 +26,7 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.RedeliveryService.Redelivered;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,10 +39,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Redelivering finished occurrences. Receivers fail permanently (400) until a test repairs them.
+/// Redelivering finished executions. Receivers fail permanently (400) until a test repairs them.
 class RedeliveryTest {
-  private static final LedgerEntry.Filter FAILED =
-      new LedgerEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
+  private static final HistoryEntry.Filter FAILED =
+      new HistoryEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
 
   @TempDir Path directory;
   private Simulation simulation;
@@ -51,7 +51,7 @@ class RedeliveryTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Response(status, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(status, Duration.ofSeconds(1));
     simulation.advance(Duration.ofMillis(500));
   }
 
@@ -77,13 +77,13 @@ class RedeliveryTest {
     return assertThrows(ProblemException.class, () -> redeliver(id, due, null)).problem();
   }
 
-  private Redelivered redeliverAll(LedgerEntry.@Nullable Place after, int limit) {
+  private Redelivered redeliverAll(HistoryEntry.@Nullable Place after, int limit) {
     return simulation.askServices(
         services -> services.redeliveries().redeliver(FAILED, after, limit, "mended"));
   }
 
   private Execution execution(String id, Instant due) {
-    return simulation.ledger(id).stream()
+    return simulation.history(id).stream()
         .filter(e -> e.due().equals(due))
         .findFirst()
         .orElseThrow();
@@ -128,7 +128,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void refusesAnUnfinishedOccurrence() {
+  void refusesAnUnfinishedExecution() {
     every(10);
     advance(10);
     assertEquals(Problem.Kind.CONFLICT, refused("r", in(10)).kind(), "under way");
@@ -155,13 +155,14 @@ class RedeliveryTest {
   }
 
   @Test
-  void yieldsToDueOccurrencesAndDelaysNone() {
+  void yieldsToDueExecutionsAndDelaysNone() {
     every(10);
     advance(12);
     status = 200;
     simulation.receiver =
         delivery ->
-            new SimulatedCourier.Response(200, Duration.ofSeconds(delivery.attempt() > 1 ? 30 : 3));
+            new SimulatedCallSender.Response(
+                200, Duration.ofSeconds(delivery.attempt() > 1 ? 30 : 3));
     advance(8);
     redeliver("r", in(10), null);
     advance(60);
@@ -242,17 +243,17 @@ class RedeliveryTest {
     assertEquals(Outcome.COMPLETED, execution("r", in(10)).outcome());
   }
 
-  /// The redelivery gets a 410 while the occurrence of the new schedule waits for its second
+  /// The redelivery gets a 410 while the execution of the new schedule waits for its second
   /// attempt.
   @Test
-  void aPauseByTheReceiverKeepsStartedOccurrences() {
+  void aPauseByTheReceiverKeepsStartedExecutions() {
     simulation.apply(JobSamples.once("a", in(1)));
     advance(5);
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(1))
-                ? new SimulatedCourier.Response(410, Duration.ofSeconds(3))
-                : new SimulatedCourier.Response(
+                ? new SimulatedCallSender.Response(410, Duration.ofSeconds(3))
+                : new SimulatedCallSender.Response(
                     status, Duration.ofMillis(5), Duration.ofSeconds(9));
     status = 429;
     redeliver("a", in(1), null);
@@ -265,8 +266,8 @@ class RedeliveryTest {
 
   @Test
   void reportsMissingJobsByName() {
-    LedgerEntry.Filter filter =
-        new LedgerEntry.Filter(
+    HistoryEntry.Filter filter =
+        new HistoryEntry.Filter(
             Set.of(Outcome.FAILED), new JobId("billing/r"), Map.of(), null, null);
     ProblemException refusal =
         assertThrows(
@@ -277,7 +278,7 @@ class RedeliveryTest {
     assertEquals("there is no job \"r\"", refusal.problem().detail());
   }
 
-  /// Sets up a job that is a minute behind, and whose occurrence at 30 s is open: it was cancelled
+  /// Sets up a job that is a minute behind, and whose execution at 30 s is open: it was cancelled
   /// before it was due, and is now being redelivered.
   private void openAheadOfItsSchedule(Misfire misfire) {
     status = 200;
@@ -303,13 +304,13 @@ class RedeliveryTest {
   }
 
   @Test
-  void aReopenedOccurrenceIsNotMissedTogetherWithAdjacentOnes() {
+  void aReopenedExecutionIsNotMissedTogetherWithAdjacentOnes() {
     openAheadOfItsSchedule(Misfire.SKIP);
     assertDeliveredOnce(in(30));
   }
 
   @Test
-  void aReopenedOccurrenceGetsNoSecondEntryWhenItsJobIsReplaced() {
+  void aReopenedExecutionGetsNoSecondEntryWhenItsJobIsReplaced() {
     openAheadOfItsSchedule(Misfire.FIRE_ALL);
     replace(3_600, Misfire.FIRE_ALL);
     assertDeliveredOnce(in(30));

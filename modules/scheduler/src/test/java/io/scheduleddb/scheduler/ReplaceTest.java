@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -34,7 +34,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.scheduler.Simulation.LogBehavior;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,8 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The effect of replacing a job on its occurrences. `/r` is the old target, and `/new` the new
-/// one.
+/// The effect of replacing a job on its executions. `/r` is the old target, and `/new` the new one.
 class ReplaceTest {
   private static final String NEW = "http://receiver.test/new";
   private static final Precondition ANY = Precondition.none();
@@ -95,18 +94,18 @@ class ReplaceTest {
   }
 
   private List<Instant> dues() {
-    return simulation.ledger("r").stream().map(Execution::due).toList();
+    return simulation.history("r").stream().map(Execution::due).toList();
   }
 
   private List<String> urls() {
     return simulation.deliveries().stream().map(call -> call.target().url()).toList();
   }
 
-  /// A former leader called it before the job had a key. It must not be mistaken for an occurrence
+  /// A former leader called it before the job had a key. It must not be mistaken for an execution
   /// that only waited.
   @Test
   void anUncertainCallIsNotSkippedAfterItsJobGetsAKey() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(20));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(20));
     QueuePlacement placement = new QueuePlacement(null, 5, "account");
     simulation.apply(JobSamples.in(placement, JobSamples.once("first", in(5))));
     every(10, Misfire.FIRE_LAST);
@@ -124,7 +123,7 @@ class ReplaceTest {
   /// It was called while its queue had no limits, and has been in two queues since.
   @Test
   void anUncertainCallIsNotSkippedAfterItsJobChangesQueues() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(20));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(20));
     QueuePlacement mail = new QueuePlacement("mail", 5, null);
     QueuePlacement sms = new QueuePlacement("sms", 5, null);
     replace(JobSamples.draft("r", seconds(10), in(0), mail));
@@ -143,7 +142,7 @@ class ReplaceTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
 
-  /// The proposer's clock lags behind the leader's. The proposer sees the occurrence at 20 s as in
+  /// The proposer's clock lags behind the leader's. The proposer sees the execution at 20 s as in
   /// the future; for the leader, it is due and waiting.
   private void replaceByASlowClock(Overlap overlap, QueuePlacement placement) {
     Policies policies = new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
@@ -159,8 +158,8 @@ class ReplaceTest {
   }
 
   @Test
-  void startsAtAnInstantAtWhichTheOldScheduleWaitedForAnEarlierOccurrence() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(12));
+  void startsAtAnInstantAtWhichTheOldScheduleWaitedForAnEarlierExecution() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(12));
     Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", seconds(10), in(0), policies, Bounds.NONE));
     simulation.advance(seconds(19));
@@ -194,7 +193,7 @@ class ReplaceTest {
     assertEquals(before.createdAt(), after.createdAt());
     assertEquals(before.revision() + 1, after.revision());
     assertEquals(in(28), after.nextDue());
-    assertEquals(3, after.occurrences());
+    assertEquals(3, after.executions());
     simulation.advance(seconds(15));
     assertEquals(List.of(in(10), in(20), in(28), in(35)), dues());
     assertEquals(List.of(in(10), in(20), in(28), in(35)), simulation.arrivals("r"));
@@ -202,7 +201,7 @@ class ReplaceTest {
   }
 
   @Test
-  void keepsThePendingOccurrenceIfTheScheduleIsUnchanged() {
+  void keepsThePendingExecutionIfTheScheduleIsUnchanged() {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(Duration.ofMillis(8_900));
     assertEquals(in(10), replace(10, 0).nextDue());
@@ -227,7 +226,7 @@ class ReplaceTest {
   }
 
   @Test
-  void deliversAlreadyDueOccurrencesToTheNewTarget() {
+  void deliversAlreadyDueExecutionsToTheNewTarget() {
     every(2, Misfire.FIRE_LAST);
     simulation.advance(seconds(4));
     simulation.confirmed = () -> false;
@@ -239,7 +238,7 @@ class ReplaceTest {
     assertEquals(List.of(in(2), in(4), in(6), in(8), in(100)), dues());
     assertEquals(5, simulation.deliveries().size());
     assertEquals(List.of(NEW, NEW, NEW), urls().subList(2, 5));
-    assertEquals(5, simulation.job("r").occurrences() - 1, "as many as there were, and the next");
+    assertEquals(5, simulation.job("r").executions() - 1, "as many as there were, and the next");
   }
 
   @Test
@@ -270,15 +269,15 @@ class ReplaceTest {
 
   @Test
   void aCallInFlightKeepsItsTargetAndItsRetryUsesTheNewOne() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(503, seconds(3));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(503, seconds(3));
     every(10, Misfire.FIRE_LAST);
     simulation.advance(seconds(10));
     replace(100, 0);
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(1));
     simulation.advance(seconds(10));
     assertEquals(List.of("http://receiver.test/r", NEW), urls());
     assertEquals(List.of(in(10)), dues());
-    assertEquals(2, simulation.ledger("r").getFirst().attempts().size());
+    assertEquals(2, simulation.history("r").getFirst().attempts().size());
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
 
@@ -304,7 +303,7 @@ class ReplaceTest {
 
   /// The store rejects a second entry for an instant, which would stop every node.
   @Test
-  void beginsAfterOccurrencesThatACrashedLeaderMayHaveStarted() {
+  void beginsAfterExecutionsThatACrashedLeaderMayHaveStarted() {
     every(5, Misfire.FIRE_LAST);
     simulation.advance(seconds(11));
     simulation.crash();
@@ -318,7 +317,7 @@ class ReplaceTest {
   @Test
   void anInstantThatTheLeaderHasStartedIsNotScheduledAgain() {
     every(10, Misfire.FIRE_LAST);
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(5));
     simulation.advance(seconds(9));
     JobCommand.CreateJob job =
         JobSamples.every("r", seconds(5), in(5), JobSamples.RECURRING, Bounds.NONE);
@@ -331,8 +330,8 @@ class ReplaceTest {
   }
 
   @Test
-  void aWaitingOccurrenceStartsWhenTheNewPolicyAllows() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(60));
+  void aWaitingExecutionStartsWhenTheNewPolicyAllows() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(60));
     Policies queue = new Policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", seconds(10), in(0), queue, Bounds.NONE));
     simulation.advance(seconds(22));
@@ -369,10 +368,10 @@ class ReplaceTest {
   }
 
   @Test
-  void aOneTimeJobFinishesWithItsLastOccurrence() {
+  void aOneTimeJobFinishesWithItsLastExecution() {
     simulation.receiver =
         call ->
-            new SimulatedCourier.Response(
+            new SimulatedCallSender.Response(
                 200, call.target().url().equals(NEW) ? seconds(1) : seconds(9));
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.advance(seconds(2));
@@ -400,7 +399,7 @@ class ReplaceTest {
   }
 
   @Test
-  void countsOccurrencesAcrossReplacements() {
+  void countsExecutionsAcrossReplacements() {
     every(5, Misfire.FIRE_LAST);
     simulation.advance(seconds(10));
     JobDraft two = JobSamples.draft("r", seconds(4), in(0), new Bounds(null, null, 2));
@@ -432,7 +431,7 @@ class ReplaceTest {
   void jobsMovedToAnotherHostReleaseTheirPermitToTheNextEntry(@TempDir Path other) {
     simulation.close();
     simulation = new Simulation(other, 1, 1024, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(4));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(4));
     simulation.advance(seconds(1));
     simulation.apply(JobSamples.once("first", in(2)));
     List<String> moved = List.of("a", "b", "c");

@@ -14,7 +14,7 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Moving the pending occurrence of a job. The jobs are due every ten seconds.
+/// Moving the pending execution of a job. The jobs are due every ten seconds.
 class RescheduleTest {
   private static final Duration TEN = Duration.ofSeconds(10);
 
@@ -58,14 +58,14 @@ class RescheduleTest {
   }
 
   @Test
-  void movesThePendingOccurrenceLaterAndEarlier() {
+  void movesThePendingExecutionLaterAndEarlier() {
     assertDone(in(10), in(40));
     simulation.advance(Duration.ofSeconds(12));
     assertDone(in(40), in(20));
     simulation.advance(Duration.ofSeconds(20));
     assertEquals(List.of(in(20), in(30)), simulation.arrivals("r"));
-    assertEquals(2, simulation.ledger("r").size(), "a move is no outcome");
-    assertEquals(3, simulation.job("r").occurrences());
+    assertEquals(2, simulation.history("r").size(), "a move is no outcome");
+    assertEquals(3, simulation.job("r").executions());
   }
 
   @Test
@@ -77,7 +77,7 @@ class RescheduleTest {
   }
 
   @Test
-  void neverMovesADueOccurrenceOrIntoThePast() {
+  void neverMovesADueExecutionOrIntoThePast() {
     simulation.advance(Duration.ofSeconds(12));
     assertStale(in(20), in(5));
     assertStale(in(20), in(10));
@@ -112,12 +112,12 @@ class RescheduleTest {
     assertEquals(JobStatus.PENDING, simulation.job("r").status());
     simulation.advance(Duration.ofSeconds(22));
     assertEquals(List.of(in(20)), simulation.arrivals("r"));
-    assertEquals(2, simulation.job("r").occurrences(), "each counts once");
+    assertEquals(2, simulation.job("r").executions(), "each counts once");
   }
 
   @Test
   void aRevivedJobReturnsToItsUnfinishedPause() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(3));
     simulation.apply(
         JobSamples.every("last", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1)));
     JobId last = new JobId("last");
@@ -136,7 +136,7 @@ class RescheduleTest {
   }
 
   @Test
-  void doesNotMoveOntoAnotherOccurrence() {
+  void doesNotMoveOntoAnotherExecution() {
     simulation.apply(
         new ManualRunCommand.TriggerJob(new JobId("r"), in(5), null, null, null, List.of(), null));
     assertStale(in(10), in(5));
@@ -161,8 +161,8 @@ class RescheduleTest {
   }
 
   @Test
-  void doesNotMoveAnOccurrenceInFlight() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
+  void doesNotMoveAnExecutionInFlight() {
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(3));
     simulation.advance(Duration.ofSeconds(10));
     assertStale(in(10), in(40));
     assertEquals(List.of(in(10)), simulation.arrivals("r"));

@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.CalendarCommand.PutCalendar;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.ExecutionCommand.AdvanceJob;
 import io.scheduleddb.api.log.JobCommand.CreateJob;
 import io.scheduleddb.api.log.JobCommand.DeleteJob;
 import io.scheduleddb.api.log.JobCommand.ReplaceJob;
 import io.scheduleddb.api.log.LogFormat;
-import io.scheduleddb.api.log.OccurrenceCommand.AdvanceJob;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
@@ -63,7 +63,7 @@ class ReschedulingMarkTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aJobKeepsItsRemainingOccurrencesAfterAReplacementThatKeepsItsSchedule(boolean hasCalendar) {
+  void aJobKeepsItsRemainingExecutionsAfterAReplacementThatKeepsItsSchedule(boolean hasCalendar) {
     JobExclusions exclusions = hasCalendar ? CALENDAR : NO_CALENDAR;
     createBelowLimit("a", exclusions);
     replace(spec("a", exclusions, "renamed"), in(10));
@@ -88,7 +88,7 @@ class ReschedulingMarkTest {
 
   /// The number of deleted jobs exceeds the number of marks that the leader reads at once.
   @ParameterizedTest
-  @ValueSource(ints = {LogFormat.RELEASE_1_0, LogFormat.RELEASE_1_1})
+  @ValueSource(ints = {LogFormat.VERSION_1_0, LogFormat.VERSION_1_1})
   void deletedJobsDoNotPreventOthersFromBeingRescheduled(int format) {
     simulation.format = format;
     for (int i = 0; i < 300; i++) {
@@ -103,7 +103,7 @@ class ReschedulingMarkTest {
   /// All replicas must have the same content during a rolling upgrade.
   @Test
   void entriesOfRelease10LeaveTheSameMarksAsInThatRelease() {
-    simulation.format = LogFormat.RELEASE_1_0;
+    simulation.format = LogFormat.VERSION_1_0;
     long replaced = createFromOlderCalendar("a");
     long deleted = createBelowLimit("b", NO_CALENDAR);
     replace(spec("a", CALENDAR, "renamed"), in(600));
@@ -119,8 +119,8 @@ class ReschedulingMarkTest {
     return markedNumber(id);
   }
 
-  /// Creates a job, and advances it as if its first occurrence were the last one that
-  /// `max_occurrences` allows. That happens if another occurrence is missed at the same time.
+  /// Creates a job, and advances it as if its first execution were the last one that
+  /// `max_occurrences` allows. That happens if another execution is missed at the same time.
   private long createBelowLimit(String id, JobExclusions exclusions) {
     simulation.apply(new CreateJob(spec(id, exclusions, "first"), in(10), null, null));
     simulation.apply(new AdvanceJob(simulation.job(id).number(), in(10), null));
@@ -156,6 +156,6 @@ class ReschedulingMarkTest {
         null,
         exclusions,
         QueuePlacement.NONE,
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 }

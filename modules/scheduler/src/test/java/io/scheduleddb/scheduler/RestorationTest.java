@@ -4,7 +4,7 @@ import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -24,7 +24,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,7 +163,7 @@ class RestorationTest {
     }
   }
 
-  /// This includes occurrences without an entry in the backup, where only the next one is stored.
+  /// This includes executions without an entry in the backup, where only the next one is stored.
   @Test
   void aRecurringAtMostOnceJobContinuesAfterTheRestore() throws Exception {
     Policies policies =
@@ -198,7 +198,7 @@ class RestorationTest {
   }
 
   @Test
-  void aQueuedAtMostOnceOccurrenceIsNotRepeated() throws Exception {
+  void aQueuedAtMostOnceExecutionIsNotRepeated() throws Exception {
     slowly();
     old.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), true));
     Queue.Rate rate = new Queue.Rate(4, Duration.ofMinutes(1));
@@ -223,7 +223,7 @@ class RestorationTest {
     }
   }
 
-  /// Backs up a job during a backfill of its three occurrences, and returns their instants.
+  /// Backs up a job during a backfill of its three executions, and returns their instants.
   private List<Instant> backUpAmidABackfill(Policies policies) throws Exception {
     Bounds three = new Bounds(null, null, 3);
     old.apply(JobSamples.every("r", Duration.ofSeconds(3), Simulation.START, policies, three));
@@ -272,7 +272,7 @@ class RestorationTest {
     try (Simulation restored = restored(in(4_000))) {
       restored.advance(Duration.ofSeconds(5));
       assertEquals(in(4_001), dues(restored, "r").getFirst());
-      assertEquals(4_007, restored.job("r").occurrences(), "each instant counts");
+      assertEquals(4_007, restored.job("r").executions(), "each instant counts");
     }
   }
 
@@ -290,7 +290,7 @@ class RestorationTest {
 
   /// A cancel must not promise that no call is made if the old cluster may have made it.
   @Test
-  void cancellingAnUncertainOccurrenceReportsInFlight() throws Exception {
+  void cancellingAnUncertainExecutionReportsInFlight() throws Exception {
     old.apply(JobSamples.once("meanwhile", in(30)));
     old.apply(JobSamples.once("later", in(300)));
     backUpAndLose();

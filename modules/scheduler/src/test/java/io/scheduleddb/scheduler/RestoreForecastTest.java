@@ -12,7 +12,7 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.scheduler.RestoreForecast.Group;
 import io.scheduleddb.scheduler.RestoreForecast.Kind;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.Explanation;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

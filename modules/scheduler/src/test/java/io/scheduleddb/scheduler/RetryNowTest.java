@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -20,7 +20,7 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

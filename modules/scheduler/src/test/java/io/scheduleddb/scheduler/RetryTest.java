@@ -16,7 +16,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,7 @@ class RetryTest {
   }
 
   private Execution execution(int second) {
-    return simulation.ledger("r").stream()
+    return simulation.history("r").stream()
         .filter(each -> each.due().equals(in(second)))
         .findFirst()
         .orElseThrow();
@@ -81,11 +81,11 @@ class RetryTest {
     create(JobSamples.draft("r", HOUR, in(0), new QueuePlacement(null, 5, "k")));
     simulation.advance(HOUR.plus(MINUTE));
     assertEquals(List.of(Outcome.FAILED), simulation.outcomes("r"));
-    assertEquals(RetryPolicy.DEFAULT, simulation.job("r").spec().retry());
+    assertEquals(RetryPolicy.SHORT, simulation.job("r").spec().retry());
   }
 
   @Test
-  void retriesEndBeforeTheNextOccurrence() {
+  void retriesEndBeforeTheNextExecution() {
     awayUntil(in(290));
     create(MINUTE);
     simulation.advance(Duration.ofSeconds(400));
@@ -102,7 +102,7 @@ class RetryTest {
   }
 
   @Test
-  void anOccurrenceIsTriedUntilShortlyBeforeTheNext() {
+  void anExecutionIsTriedUntilShortlyBeforeTheNext() {
     simulation.receiver =
         call ->
             new Response(
@@ -167,7 +167,7 @@ class RetryTest {
     List<Instant> calls = simulation.arrivals("r");
     assertEquals(22, calls.size());
     assertEquals(
-        MINUTE, simulation.ledger("r").getFirst().attempts().getFirst().result().retryAfter());
+        MINUTE, simulation.history("r").getFirst().attempts().getFirst().result().retryAfter());
   }
 
   @Test
@@ -189,9 +189,9 @@ class RetryTest {
     assertEquals(24 + 3, simulation.arrivals("r").size());
   }
 
-  /// No node is running when the next attempt and the next occurrence become due.
+  /// No node is running when the next attempt and the next execution become due.
   @Test
-  void aLateRetryAfterAnOutageDoesNotSkipTheNextOccurrence() {
+  void aLateRetryAfterAnOutageDoesNotSkipTheNextExecution() {
     for (int minutes : new int[] {0, 5}) {
       simulation.receiver =
           _ ->
@@ -212,7 +212,7 @@ class RetryTest {
   }
 
   @Test
-  void aTriggerReplacesAnOccurrenceInALongBackoff() {
+  void aTriggerReplacesAnExecutionInALongBackoff() {
     awayUntil(in(86_400 + 1_150));
     create(HOUR.multipliedBy(24));
     simulation.sleep(HOUR.multipliedBy(24).minus(MINUTE));

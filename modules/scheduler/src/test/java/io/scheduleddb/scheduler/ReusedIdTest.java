@@ -132,7 +132,7 @@ class ReusedIdTest {
 
     simulation.advance(Duration.ofSeconds(5));
     assertEquals(in(300), simulation.job("r").nextDue());
-    assertEquals(List.of(), simulation.ledger("r"));
+    assertEquals(List.of(), simulation.history("r"));
   }
 
   @Test

@@ -15,7 +15,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,8 +60,8 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
         scheduler
             .connect(
                 log,
-                new SimulatedCourier(
-                    new SimulatedCourier.World(
+                new SimulatedCallSender(
+                    new SimulatedCallSender.World(
                         () -> now, () -> now, () -> Duration.ZERO, _ -> null)),
                 Capacity.UNLIMITED,
                 Tracing.NONE)

@@ -3,11 +3,11 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -17,7 +17,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.testkit.checker.ManualTable;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,13 +62,14 @@ class SchedulesTableTest {
     }
   }
 
-  private static SimulatedCourier.Response respond(Courier.Delivery delivery, Duration first) {
+  private static SimulatedCallSender.Response respond(
+      CallSender.Delivery delivery, Duration first) {
     boolean slow = delivery.due().equals(Simulation.START.plus(MINUTE));
-    return new SimulatedCourier.Response(200, slow ? first : Duration.ofSeconds(1));
+    return new SimulatedCallSender.Response(200, slow ? first : Duration.ofSeconds(1));
   }
 
   private static String describeResult(Simulation simulation, int index) {
-    Execution execution = simulation.ledger("job").get(index);
+    Execution execution = simulation.history("job").get(index);
     String outcome = String.valueOf(execution.outcome()).toLowerCase(Locale.ROOT);
     if (execution.attempts().isEmpty()) {
       return outcome;
@@ -78,7 +79,7 @@ class SchedulesTableTest {
   }
 
   @Test
-  void overlappingOccurrencesEndAsTheTableSays() throws IOException {
+  void overlappingExecutionsEndAsTheTableSays() throws IOException {
     List<List<String>> rows = ManualTable.rows(DOCUMENT, "Overlap");
     assertEquals(5, rows.size());
     for (List<String> row : rows) {
@@ -131,7 +132,7 @@ class SchedulesTableTest {
               Duration.parse(row.get(1)),
               JobExclusions.NOTHING,
               QueuePlacement.NONE,
-              JobNotices.NONE);
+              JobNotifications.NONE);
       assertEquals(row.get(3), spec.startOf(Instant.parse(row.get(2))).toString());
     }
   }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
@@ -21,7 +21,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.testkit.cluster.Await;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ class SecretTest {
         "tsrif", simulation.store().reader().secrets().secret("token").values().getFirst().text());
     create("job", 5);
     simulation.advance(Duration.ofSeconds(10));
-    Courier.Delivery call = simulation.deliveries().getFirst();
+    CallSender.Delivery call = simulation.deliveries().getFirst();
     assertEquals("http://a.test/bot4711/send", call.target().url());
     assertEquals("Bearer first", call.target().headers().getFirst().value());
     assertEquals(List.of("new", "old"), call.signing());
@@ -117,7 +117,7 @@ class SecretTest {
   void aQueueSignsTheCallsOfJobsThatNameNoSecret() {
     put("own", "1", Duration.ZERO);
     put("common", "2", Duration.ZERO);
-    Queue queue = new Queue("mail", null, 0, 1, false, null, "common", JobNotices.NONE, null);
+    Queue queue = new Queue("mail", null, 0, 1, false, null, "common", JobNotifications.NONE, null);
     simulation.askServices(services -> services.queues().put(queue, null));
     JobDraft draft = JobSamples.draft("a", in(5)).with(JobSchema.QUEUE, "mail");
     simulation.ask(jobs -> jobs.create(draft));
@@ -126,7 +126,7 @@ class SecretTest {
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(
         List.of(List.of("2"), List.of("1")),
-        simulation.deliveries().stream().map(Courier.Delivery::signing).toList());
+        simulation.deliveries().stream().map(CallSender.Delivery::signing).toList());
   }
 
   private static OAuthClient oauth(String origin) {
@@ -144,7 +144,8 @@ class SecretTest {
   private void putQueueWithOAuth() {
     put("client", "value", Duration.ZERO);
     Queue queue =
-        new Queue("mail", null, 0, 1, false, null, null, JobNotices.NONE, oauth("http://a.test"));
+        new Queue(
+            "mail", null, 0, 1, false, null, null, JobNotifications.NONE, oauth("http://a.test"));
     simulation.askServices(services -> services.queues().put(queue, null));
   }
 
@@ -175,7 +176,7 @@ class SecretTest {
     putQueueWithOAuth();
     simulation.receiver =
         call ->
-            new SimulatedCourier.Response(call.attempt() == 1 ? 401 : 200, Duration.ofMillis(3));
+            new SimulatedCallSender.Response(call.attempt() == 1 ? 401 : 200, Duration.ofMillis(3));
     createInQueue("inherited", 3, "http://a.test/hook");
     createInQueue("elsewhere", 3, "http://b.test/hook");
     createInQueue(
@@ -214,10 +215,10 @@ class SecretTest {
         Duration.ofSeconds(20),
         () -> {
           simulation.advance(Duration.ofMillis(10));
-          return !simulation.ledger("job").isEmpty();
+          return !simulation.history("job").isEmpty();
         },
         () -> "no attempt is recorded");
-    Attempt attempt = simulation.ledger("job").getFirst().attempts().getFirst();
+    Attempt attempt = simulation.history("job").getFirst().attempts().getFirst();
     assertEquals(message, attempt.result().errorMessage());
     assertFalse(simulation.deliveries().stream().anyMatch(call -> call.attempt() == 1));
   }

@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.CallExchange;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -26,9 +26,9 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import io.scheduleddb.testkit.simulation.SimulatedLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,8 +65,8 @@ final class Simulation implements AutoCloseable {
   private final List<LogEntry> log = new ArrayList<>();
   private final List<Waiting> waiting = new ArrayList<>();
   private final Deque<Appended> unapplied = new ArrayDeque<>();
-  private final SimulatedCourier courier;
-  private final List<Courier.Delivery> deliveries = new ArrayList<>();
+  private final SimulatedCallSender callSender;
+  private final List<CallSender.Delivery> deliveries = new ArrayList<>();
   private final Map<String, List<Instant>> arrivals = new HashMap<>();
   private final long first;
   private Instant now;
@@ -76,7 +76,7 @@ final class Simulation implements AutoCloseable {
   private Scheduler.Running scheduler;
 
   /// Chooses the response to a delivery; a null response never arrives.
-  SimulatedCourier.Receiver receiver = _ -> new Response(200, Duration.ofMillis(3));
+  SimulatedCallSender.Receiver receiver = _ -> new Response(200, Duration.ofMillis(3));
 
   /// Decrypts secrets. A change takes effect at the next start.
   SecretCipher cipher = SecretCipher.NONE;
@@ -161,9 +161,9 @@ final class Simulation implements AutoCloseable {
             },
             Telemetry.Store.NONE);
     random = new Random(seed);
-    courier =
-        new SimulatedCourier(
-            new SimulatedCourier.World(
+    callSender =
+        new SimulatedCallSender(
+            new SimulatedCallSender.World(
                 () -> now, () -> now, () -> connecting, () -> connection.get(), this::arrive));
     options = options("node-1", limits);
     boot();
@@ -194,7 +194,7 @@ final class Simulation implements AutoCloseable {
         parts.connect(
             new SimulatedLog(this::submit, this::readable, () -> confirmed.getAsBoolean())
                 .withDiskPressure(() -> diskPressure),
-            courier,
+            callSender,
             () -> shortage,
             Tracing.NONE,
             cipher,
@@ -222,7 +222,7 @@ final class Simulation implements AutoCloseable {
     unapplied.forEach(each -> lost.addAll(each.batch()));
     waiting.clear();
     unapplied.clear();
-    courier.forget();
+    callSender.forget();
     lost.forEach(Waiting::unknown);
     boot();
   }
@@ -243,7 +243,7 @@ final class Simulation implements AutoCloseable {
 
   /// Ends the calls in flight as if their delegate had been lost.
   void loseCalls() {
-    courier.lose("delegate");
+    callSender.lose("delegate");
   }
 
   /// Makes the node lose the leadership permanently.
@@ -269,20 +269,20 @@ final class Simulation implements AutoCloseable {
     return Objects.requireNonNull(store.reader().job(new JobId(id)));
   }
 
-  /// Returns the newest 1,000 occurrences of a job, oldest first.
-  List<Execution> ledger(String id) {
+  /// Returns the newest 1,000 executions of a job, oldest first.
+  List<Execution> history(String id) {
     return store.reader().executions(job(id).number(), null, 1_000).reversed();
   }
 
   List<Outcome> outcomes(String id) {
-    return ledger(id).stream().map(Execution::outcome).toList();
+    return history(id).stream().map(Execution::outcome).toList();
   }
 
   Instant now() {
     return now;
   }
 
-  List<Courier.Delivery> deliveries() {
+  List<CallSender.Delivery> deliveries() {
     return deliveries;
   }
 
@@ -399,7 +399,7 @@ final class Simulation implements AutoCloseable {
     Instant wake = scheduler.step(now);
     while (append(waiting.isEmpty() ? LogBehavior.IMMEDIATE : logBehavior.get())
         || applyEntries(now)
-        || courier.work()) {
+        || callSender.work()) {
       wake = scheduler.step(now);
     }
     return wake;
@@ -411,7 +411,7 @@ final class Simulation implements AutoCloseable {
     Instant wake = settle();
     while (now.isBefore(end)) {
       Instant next = wake.isBefore(end) ? wake : end;
-      next = courier.next().isBefore(next) ? courier.next() : next;
+      next = callSender.next().isBefore(next) ? callSender.next() : next;
       if (!unapplied.isEmpty() && unapplied.getFirst().applyAt().isBefore(next)) {
         next = unapplied.getFirst().applyAt();
       }
@@ -430,7 +430,7 @@ final class Simulation implements AutoCloseable {
     store.close();
   }
 
-  private @Nullable Response arrive(Courier.Delivery delivery) {
+  private @Nullable Response arrive(CallSender.Delivery delivery) {
     deliveries.add(delivery);
     arrivals.computeIfAbsent(delivery.job().value(), _ -> new ArrayList<>()).add(now);
     return receiver.receive(delivery);

@@ -14,7 +14,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +74,7 @@ class StallTest {
   @Test
   void keepsCallingAHostWhenItsNextWaitingEntryIsDropped() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 1)) {
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(12));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(12));
       Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
       simulation.apply(JobSamples.once("a", in(2)));
       simulation.apply(JobSamples.create("b", new Schedule.Once(in(3)), in(3), skip, Bounds.NONE));
@@ -91,8 +91,8 @@ class StallTest {
       simulation.receiver =
           delivery ->
               delivery.due().equals(in(2))
-                  ? new SimulatedCourier.Response(410, Duration.ofMillis(995))
-                  : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+                  ? new SimulatedCallSender.Response(410, Duration.ofMillis(995))
+                  : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
       simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(10));
       Policies allow = new Policies(Misfire.FIRE_ALL, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE);
       simulation.apply(JobSamples.every("r", SECOND, in(1), allow, Bounds.NONE));
@@ -103,7 +103,7 @@ class StallTest {
   }
 
   @Test
-  void staysOnScheduleWhenTheLogRefusesTheNextOccurrence() {
+  void staysOnScheduleWhenTheLogRefusesTheNextExecution() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(5), in(1)));
       simulation.advance(Duration.ofMillis(4_999));
@@ -125,7 +125,7 @@ class StallTest {
   @Test
   void aResumeDoesNotExceedMaxOccurrences() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(3));
       simulation.apply(
           JobSamples.every(
               "r", Duration.ofSeconds(5), in(1), JobSamples.RECURRING, new Bounds(null, null, 1)));
@@ -179,7 +179,7 @@ class StallTest {
       simulation.advance(SECOND);
       assertTrue(stopped.isDone());
       simulation.crash();
-      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+      simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(3));
       simulation.advance(Duration.ofSeconds(5));
       assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("a"));
       assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Pause;
@@ -53,8 +53,8 @@ class SteppedSchedulerTest {
   private static final Duration DAY = Duration.ofDays(1);
 
   private final List<String> calls = new ArrayList<>();
-  private final List<Courier.Caller> unanswered = new ArrayList<>();
-  private Function<Courier.Delivery, Integer> receiver = _ -> 200;
+  private final List<CallSender.Caller> unanswered = new ArrayList<>();
+  private Function<CallSender.Delivery, Integer> receiver = _ -> 200;
   private final Semaphore woken = new Semaphore(0);
   private final SteppedScheduler scheduler = scheduler();
 
@@ -74,7 +74,7 @@ class SteppedSchedulerTest {
   }
 
   /// Responds immediately with the status that the test sets; 0 defers the response to the test.
-  private final class Receiver implements Courier {
+  private final class Receiver implements CallSender {
     @Override
     public Ongoing deliver(Delivery delivery, Caller caller) {
       assertTrue(caller.mayStart());

@@ -60,7 +60,7 @@ class StrandedTest {
   }
 
   @Test
-  void theDueOccurrenceIsDeliveredAndOnlyThatJobIsPaused() {
+  void theDueExecutionIsDeliveredAndOnlyThatJobIsPaused() {
     minutely("job", JobSamples.RECURRING);
     simulation.apply(JobSamples.every("other", Duration.ofMinutes(1), in(0)));
     MovingZone.forget();
@@ -88,11 +88,11 @@ class StrandedTest {
     simulation.resume("job");
     simulation.advance(Duration.ofSeconds(100));
     assertEquals(List.of(in(60), in(120), in(180)), simulation.arrivals("job"));
-    assertEquals(3, simulation.ledger("job").size());
+    assertEquals(3, simulation.history("job").size());
   }
 
   @Test
-  void everyOutcomeOfTheDueOccurrenceIsRecorded() {
+  void everyOutcomeOfTheDueExecutionIsRecorded() {
     minutely("skip", policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE));
     minutely("last", policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE));
     minutely("once", policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_MOST_ONCE));
@@ -106,12 +106,12 @@ class StrandedTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("once"));
     for (String job : List.of("skip", "last", "once")) {
       assertEquals(JobStatus.PAUSED, simulation.job(job).status(), job);
-      assertEquals(1, simulation.job(job).occurrences(), job);
+      assertEquals(1, simulation.job(job).executions(), job);
     }
   }
 
   @Test
-  void thePauseSkipsAWaitingOccurrence() {
+  void thePauseSkipsAWaitingExecution() {
     simulation.receiver = _ -> null;
     minutely("job", policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE));
     simulation.advance(Duration.ofSeconds(100));

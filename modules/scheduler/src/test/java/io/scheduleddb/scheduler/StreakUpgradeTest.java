@@ -3,13 +3,13 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// During a rolling upgrade, upgraded replicas must ignore it too, or they would store a recovery
 /// notification that the others don't have.
 class StreakUpgradeTest {
-  private static final NoticeRule ALARMS = new NoticeRule("http://alarms.test/");
+  private static final NotificationRule ALARMS = new NotificationRule("http://alarms.test/");
 
   @TempDir Path directory;
 

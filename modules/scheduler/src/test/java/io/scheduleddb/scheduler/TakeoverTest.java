@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -17,9 +17,9 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
@@ -28,8 +28,8 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.nio.file.Path;
@@ -87,12 +87,12 @@ class TakeoverTest {
         Telemetry.Store.NONE);
   }
 
-  private SimulatedCourier.@Nullable Response receive(
-      SimulatedNode node, Courier.Delivery delivery) {
+  private SimulatedCallSender.@Nullable Response receive(
+      SimulatedNode node, CallSender.Delivery delivery) {
     String job = delivery.job().value();
     arrivals.add(new Arrival(node.id(), job, Objects.requireNonNull(cluster).now()));
     boolean hangs = job.startsWith("hangs");
-    return hangs ? null : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+    return hangs ? null : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
   }
 
   @AfterEach
@@ -218,7 +218,7 @@ class TakeoverTest {
     var stopped = first.scheduler().stop();
     three.advance(Duration.ofSeconds(2));
     assertTrue(!stopped.isDone());
-    var _ = first.scheduler().releaseGrants();
+    var _ = first.scheduler().relinquishGrants();
     three.advance(Duration.ofMillis(50));
     assertTrue(stopped.isDone());
     three.elect(three.nodes().get(1));
@@ -249,7 +249,7 @@ class TakeoverTest {
     overthrow(three);
     three.advance(Duration.ofSeconds(4));
     Command skip =
-        new OccurrenceCommand.SkipOccurrences(
+        new ExecutionCommand.SkipExecutions(
             entry, old.fence(), List.of(), Outcome.MISSED, null, null);
     assertEquals(new Reply.Stale(), apply(three, skip));
     Command grant = new SlotCommand.GrantSlot(old.slot() + 5, old.epoch(), old.owners());
@@ -259,23 +259,23 @@ class TakeoverTest {
   }
 
   @Test
-  void aSkipCommandDoesNotEndOccurrencesThatHaveAnEntry() {
+  void aSkipCommandDoesNotEndExecutionsThatHaveAnEntry() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.every("job", Duration.ofSeconds(2), in(12_000)));
     advanceTo(three, 9_000);
     Grant grant = three.nodes().getLast().reader().grants().getLast();
     SlotEntry entry = new SlotEntry(grant.slot(), in(14_000), 1, in(14_000), 1);
-    apply(three, new OccurrenceCommand.AdvanceJob(1, in(14_000), in(16_000)));
+    apply(three, new ExecutionCommand.AdvanceJob(1, in(14_000), in(16_000)));
     apply(
         three,
-        new OccurrenceCommand.SkipOccurrences(
+        new ExecutionCommand.SkipExecutions(
             entry, grant.fence(), List.of(in(16_000)), Outcome.MISSED, null, in(18_000)));
     advanceTo(three, 17_000);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.MISSED), outcomes(three, "job"));
   }
 
   @Test
-  void aParkedOccurrenceIsNotUncertainAfterAFailover() {
+  void aParkedExecutionIsNotUncertainAfterAFailover() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, overlapping("hangs", Overlap.QUEUE, Guarantee.AT_MOST_ONCE));
     advanceTo(three, 25_000);

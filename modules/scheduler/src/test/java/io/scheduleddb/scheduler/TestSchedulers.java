@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.cluster.CallExchange;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
@@ -42,7 +42,7 @@ public final class TestSchedulers implements SchedulerFactory {
         Duration.ofHours(720),
         SimulationSettings.FENCE,
         new SchedulerOptions.Defaults(
-            null, Duration.ofSeconds(30), null, SchedulerOptions.Notices.NONE),
+            null, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),
         EarlyPurge.AUTO,
         "");
   }
@@ -56,11 +56,11 @@ public final class TestSchedulers implements SchedulerFactory {
     @Override
     public Running connect(
         Replicator log,
-        Courier courier,
+        CallSender callSender,
         CallExchange exchange,
         SecretCipher cipher,
         Tracing tracing) {
-      return new Process(scheduler.connect(log, courier, () -> null, tracing, cipher, exchange));
+      return new Process(scheduler.connect(log, callSender, () -> null, tracing, cipher, exchange));
     }
   }
 
@@ -96,8 +96,8 @@ public final class TestSchedulers implements SchedulerFactory {
     }
 
     @Override
-    public CompletableFuture<Void> releaseGrants() {
-      return scheduler.releaseGrants();
+    public CompletableFuture<Void> relinquishGrants() {
+      return scheduler.relinquishGrants();
     }
   }
 }

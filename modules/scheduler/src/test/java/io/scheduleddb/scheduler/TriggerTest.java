@@ -23,7 +23,7 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +65,7 @@ class TriggerTest {
   }
 
   private List<Instant> dues(String id) {
-    return simulation.ledger(id).stream().map(Execution::due).toList();
+    return simulation.history(id).stream().map(Execution::due).toList();
   }
 
   private static Instant at(int millis) {
@@ -80,11 +80,11 @@ class TriggerTest {
     simulation.advance(seconds(20));
     assertEquals(List.of(at(1_500), in(10), in(20)), simulation.arrivals("r"));
     assertEquals(List.of(at(1_500), in(10), in(20)), dues("r"));
-    Execution first = simulation.ledger("r").getFirst();
+    Execution first = simulation.history("r").getFirst();
     assertEquals(Origin.TRIGGERED, first.origin());
     assertEquals("asked", first.reason());
-    assertEquals(Origin.SCHEDULED, simulation.ledger("r").get(1).origin());
-    assertEquals(3, simulation.job("r").occurrences(), "those of the schedule");
+    assertEquals(Origin.SCHEDULED, simulation.history("r").get(1).origin());
+    assertEquals(3, simulation.job("r").executions(), "those of the schedule");
   }
 
   @Test
@@ -99,7 +99,7 @@ class TriggerTest {
 
   @Test
   void theOverlapPolicyAppliesUnlessOverridden() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(30));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(30));
     every(10, Overlap.SKIP);
     simulation.advance(seconds(10));
     Instant skipped = trigger("r", null).due();
@@ -115,18 +115,18 @@ class TriggerTest {
   }
 
   private Outcome outcome(Instant due) {
-    return simulation.ledger("r").stream()
+    return simulation.history("r").stream()
         .filter(each -> each.due().equals(due))
         .findFirst()
         .orElseThrow()
         .outcome();
   }
 
-  /// An occurrence from a pause is due before the trigger, and is open when the next leader
+  /// An execution from a pause is due before the trigger, and is open when the next leader
   /// evaluates both.
   @Test
   void isNotSkippedWhenItMayHaveBeenCalled() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(5));
     every(10, Overlap.SKIP);
     simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     simulation.advance(seconds(10));
@@ -153,11 +153,11 @@ class TriggerTest {
 
   @Test
   void aFinishedJobIsDeliveredAgain() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(404, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(404, Duration.ofMillis(1));
     simulation.apply(JobSamples.once("a", in(1)));
     simulation.advance(seconds(1));
     assertEquals(JobStatus.FAILED, simulation.job("a").status());
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofMillis(1));
     assertEquals(JobStatus.PENDING, trigger("a", null).job().status());
     simulation.advance(seconds(1));
     assertEquals(JobStatus.COMPLETED, simulation.job("a").status());
@@ -179,7 +179,7 @@ class TriggerTest {
 
   @Test
   void aCallInFlightContinuesAndAnotherIsMade() {
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(5));
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.advance(seconds(1));
     trigger("a", null);
@@ -219,7 +219,7 @@ class TriggerTest {
   }
 
   @Test
-  void aCancelEndsATriggeredOccurrence() {
+  void aCancelEndsATriggeredExecution() {
     simulation.confirmed = () -> false;
     every(10, Overlap.SKIP);
     trigger("r", null);
@@ -229,7 +229,7 @@ class TriggerTest {
     assertEquals(List.of(), simulation.deliveries());
     assertEquals(
         List.of(Origin.TRIGGERED, Origin.SCHEDULED),
-        simulation.ledger("r").stream().map(Execution::origin).toList());
+        simulation.history("r").stream().map(Execution::origin).toList());
     assertEquals(List.of(Outcome.CANCELLED, Outcome.CANCELLED), simulation.outcomes("r"));
   }
 

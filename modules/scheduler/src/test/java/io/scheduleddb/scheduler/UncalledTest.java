@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs without a webhook URL, whose occurrences appear only in the ledger.
+/// Jobs without a webhook URL, whose executions appear only in the history.
 class UncalledTest {
   private static final Duration TEN = Duration.ofSeconds(10);
 
@@ -48,7 +48,7 @@ class UncalledTest {
   }
 
   private List<Instant> dues(String id) {
-    return simulation.ledger(id).stream().map(Execution::due).toList();
+    return simulation.history(id).stream().map(Execution::due).toList();
   }
 
   @Test
@@ -60,7 +60,7 @@ class UncalledTest {
     simulation.advance(Duration.ofMillis(8_999));
     assertEquals(JobStatus.PENDING, simulation.job("a").status());
     advanceTo(60);
-    Execution only = simulation.ledger("a").getFirst();
+    Execution only = simulation.history("a").getFirst();
     assertEquals(Outcome.COMPLETED, only.outcome());
     assertEquals(in(10), only.recordedAt());
     assertEquals(List.of(), only.attempts());
@@ -71,7 +71,7 @@ class UncalledTest {
   }
 
   @Test
-  void noOccurrenceIsUncertainAfterACrash() {
+  void noExecutionIsUncertainAfterACrash() {
     simulation.apply(JobSamples.uncalled(JobSamples.atMostOnce("a", in(10))));
     advanceTo(9);
     simulation.sleep(Duration.ofSeconds(2));
@@ -87,7 +87,7 @@ class UncalledTest {
     simulation.ask(jobs -> jobs.trigger(id, null, "now", null, Precondition.none()));
     advanceTo(12);
     assertEquals(List.of(in(1), in(10)), dues("r"));
-    simulation.apply(new ManualRunCommand.RedeliverOccurrence(id, in(10), null, null));
+    simulation.apply(new ManualRunCommand.RedeliverExecution(id, in(10), null, null));
     advanceTo(13);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("r"));
     Explanation why =

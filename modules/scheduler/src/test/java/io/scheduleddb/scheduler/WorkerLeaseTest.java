@@ -375,7 +375,7 @@ class WorkerLeaseTest {
             .findFirst()
             .orElseThrow()
             .fence();
-    simulation.apply(new QueueCommand.LineUp(entry, fence, null));
+    simulation.apply(new QueueCommand.Enqueue(entry, fence, null));
     assertEquals(List.of(), workers.polledIds());
     workers.advance(2);
     assertEquals(List.of("a"), workers.polledIds());
@@ -387,12 +387,11 @@ class WorkerLeaseTest {
     GrantedLease first = workers.take();
     workers.report(first, COMPLETE);
     workers.advance(1);
-    simulation.apply(
-        new ManualRunCommand.RedeliverOccurrence(first.job(), first.due(), null, null));
+    simulation.apply(new ManualRunCommand.RedeliverExecution(first.job(), first.due(), null, null));
     workers.advance(1);
     workers.report(workers.take(), RELEASE);
     simulation.apply(
-        new ManualRunCommand.CancelOccurrence(first.job(), first.due(), "enough", List.of()));
+        new ManualRunCommand.CancelExecution(first.job(), first.due(), "enough", List.of()));
     assertEquals(new ReportResult.Ended(Outcome.CANCELLED), workers.report(first, COMPLETE));
   }
 

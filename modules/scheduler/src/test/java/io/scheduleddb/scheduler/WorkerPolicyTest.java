@@ -38,7 +38,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,7 +141,7 @@ class WorkerPolicyTest {
 
   private void enqueueWebhooksAndAnUrgentWorkerJob(boolean byRate) {
     limit(byRate ? new Queue.Rate(1, Duration.ofSeconds(1)) : null, byRate ? 0 : 1);
-    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(200, Duration.ofSeconds(1));
     for (int i = 0; i < 20; i++) {
       JobCommand.CreateJob call = JobSamples.once("call-" + i, in(0));
       simulation.apply(LeaseFixture.with(call.spec().target(), LeaseFixture.WORK, call));
@@ -258,7 +258,7 @@ class WorkerPolicyTest {
   }
 
   @Test
-  void aReplacingOccurrenceWaitsUntilTheHolderHasStopped() {
+  void aReplacingExecutionWaitsUntilTheHolderHasStopped() {
     everyTenSeconds(Overlap.REPLACE);
     GrantedLease lease = workers.take();
     long index = simulation.store().applied().index();
@@ -359,11 +359,11 @@ class WorkerPolicyTest {
     everyTenSeconds(Overlap.SKIP);
     GrantedLease lease = workers.take();
     simulation.apply(
-        new ManualRunCommand.CancelOccurrence(new JobId("r"), in(10), "enough", List.of()));
+        new ManualRunCommand.CancelExecution(new JobId("r"), in(10), "enough", List.of()));
     assertEquals(
         new ReportResult.Extended(in(71), StopReason.CANCELLED), workers.report(lease, HEARTBEAT));
     assertEquals(applied(Outcome.CANCELLED), workers.report(lease, RELEASE));
-    assertEquals("enough", simulation.ledger("r").getFirst().reason());
+    assertEquals("enough", simulation.history("r").getFirst().reason());
     workers.advance(10);
     assertEquals(in(20), workers.take().due());
   }
@@ -383,7 +383,7 @@ class WorkerPolicyTest {
   }
 
   @Test
-  void anOccurrenceWhoseWaitHasEndedIsNotLeasedAfterItsJobIsPaused() {
+  void anExecutionWhoseWaitHasEndedIsNotLeasedAfterItsJobIsPaused() {
     everyTenSeconds(Overlap.QUEUE);
     GrantedLease first = workers.take();
     workers.advance(10);

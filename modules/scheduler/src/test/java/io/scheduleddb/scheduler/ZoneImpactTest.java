@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs whose next occurrence was computed with different time zone data. Simulations begin at
-/// 12:00 UTC. The jobs are due at 16:00 in a zone whose offset changes from two hours to three.
+/// Jobs whose next execution was computed with different time zone data. Simulations begin at 12:00
+/// UTC. The jobs are due at 16:00 in a zone whose offset changes from two hours to three.
 class ZoneImpactTest {
   private static final Instant OLD = in(7_200);
   private static final Instant NEW = in(3_600);

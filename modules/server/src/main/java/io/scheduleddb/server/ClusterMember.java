@@ -5,7 +5,7 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.service.ZoneImpact;
 import io.scheduleddb.consensus.RatisReplicator;
-import io.scheduleddb.delivery.HttpCourier;
+import io.scheduleddb.delivery.HttpCallSender;
 import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.secret.SecretKeyWatch;
@@ -36,19 +36,19 @@ final class ClusterMember implements AutoCloseable {
   private static final int ZONE_IMPACT_PAGE_JOBS = 100;
 
   private final RatisReplicator replicator;
-  private final HttpCourier courier;
+  private final HttpCallSender callSender;
   private final Scheduler.Running scheduler;
   private final DispatchLoop loop;
   private final SecretKeyWatch secretKeys;
 
   ClusterMember(
       RatisReplicator replicator,
-      HttpCourier courier,
+      HttpCallSender callSender,
       Scheduler.Running scheduler,
       DispatchLoop loop,
       SecretKeyWatch secretKeys) {
     this.replicator = replicator;
-    this.courier = courier;
+    this.callSender = callSender;
     this.scheduler = scheduler;
     this.loop = loop;
     this.secretKeys = secretKeys;
@@ -80,10 +80,10 @@ final class ClusterMember implements AutoCloseable {
     CompletableFuture<Void> stopped = scheduler.stop();
     if (replicator.view().leads() && hasSuccessor()) {
       await(stopped, timeout.compareTo(WAIT_BEFORE_HANDOVER) < 0 ? timeout : WAIT_BEFORE_HANDOVER);
-      await(scheduler.releaseGrants(), RECORDING_TIMEOUT);
+      await(scheduler.relinquishGrants(), RECORDING_TIMEOUT);
       handOver();
     }
-    courier.drain(timeout);
+    callSender.drain(timeout);
     if (!await(stopped, RECORDING_TIMEOUT)) {
       LOG.warning("not every delivery could be recorded; some will be repeated");
     }
@@ -121,7 +121,7 @@ final class ClusterMember implements AutoCloseable {
   public void close() {
     secretKeys.close();
     loop.close();
-    courier.close();
+    callSender.close();
     replicator.close();
   }
 }

@@ -23,7 +23,7 @@ import io.scheduleddb.consensus.LocatedLink;
 import io.scheduleddb.consensus.RatisReplicator;
 import io.scheduleddb.consensus.RatisReplicatorBuilder;
 import io.scheduleddb.consensus.config.ClusterClock;
-import io.scheduleddb.delivery.HttpCourier;
+import io.scheduleddb.delivery.HttpCallSender;
 import io.scheduleddb.link.HttpPeerLink;
 import io.scheduleddb.link.LinkOptions;
 import io.scheduleddb.scheduler.Scheduler;
@@ -279,7 +279,7 @@ final class Node implements AutoCloseable {
       knownNodes.trackMembers(() -> replicator.view().members(), link::self);
     }
     directory.standing().markLogStarted();
-    HttpCourier courier = new HttpCourier(options.courier(clock));
+    HttpCallSender callSender = new HttpCallSender(options.callSender(clock));
     SecretKeyWatch secretKeys =
         new SecretKeyWatch(
             Objects.requireNonNull(state.cluster()),
@@ -291,14 +291,14 @@ final class Node implements AutoCloseable {
     secretKeys.start(failStop);
     Scheduler.Running scheduler =
         whole.connect(
-            replicator, courier, disk, tracing, secretKeys.cipher(), replicator.exchange());
+            replicator, callSender, disk, tracing, secretKeys.cipher(), replicator.exchange());
     replicator.verifyWith(verifier::verifyInBackground);
     replicator.serveCalls(scheduler::respondToDelegate);
     replicator.handOverWhen(scheduler::isSettled);
     DispatchLoop loop = new DispatchLoop(scheduler, clock, failStop);
     loop.start();
     clusterService.run(replicator, replicator.membership(), hint, this::logRemoval);
-    member = new ClusterMember(replicator, courier, scheduler, loop, secretKeys);
+    member = new ClusterMember(replicator, callSender, scheduler, loop, secretKeys);
     web.connect(link);
     web.serve(
         new NodeServices(

@@ -33,7 +33,7 @@ import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.server.data.TemporarySqliteStores;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedLog;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.store.MemoryJobStore;
@@ -74,13 +74,13 @@ class SimulateTest {
           Duration.ofHours(720),
           SimulationSettings.FENCE,
           new SchedulerOptions.Defaults(
-              null, Duration.ofSeconds(30), null, SchedulerOptions.Notices.NONE),
+              null, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),
           EarlyPurge.AUTO,
           "");
 
   @TempDir Path directory;
 
-  /// Returns the services of a node whose log rejects all commands and whose courier makes no
+  /// Returns the services of a node whose log rejects all commands and whose call sender makes no
   /// calls.
   static Services services(Path scratch, InstantSource clock) {
     return services(scratch, clock, new MemoryJobStore(new MemoryJobStore.Files()));
@@ -102,16 +102,16 @@ class SimulateTest {
             },
             _ -> 0,
             () -> false);
-    var courier =
-        new SimulatedCourier(
-            new SimulatedCourier.World(
+    var callSender =
+        new SimulatedCallSender(
+            new SimulatedCallSender.World(
                 clock,
                 clock,
                 () -> Duration.ZERO,
                 request -> {
                   throw never(request);
                 }));
-    return scheduler.connect(log, courier, () -> null, Tracing.NONE).services();
+    return scheduler.connect(log, callSender, () -> null, Tracing.NONE).services();
   }
 
   private static JobDraft draft(Duration interval) {
@@ -152,7 +152,7 @@ class SimulateTest {
             .simulate(draft, script(MINUTE.multipliedBy(5), WELL));
     assertEquals(
         List.of(FROM.plusSeconds(180), FROM.plusSeconds(240)),
-        played.occurrences().stream().map(each -> each.execution().due()).toList());
+        played.executions().stream().map(each -> each.execution().due()).toList());
   }
 
   @Test
@@ -168,7 +168,7 @@ class SimulateTest {
     Script script = new Script(FROM.plusNanos(123_456), FROM.plus(MINUTE), List.of(), WELL, null);
     JobSimulation played =
         services(directory.resolve("scratch"), FROZEN_CLOCK).insight().simulate(draft, script);
-    assertEquals(1, played.occurrences().getFirst().calls().size());
+    assertEquals(1, played.executions().getFirst().calls().size());
   }
 
   @Test
@@ -211,7 +211,7 @@ class SimulateTest {
                 script(Duration.ofDays(365), WELL));
     assertEquals(End.COMPLETE, played.end());
     List<Instant> calls =
-        played.occurrences().stream().flatMap(each -> each.calls().stream()).toList();
+        played.executions().stream().flatMap(each -> each.calls().stream()).toList();
     assertEquals(52, calls.size());
     // The calls are slightly more than a week apart, so the receiver never sees two in one week.
     Duration late = Duration.between(FROM.plus(Duration.ofDays(1 + 7 * 51)), calls.getLast());
@@ -226,9 +226,9 @@ class SimulateTest {
   void skipsYearsInWhichNothingIsDue() {
     JobSimulation played = play(Duration.ofDays(200), script(Duration.ofDays(3_650), WELL));
     assertEquals(End.COMPLETE, played.end());
-    assertEquals(18, played.occurrences().size());
+    assertEquals(18, played.executions().size());
     played
-        .occurrences()
+        .executions()
         .forEach(each -> {
           assertEquals(Outcome.COMPLETED, each.execution().outcome());
           assertEquals(List.of(each.execution().due()), each.calls());
@@ -238,7 +238,7 @@ class SimulateTest {
   @Test
   void endsAtItsLimits() {
     JobSimulation many = play(Duration.ofSeconds(1), script(Duration.ofDays(1), WELL));
-    assertEquals(End.MOST_OCCURRENCES, many.end());
+    assertEquals(End.MOST_EXECUTIONS, many.end());
     assertEquals(FROM.plusSeconds(1_001), many.until());
     AtomicInteger looks = new AtomicInteger();
     InstantSource hasty = () -> FROM.plusSeconds(looks.incrementAndGet());
@@ -253,8 +253,7 @@ class SimulateTest {
   void reportsACallThatWasNeverRecorded() {
     Outage amidst = new Outage(FROM.plusSeconds(65), FROM.plusSeconds(70));
     Receiver slow = new Receiver(Duration.ofSeconds(10), 200, 0);
-    var first =
-        play(MINUTE, script(Duration.ofSeconds(100), slow, amidst)).occurrences().getFirst();
+    var first = play(MINUTE, script(Duration.ofSeconds(100), slow, amidst)).executions().getFirst();
     assertEquals(List.of(FROM.plusSeconds(60), FROM.plusSeconds(70)), first.calls());
     assertEquals(Outcome.COMPLETED, first.execution().outcome());
   }

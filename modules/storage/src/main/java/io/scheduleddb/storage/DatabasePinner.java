@@ -17,8 +17,8 @@ final class DatabasePinner {
   ///
   /// @param writes the write lock, which is held exclusively while the last few pages are
   ///   checkpointed
-  /// @param released called when the image is closed
-  static @Nullable PinnedImage tryPin(OpenDatabase database, SharedLock writes, Runnable released) {
+  /// @param onClose called when the image is closed
+  static @Nullable PinnedImage tryPin(OpenDatabase database, SharedLock writes, Runnable onClose) {
     LongReads.LongRead read = database.ownReader();
     PinnedImage image = null;
     try {
@@ -32,8 +32,7 @@ final class DatabasePinner {
           begun.set(
               read.use(
                   session -> session.tryCheckpointAll() && MetaTable.position(session) != null)));
-      image =
-          begun.get() ? new PinnedImage(database.pages(), database.log(), read, released) : null;
+      image = begun.get() ? new PinnedImage(database.pages(), database.log(), read, onClose) : null;
       return image;
     } finally {
       if (image == null) {

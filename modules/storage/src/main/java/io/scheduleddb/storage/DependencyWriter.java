@@ -12,7 +12,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DependencyTable;
 import io.scheduleddb.storage.table.DependentRunTable;
 import io.scheduleddb.storage.table.ExecutionInputTable;
-import io.scheduleddb.storage.table.LedgerTable;
+import io.scheduleddb.storage.table.HistoryTable;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ final class DependencyWriter implements DependencyStore.Writer {
   private final DependencyTable graph;
   private final DependentRunTable runs;
   private final ExecutionInputTable inputs;
-  private final LedgerTable ledger;
+  private final HistoryTable history;
   private boolean mayBeInUse;
 
   DependencyWriter(Session session, ExecutionInputTable inputs) {
@@ -38,7 +38,7 @@ final class DependencyWriter implements DependencyStore.Writer {
     this.graph = new DependencyTable(session);
     this.runs = new DependentRunTable(session);
     this.inputs = inputs;
-    this.ledger = new LedgerTable(session);
+    this.history = new HistoryTable(session);
     mayBeInUse = Boolean.TRUE.equals(session.sql(ANY).first(Row::flag));
   }
 
@@ -197,11 +197,11 @@ final class DependencyWriter implements DependencyStore.Writer {
 
   @Override
   public @Nullable Instant lastEnded(long job) {
-    return ledger.lastEnded(job);
+    return history.lastEnded(job);
   }
 
   @Override
   public @Nullable String lastResponse(long job, Instant due) {
-    return ledger.lastResponse(job, due);
+    return history.lastResponse(job, due);
   }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 /// A purge has a budget of rows. Each job (with its spec, labels and entries), outcome, attempt,
 /// deletion marker and idempotency key counts as one row. Attempts are deleted before their
 /// outcome, and history before its job, so running out of budget never leaves orphaned rows, or an
-/// occurrence that has attempts but no outcome and therefore looks open.
+/// execution that has attempts but no outcome and therefore looks open.
 final class Purge {
   /// A cancelled job is kept while it has an open lease, which can outlast the retention.
   private static final String FINISHED =
@@ -52,7 +52,7 @@ final class Purge {
     jobs = 0;
     left = finishedJobs(before, left);
     left = deletedJobs(left);
-    left = oldOccurrences(before, left);
+    left = oldExecutions(before, left);
     left -= keys.purge(keysBefore, left);
     return new Purged(limit - left, jobs);
   }
@@ -89,15 +89,15 @@ final class Purge {
     return attempts + rows.outcomes(job, budget - attempts);
   }
 
-  private int oldOccurrences(Instant before, int budget) {
-    List<Occurrence> old =
+  private int oldExecutions(Instant before, int budget) {
+    List<ExecutionKey> old =
         session
             .sql(OLD)
             .instant(before)
             .number(budget)
-            .all(row -> new Occurrence(row.number(), row.instant()));
+            .all(row -> new ExecutionKey(row.number(), row.instant()));
     int left = budget;
-    for (Occurrence it : old) {
+    for (ExecutionKey it : old) {
       left -= rows.attempts(it.job, it.due, left);
       if (left == 0) {
         break;
@@ -107,5 +107,5 @@ final class Purge {
     return left;
   }
 
-  private record Occurrence(long job, Instant due) {}
+  private record ExecutionKey(long job, Instant due) {}
 }

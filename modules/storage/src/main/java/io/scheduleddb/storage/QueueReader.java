@@ -50,7 +50,7 @@ final class QueueReader implements QueueStore.Reader {
       int max = queue.concurrency();
       boolean crowded = max > 0 && new LeaseTable(session).running(name, max + 1) > max;
       return new QueueStore.Standing(
-          queue, tickets.turn(job, due), crowded, queues.heldUntil(name));
+          queue, tickets.ticket(job, due), crowded, queues.heldUntil(name));
     });
   }
 
@@ -72,8 +72,8 @@ final class QueueReader implements QueueStore.Reader {
 
   @Override
   public boolean hasAdmitted(String queue, int minCount) {
-    return read(
-        session -> new QueueTicketTable(session).count(queue, Stage.UP, minCount) >= minCount);
+    return read(session ->
+        new QueueTicketTable(session).count(queue, Stage.ADMITTED, minCount) >= minCount);
   }
 
   @Override

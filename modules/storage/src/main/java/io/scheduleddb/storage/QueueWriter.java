@@ -73,8 +73,8 @@ final class QueueWriter implements QueueStore.Writer {
   }
 
   @Override
-  public @Nullable QueueTicket turn(long job, Instant due) {
-    return mayHaveTickets ? tickets.turn(job, due) : null;
+  public @Nullable QueueTicket ticket(long job, Instant due) {
+    return mayHaveTickets ? tickets.ticket(job, due) : null;
   }
 
   @Override

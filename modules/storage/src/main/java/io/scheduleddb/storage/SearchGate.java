@@ -33,7 +33,7 @@ final class SearchGate {
       return step.get();
     } finally {
       sessions.release();
-      namespaces.release(tenant, 1);
+      namespaces.free(tenant, 1);
     }
   }
 }

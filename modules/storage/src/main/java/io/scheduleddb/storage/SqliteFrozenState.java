@@ -13,15 +13,15 @@ import java.util.Objects;
 /// time.
 final class SqliteFrozenState implements FrozenState {
   private final LongReads.LongRead read;
-  private final Runnable released;
+  private final Runnable onClose;
   private final LogPosition position;
   private final int schema;
   private boolean closed;
 
-  /// @param released called when this is closed
-  SqliteFrozenState(LongReads.LongRead read, Runnable released) {
+  /// @param onClose called when this is closed
+  SqliteFrozenState(LongReads.LongRead read, Runnable onClose) {
     this.read = read;
-    this.released = released;
+    this.onClose = onClose;
     try {
       // The first read begins the transaction.
       position = read.use(session -> Objects.requireNonNull(MetaTable.position(session)));
@@ -62,7 +62,7 @@ final class SqliteFrozenState implements FrozenState {
       try {
         read.close();
       } finally {
-        released.run();
+        onClose.run();
       }
     }
   }

@@ -5,7 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -20,7 +20,7 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
-import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
@@ -29,11 +29,11 @@ import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;
+import io.scheduleddb.storage.table.HistorySearch;
+import io.scheduleddb.storage.table.HistoryTable;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
-import io.scheduleddb.storage.table.LedgerSearch;
-import io.scheduleddb.storage.table.LedgerTable;
 import io.scheduleddb.storage.table.SlotTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
@@ -97,8 +97,8 @@ final class SqliteReader implements JobStore.Reader {
   }
 
   @Override
-  public NoticeStore.Reader notices() {
-    return new NoticeReader(store);
+  public NotificationStore.Reader notifications() {
+    return new NotificationReader(store);
   }
 
   @Override
@@ -161,12 +161,12 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public PartialPage<Execution, Instant> executions(
       long job, @Nullable Instant before, int limit, long maxBytes) {
-    return read(session -> new LedgerTable(session).executions(job, before, limit, maxBytes));
+    return read(session -> new HistoryTable(session).executions(job, before, limit, maxBytes));
   }
 
   @Override
   public List<Attempt> attempts(long job, Instant due) {
-    return read(session -> new LedgerTable(session).attempts(job, due));
+    return read(session -> new HistoryTable(session).attempts(job, due));
   }
 
   @Override
@@ -175,11 +175,11 @@ final class SqliteReader implements JobStore.Reader {
   }
 
   @Override
-  public LedgerEntry.Page settled(
-      LedgerEntry.Filter filter, LedgerEntry.@Nullable Place after, int limit, long maxBytes) {
+  public HistoryEntry.Page settled(
+      HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit, long maxBytes) {
     return store.search(
         filter.namespace(),
-        session -> new LedgerSearch(session, filter).page(after, limit, maxBytes));
+        session -> new HistorySearch(session, filter).page(after, limit, maxBytes));
   }
 
   @Override
@@ -204,18 +204,18 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public @Nullable Outcome outcome(long job, Instant due) {
-    return this.<@Nullable Outcome>ask(session -> new LedgerTable(session).outcome(job, due));
+    return this.<@Nullable Outcome>ask(session -> new HistoryTable(session).outcome(job, due));
   }
 
   @Override
-  public boolean hasOpenOccurrenceBefore(long job, Instant due) {
-    return ask(session -> new SlotTable(session).hasOpenOccurrenceBefore(job, due));
+  public boolean hasOpenExecutionBefore(long job, Instant due) {
+    return ask(session -> new SlotTable(session).hasOpenExecutionBefore(job, due));
   }
 
   @Override
-  public boolean hasOpenOccurrencesBefore(long job, Instant due, int count) {
+  public boolean hasOpenExecutionsBefore(long job, Instant due, int count) {
     // Several statements run only near the limit, where an entry more or less doesn't matter.
-    return ask(session -> new SlotTable(session).hasOpenOccurrences(job, due, count));
+    return ask(session -> new SlotTable(session).hasOpenExecutions(job, due, count));
   }
 
   @Override

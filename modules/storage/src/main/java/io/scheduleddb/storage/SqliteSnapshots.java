@@ -226,7 +226,7 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  private void releaseImage(SharedImage made) {
+  private void closeImage(SharedImage made) {
     if (isLastUser(made)) {
       made.image.close();
     }
@@ -296,7 +296,7 @@ public final class SqliteSnapshots implements Snapshots {
       if (!closed) {
         closed = true;
         try {
-          releaseImage(made);
+          closeImage(made);
         } finally {
           permits.release();
         }

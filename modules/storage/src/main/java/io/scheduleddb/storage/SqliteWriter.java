@@ -18,7 +18,7 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
-import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RedeliveryStore;
@@ -32,18 +32,18 @@ import io.scheduleddb.storage.table.AuditTable;
 import io.scheduleddb.storage.table.CalendarTable;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
+import io.scheduleddb.storage.table.ExecutionCache;
 import io.scheduleddb.storage.table.ExecutionInputTable;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryRows;
+import io.scheduleddb.storage.table.HistoryTable;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobCache;
 import io.scheduleddb.storage.table.JobTable;
 import io.scheduleddb.storage.table.LeaseTable;
-import io.scheduleddb.storage.table.LedgerTable;
 import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.NamespaceTable;
-import io.scheduleddb.storage.table.NoticeTable;
-import io.scheduleddb.storage.table.OccurrenceCache;
+import io.scheduleddb.storage.table.NotificationTable;
 import io.scheduleddb.storage.table.PastSpecTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.RollupTable;
@@ -69,20 +69,20 @@ final class SqliteWriter implements JobStore.Writer {
   private final JobTable jobs;
   private final JobCache recent = new JobCache();
   private final SlotTable slots;
-  private final OccurrenceCache<SlotEntry> recentEntries = new OccurrenceCache<>();
+  private final ExecutionCache<SlotEntry> recentEntries = new ExecutionCache<>();
   private final GrantTable grants;
-  private final LedgerTable ledger;
+  private final HistoryTable history;
   private final RedeliveryTable redeliveries;
   private final IdempotencyKeyTable keys;
   private final CalendarTable calendars;
   private final ApiKeyTable apiKeys;
   private final SecretTable secrets;
   private final AuditTable audit;
-  private final NoticeTable notices;
+  private final NotificationTable notifications;
   private final ZoneDataTable zones;
   private final StatusCountTable counts;
   private final UsageTable usage;
-  private final HistoryRows history;
+  private final HistoryRows historyRows;
   private final RollupTable rollups;
   private final PastSpecTable pastSpecs;
   private final NamespaceTable namespaces;
@@ -102,27 +102,27 @@ final class SqliteWriter implements JobStore.Writer {
     jobs = new JobTable(session);
     slots = new SlotTable(session);
     grants = new GrantTable(session);
-    ledger = new LedgerTable(session);
+    history = new HistoryTable(session);
     usage = new UsageTable(session);
     rollups = new RollupTable(session);
     pastSpecs = new PastSpecTable(session, usage);
     ExecutionInputTable inputs = new ExecutionInputTable(session, usage);
     dependencies = new DependencyWriter(session, inputs);
-    history = new HistoryRows(session, usage, pastSpecs, inputs);
-    redeliveries = new RedeliveryTable(session, history);
+    historyRows = new HistoryRows(session, usage, pastSpecs, inputs);
+    redeliveries = new RedeliveryTable(session, historyRows);
     keys = new IdempotencyKeyTable(session);
     calendars = new CalendarTable(session);
     apiKeys = new ApiKeyTable(session);
     secrets = new SecretTable(session);
     audit = new AuditTable(session);
-    notices = new NoticeTable(session);
+    notifications = new NotificationTable(session);
     zones = new ZoneDataTable(session);
     counts = new StatusCountTable(session);
-    namespaces = new NamespaceTable(session, meta, counts, usage, history);
+    namespaces = new NamespaceTable(session, meta, counts, usage, historyRows);
     queues = new QueueWriter(session);
     leases = LeaseTable.forWriter(session);
-    earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, history);
-    purge = new Purge(session, this, keys, history);
+    earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, historyRows);
+    purge = new Purge(session, this, keys, historyRows);
   }
 
   /// Commits the transaction and returns the applied position.
@@ -155,7 +155,7 @@ final class SqliteWriter implements JobStore.Writer {
     rollups.forget();
     pastSpecs.forget();
     zones.forget();
-    notices.forget();
+    notifications.forget();
     meta.forget();
     recent.forgetAll();
     recentEntries.forgetAll();
@@ -201,8 +201,8 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public NoticeStore.Writer notices() {
-    return notices;
+  public NotificationStore.Writer notifications() {
+    return notifications;
   }
 
   @Override
@@ -339,8 +339,8 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public boolean hasOpenOccurrences(long job, int count) {
-    return slots.hasOpenOccurrences(job, null, count);
+  public boolean hasOpenExecutions(long job, int count) {
+    return slots.hasOpenExecutions(job, null, count);
   }
 
   @Override
@@ -369,15 +369,15 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public void releaseGrants(long epoch) {
-    grants.release(epoch);
+  public void relinquishGrants(long epoch) {
+    grants.relinquish(epoch);
   }
 
   @Override
   public void record(long job, Instant due, Attempt attempt) {
-    if (!ledger.record(job, due, attempt)) {
-      history.attempt(job, due, attempt.number());
-      ledger.record(job, due, attempt);
+    if (!history.record(job, due, attempt)) {
+      historyRows.attempt(job, due, attempt.number());
+      history.record(job, due, attempt);
     }
     usage.addHistory(job, 1, StoredSize.of(attempt));
   }
@@ -391,7 +391,7 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public boolean record(
       SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason) {
-    boolean added = ledger.record(entry, outcome, recordedAt, reason);
+    boolean added = history.record(entry, outcome, recordedAt, reason);
     if (added) {
       usage.addHistory(entry.job(), 1, StoredSize.ofOutcome(reason));
     }
@@ -400,7 +400,7 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public @Nullable Outcome outcome(long job, Instant due) {
-    return ledger.outcome(job, due);
+    return history.outcome(job, due);
   }
 
   @Override
@@ -430,7 +430,7 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public List<Attempt> attempts(long job, Instant due) {
-    return ledger.attempts(job, due);
+    return history.attempts(job, due);
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class StoreRepair {
 
   /// The tables that schedule jobs. A job that loses such a row might never run again.
   private static final List<CheckedTable> ENTRIES =
-      List.of(CheckedTables.TURN, CheckedTables.SLOT_ENTRY, CheckedTables.LEASE);
+      List.of(CheckedTables.QUEUE_TICKET, CheckedTables.SLOT_ENTRY, CheckedTables.LEASE);
 
   /// Tables whose rows many jobs can depend on. Damaged rows in these tables are kept instead of
   /// deleted, and the operator is asked to correct them.

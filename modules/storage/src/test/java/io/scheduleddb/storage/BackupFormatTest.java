@@ -59,7 +59,7 @@ class BackupFormatTest {
     backup = directory.resolve("backup.db");
     try (Snapshots.Copy copy = shelf.backup(LABEL)) {
       assertEquals(POSITION, copy.position());
-      Copies.save(copy, backup);
+      StoreCopies.save(copy, backup);
     }
   }
 
@@ -88,7 +88,8 @@ class BackupFormatTest {
     assertEquals(Schema.CURRENT, contents.schema());
     assertEquals(30, contents.jobs().get(JobStatus.PENDING));
     assertArrayEquals(before, Files.readAllBytes(backup));
-    assertEquals("delete\n", Dump.ask(backup, "PRAGMA journal_mode"), "it can be read in place");
+    assertEquals(
+        "delete\n", RawDatabase.ask(backup, "PRAGMA journal_mode"), "it can be read in place");
   }
 
   @Test
@@ -122,14 +123,14 @@ class BackupFormatTest {
 
   @Test
   void aDamagedValueIsDetectedEvenIfSqliteMissesIt() throws Exception {
-    Dump.run(backup, "UPDATE spec SET url = 'http://elsewhere/' WHERE number = 7");
-    assertEquals("ok\n", Dump.ask(backup, "PRAGMA integrity_check"));
+    RawDatabase.run(backup, "UPDATE spec SET url = 'http://elsewhere/' WHERE number = 7");
+    assertEquals("ok\n", RawDatabase.ask(backup, "PRAGMA integrity_check"));
     assertRefused("is damaged");
   }
 
   @Test
   void aDamagedLabelIsDetected() throws Exception {
-    Dump.run(backup, "UPDATE backup_label SET slot_gap = 20000");
+    RawDatabase.run(backup, "UPDATE backup_label SET slot_gap = 20000");
     assertRefused("is damaged");
   }
 
@@ -145,9 +146,9 @@ class BackupFormatTest {
   @Test
   void foreignFilesAreRefused() throws Exception {
     int newer = Schema.CURRENT + 1;
-    Dump.run(backup, "PRAGMA user_version = " + newer);
+    RawDatabase.run(backup, "PRAGMA user_version = " + newer);
     assertRefused("has schema " + newer + ", written by a newer version");
-    Dump.run(backup, "PRAGMA application_id = 4711");
+    RawDatabase.run(backup, "PRAGMA application_id = 4711");
     assertRefused("belongs to another application");
   }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.Outcome;
@@ -99,9 +99,9 @@ class BeginningTest {
 
   @Test
   void aHistoryPageListsRemainingEntriesWithoutAttempts() {
-    LedgerEntry.Filter failed =
-        new LedgerEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
-    LedgerEntry.Page page = store.reader().settled(failed, null, 5, 1_500);
+    HistoryEntry.Filter failed =
+        new HistoryEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
+    HistoryEntry.Page page = store.reader().settled(failed, null, 5, 1_500);
     assertEquals(
         List.of(2, 2),
         page.page().items().stream().map(it -> it.execution().attempts().size()).toList());

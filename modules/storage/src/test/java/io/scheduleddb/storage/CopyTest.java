@@ -20,7 +20,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.Dependency;
@@ -29,9 +29,9 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -113,9 +113,11 @@ class CopyTest {
       writer.calendars().saveReschedulingProgress(new CalendarStore.Change("closed", 7, 1));
       writer.calendars().setNeedsRescheduling(number, true);
       writer.put(new DeliveryState.Paused(at(1), "why", 3, at(2)));
-      Notice.Place place = new Notice.Place("http://a", true, 7, number, at(1));
-      writer.notices().add(new Notice(place, Notice.Kind.MISSED, Outcome.MISSED, 2, at(2)));
-      writer.notices().defaults(new JobNotices(new NoticeRule("http://b"), null));
+      Notification.Place place = new Notification.Place("http://a", true, 7, number, at(1));
+      writer
+          .notifications()
+          .add(new Notification(place, Notification.Kind.MISSED, Outcome.MISSED, 2, at(2)));
+      writer.notifications().defaults(new JobNotifications(new NotificationRule("http://b"), null));
       KeySecret secret = new KeySecret("00", "ff", null);
       writer
           .apiKeys()
@@ -151,7 +153,7 @@ class CopyTest {
                   false,
                   at(1),
                   at(2),
-                  JobNotices.NONE));
+                  JobNotifications.NONE));
       writer.secrets().put(new Secret("s", List.of(new Secret.Sealed("x", null)), at(1), at(2)));
       writer.queues().put(Queue.unlimited("mail"));
       writer.statistics().count(number, at(60), Outcome.FAILED);
@@ -228,7 +230,7 @@ class CopyTest {
     store.close();
     SqliteJobStore copied = open("copy.db");
     assertEquals(new LogPosition(3, 50), copied.applied());
-    assertEquals("ok\n", Dump.ask(copy, "PRAGMA integrity_check"));
+    assertEquals("ok\n", RawDatabase.ask(copy, "PRAGMA integrity_check"));
     copied.close();
   }
 
@@ -253,18 +255,19 @@ class CopyTest {
   void everyColumnOfEveryTableIsInTheDigest() throws SQLException, IOException {
     filled("a.db", 20).close();
     Path file = directory.resolve("a.db");
-    Dump.run(file, "INSERT INTO new_cluster VALUES (1)");
-    Dump.run(file, "INSERT INTO purge_mark VALUES (7, 9)");
+    RawDatabase.run(file, "INSERT INTO new_cluster VALUES (1)");
+    RawDatabase.run(file, "INSERT INTO purge_mark VALUES (7, 9)");
     String before = hash(file);
     Set<String> tables = new TreeSet<>();
     for (String table :
-        Dump.ask(
+        RawDatabase.ask(
                 file,
                 "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'backup_label'")
             .split("\n")) {
       tables.add(table);
-      assertNotEquals("0\n", Dump.ask(file, "SELECT count(*) FROM " + table), table + " is empty");
-      for (String line : Dump.ask(file, "PRAGMA table_info(" + table + ")").split("\n")) {
+      assertNotEquals(
+          "0\n", RawDatabase.ask(file, "SELECT count(*) FROM " + table), table + " is empty");
+      for (String line : RawDatabase.ask(file, "PRAGMA table_info(" + table + ")").split("\n")) {
         String column = line.split("\\|")[1];
         Path changed = directory.resolve("changed.db");
         Files.deleteIfExists(changed);
@@ -303,7 +306,7 @@ class CopyTest {
   /// Changes the value of a column in one row, whatever its type and whether or not it is null.
   private static void change(Path file, String table, String column) throws SQLException {
     String type =
-        Dump.ask(
+        RawDatabase.ask(
             file,
             "SELECT type FROM pragma_table_info('%s') WHERE name = '%s'".formatted(table, column));
     String other =
@@ -313,7 +316,7 @@ class CopyTest {
           default -> "coalesce(%s, 0) + 1000003";
         };
     int rows =
-        Dump.run(
+        RawDatabase.run(
             file,
             "UPDATE %s SET %s = %s WHERE %s IS (SELECT min(%s) FROM %s)"
                 .formatted(table, column, other.formatted(column), column, column, table));

@@ -2,7 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -70,15 +70,15 @@ public final class ExecutionQueryBenchmark {
 
   private static void query(JobStore.Reader reader) {
     Set<Outcome> all = EnumSet.allOf(Outcome.class);
-    LedgerEntry.Filter any = new LedgerEntry.Filter(all, null, Map.of(), null, null);
-    Map<String, LedgerEntry.Filter> filters = new LinkedHashMap<>();
+    HistoryEntry.Filter any = new HistoryEntry.Filter(all, null, Map.of(), null, null);
+    Map<String, HistoryEntry.Filter> filters = new LinkedHashMap<>();
     filters.put("no filter", any);
-    filters.put("one job", new LedgerEntry.Filter(all, new JobId("job-11"), Map.of(), null, null));
+    filters.put("one job", new HistoryEntry.Filter(all, new JobId("job-11"), Map.of(), null, null));
     filters.put("unused label", any.in(Map.of("a", "b"), Set.of()));
     filters.put("unused queue", any.in(Map.of(), Set.of("q")));
     filters.put(
         "unknown error",
-        new LedgerEntry.Filter(
+        new HistoryEntry.Filter(
             all, Set.of(), Map.of(), Set.of(), null, null, null, new ErrorFilter(Set.of(), "x")));
     filters.forEach((name, filter) -> {
       OpenExecutionStore.Search search = new OpenExecutionStore.Search(filter, _ -> true, 100);

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -52,14 +52,14 @@ final class ExecutionStoreTest extends StoreContract {
         new Attempt.Result(at(60), at(61), 0, null, error, message, null));
   }
 
-  private static LedgerEntry.Filter filter(
+  private static HistoryEntry.Filter filter(
       Set<JobId> jobs, Map<String, String> labels, ErrorFilter errors) {
-    return new LedgerEntry.Filter(
+    return new HistoryEntry.Filter(
         EnumSet.allOf(Outcome.class), jobs, labels, Set.of(), null, null, null, errors);
   }
 
   /// Follows a search to its end and returns the job numbers.
-  private List<Long> open(LedgerEntry.Filter filter, int limit, boolean retries) {
+  private List<Long> open(HistoryEntry.Filter filter, int limit, boolean retries) {
     OpenExecutionStore open = store.reader().openExecutions();
     OpenExecutionStore.Search search = new OpenExecutionStore.Search(filter, _ -> true, limit);
     List<Long> jobs = new ArrayList<>();
@@ -83,11 +83,11 @@ final class ExecutionStoreTest extends StoreContract {
       writer.record(3, at(60), attempt(1, 1, ErrorType.UNKNOWN, "first"));
       writer.record(3, at(60), attempt(2, 1, ErrorType.TIMEOUT, "Too slow"));
     });
-    LedgerEntry.Filter all = filter(Set.of(), Map.of(), ErrorFilter.ANY);
+    HistoryEntry.Filter all = filter(Set.of(), Map.of(), ErrorFilter.ANY);
     assertEquals(List.of(2L, 1L), open(all, 1, false));
     assertEquals(List.of(2L, 3L), open(all, 1, true));
     assertEquals(List.of(2L), open(all.in(Map.of("team", "a"), Set.of()), 9, false));
-    LedgerEntry.Filter named =
+    HistoryEntry.Filter named =
         filter(Set.of(once(1).id(), once(3).id()), Map.of(), ErrorFilter.ANY);
     assertEquals(List.of(1L), open(named, 9, false));
     assertEquals(List.of(3L), open(named, 9, true));
@@ -109,7 +109,7 @@ final class ExecutionStoreTest extends StoreContract {
         writer.put(entry(6, 60, job, 60, 2));
       }
     });
-    LedgerEntry.Filter filter = filter(Set.of(), Map.of("team", "a"), ErrorFilter.ANY);
+    HistoryEntry.Filter filter = filter(Set.of(), Map.of("team", "a"), ErrorFilter.ANY);
     assertEquals(List.of(1500L, 3000L, 4500L), open(filter, 100, false));
     assertEquals(List.of(1500L, 3000L, 4500L), open(filter, 100, true));
   }
@@ -131,9 +131,9 @@ final class ExecutionStoreTest extends StoreContract {
     assertEquals(List.of(3L), finished(filter(Set.of(once(3).id()), Map.of(), ErrorFilter.ANY)));
   }
 
-  private List<Long> finished(LedgerEntry.Filter filter) {
+  private List<Long> finished(HistoryEntry.Filter filter) {
     return store.reader().settled(filter, null, 10, Long.MAX_VALUE).page().items().stream()
-        .map(LedgerEntry::job)
+        .map(HistoryEntry::job)
         .toList();
   }
 

@@ -107,7 +107,7 @@ class IntegrityTest {
   @Test
   void aChangedDueTimeIsNotDelivered() throws SQLException {
     Path file = store();
-    Dump.run(file, "UPDATE slot_entry SET at = at - 4096 WHERE job = 3");
+    RawDatabase.run(file, "UPDATE slot_entry SET at = at - 4096 WHERE job = 3");
     try (SqliteJobStore store = open(file)) {
       assertCorrupt(() -> store.reader().due(100, null, 10, Long.MAX_VALUE));
     }
@@ -118,7 +118,7 @@ class IntegrityTest {
     Path file = store();
     try (SqliteJobStore store = open(file)) {
       Job job = Objects.requireNonNull(store.reader().job(1));
-      Dump.run(file, "UPDATE job SET created_at = created_at + 1 WHERE number = 1");
+      RawDatabase.run(file, "UPDATE job SET created_at = created_at + 1 WHERE number = 1");
       store.write(writer -> {
         writer.update(job, job.moved(JobStatus.IN_PROGRESS, job.nextDue(), StoreSamples.at(9)));
         return true;
@@ -132,7 +132,7 @@ class IntegrityTest {
     Path file = store();
     String id = StoreSamples.carrying(2, PAYLOAD).id().value();
     String root = "SELECT rootpage FROM sqlite_schema WHERE name = 'sqlite_autoindex_job_1'";
-    int page = (Integer.parseInt(Dump.ask(file, root).strip()) - 1) * 4096;
+    int page = (Integer.parseInt(RawDatabase.ask(file, root).strip()) - 1) * 4096;
     byte[] bytes = Files.readAllBytes(file);
     // The row number follows the id: 2 becomes 3.
     bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(id, page) + id.length()] ^= 1;
@@ -189,7 +189,7 @@ class IntegrityTest {
   void aRepairDeletesOnlyTheDamagedJobs() throws IOException, SQLException {
     Path file = store();
     flipTheAmount(file);
-    Dump.run(file, "UPDATE slot_entry SET due = due + 1 WHERE job = 3");
+    RawDatabase.run(file, "UPDATE slot_entry SET due = due + 1 WHERE job = 3");
     List<String> changes = StoreRepair.discardDamaged(StorageOptions.of(file));
     assertEquals(2, changes.size(), changes.toString());
     try (SqliteJobStore store = open(file)) {
@@ -224,7 +224,7 @@ class IntegrityTest {
     for (String table : List.of("job", "spec")) {
       Path file = store();
       String root = "SELECT rootpage FROM sqlite_schema WHERE name = '" + table + "'";
-      int page = (Integer.parseInt(Dump.ask(file, root).strip()) - 1) * 4096;
+      int page = (Integer.parseInt(RawDatabase.ask(file, root).strip()) - 1) * 4096;
       byte[] bytes = Files.readAllBytes(file);
       // The second cell begins with its length, in one or two bytes, and its row number.
       int cell = page + ByteBuffer.wrap(bytes).getShort(page + 10);
@@ -245,11 +245,12 @@ class IntegrityTest {
 
   /// Overwrites the job number in the entry of job 2. It lies between two copies of the due time.
   private static void flipJobOfEntry(Path file, int job) throws IOException, SQLException {
-    long due = Long.parseLong(Dump.ask(file, "SELECT due FROM slot_entry WHERE job = 2").strip());
+    long due =
+        Long.parseLong(RawDatabase.ask(file, "SELECT due FROM slot_entry WHERE job = 2").strip());
     String time = new String(BigInteger.valueOf(due).toByteArray(), StandardCharsets.ISO_8859_1);
     String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
     String root = "SELECT rootpage FROM sqlite_schema WHERE name = 'slot_entry'";
-    int page = (Integer.parseInt(Dump.ask(file, root).strip()) - 1) * 4096;
+    int page = (Integer.parseInt(RawDatabase.ask(file, root).strip()) - 1) * 4096;
     int found = bytes.indexOf(time + (char) 2 + time, page);
     assertTrue(found >= page && found < page + 4096);
     byte[] changed = bytes.getBytes(StandardCharsets.ISO_8859_1);

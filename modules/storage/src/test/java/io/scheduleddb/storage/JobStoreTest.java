@@ -138,7 +138,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void recordsTheTimeZoneDataVersionOfTheNextOccurrence() {
+  void recordsTheTimeZoneDataVersionOfTheNextExecution() {
     Job job = StoreSamples.job(1, StoreSamples.spec("b", cron("Europe/Berlin"), Map.of()));
     insert(job);
     assertEquals(List.of(new ZonedJob(job.bare(), null)), store.reader().zoned(0, 1, 1));

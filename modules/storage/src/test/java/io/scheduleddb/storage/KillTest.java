@@ -40,7 +40,7 @@ class KillTest {
         process.destroyForcibly().waitFor();
       }
       changes += changesIn(file, seed);
-      assertEquals("ok\n", Dump.ask(file, "PRAGMA integrity_check"), () -> "seed " + seed);
+      assertEquals("ok\n", RawDatabase.ask(file, "PRAGMA integrity_check"), () -> "seed " + seed);
     }
     assertTrue(changes > 0, "it never wrote between two replacements");
   }

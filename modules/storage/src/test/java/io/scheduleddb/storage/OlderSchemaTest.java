@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a database with schema 1. `schema-001.db` holds a job `old` and the outcomes of its first
-/// two occurrences, at position (3, 17).
+/// two executions, at position (3, 17).
 class OlderSchemaTest {
   @TempDir Path directory;
   private Path old;
@@ -54,7 +54,7 @@ class OlderSchemaTest {
 
   @Test
   void isMigratedWhenItIsOpened() throws Exception {
-    assertEquals("1\n", Dump.ask(old, "PRAGMA user_version"));
+    assertEquals("1\n", RawDatabase.ask(old, "PRAGMA user_version"));
     try (SqliteJobStore store = StoreSamples.open(old)) {
       assertEquals(new LogPosition(3, 17), store.applied());
       assertNull(old(store).trace());
@@ -65,7 +65,7 @@ class OlderSchemaTest {
               insert(writer, StoreSamples.traced(writer.nextNumber(NamespaceName.DEFAULT), trace)));
       assertEquals(traced, store.reader().job(traced.number()));
     }
-    assertEquals(Schema.CURRENT + "\n", Dump.ask(old, "PRAGMA user_version"));
+    assertEquals(Schema.CURRENT + "\n", RawDatabase.ask(old, "PRAGMA user_version"));
   }
 
   private static Job insert(JobStore.Writer writer, Job job) {
@@ -87,11 +87,11 @@ class OlderSchemaTest {
   @Test
   void aBackupWithAnOlderSchemaIsRestored() throws SQLException {
     UUID cluster = new UUID(1, 2);
-    Dump.run(
+    RawDatabase.run(
         old,
         "CREATE TABLE backup_label (cluster TEXT NOT NULL, cluster_name TEXT NOT NULL, slot_gap"
             + " INTEGER NOT NULL, node TEXT NOT NULL, created_at INTEGER NOT NULL, digest TEXT)");
-    Dump.run(
+    RawDatabase.run(
         old,
         "INSERT INTO backup_label VALUES ('" + cluster + "', 'c', 10000, 'n1', 9000, 'of then')");
     BackupFormat.Contents contents = BackupFormat.verify(old);

@@ -137,7 +137,7 @@ class PurgeTest {
   }
 
   @Test
-  void aHalfPurgedOccurrenceNeverLooksOpen() {
+  void aHalfPurgedExecutionNeverLooksOpen() {
     write(writer -> {
       writer.insert(hourly(1), null);
       ended(writer, 1, 10);

@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
@@ -43,9 +43,9 @@ class QueueStoreTest extends StoreContract {
     });
   }
 
-  private void put(QueueTicket... turns) {
+  private void put(QueueTicket... tickets) {
     writeQueues(queues -> {
-      List.of(turns).forEach(queues::put);
+      List.of(tickets).forEach(queues::put);
     });
   }
 
@@ -53,7 +53,7 @@ class QueueStoreTest extends StoreContract {
     return store.reader().queues();
   }
 
-  private static QueueTicket turn(long job, QueuePlacement placement, int since, Stage stage) {
+  private static QueueTicket ticket(long job, QueuePlacement placement, int since, Stage stage) {
     return new QueueTicket(job, at(60), placement, at(since), at(since + 1), stage, job == 2);
   }
 
@@ -75,7 +75,7 @@ class QueueStoreTest extends StoreContract {
             null,
             JobExclusions.NOTHING,
             placement,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     store.write(writer -> {
       writer.insert(StoreSamples.job(number, inLine), null);
       return true;
@@ -168,7 +168,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void filtersFinishedOccurrencesByQueue() {
+  void filtersFinishedExecutionsByQueue() {
     insert(1, line(5, null));
     insert(2, new QueuePlacement("sms", 5, null));
     insert(3, QueuePlacement.NONE);
@@ -179,7 +179,7 @@ class QueueStoreTest extends StoreContract {
       return true;
     });
     var filter =
-        new LedgerEntry.Filter(
+        new HistoryEntry.Filter(
             Set.of(Outcome.FAILED),
             Set.of(),
             Map.of(),
@@ -191,17 +191,17 @@ class QueueStoreTest extends StoreContract {
     assertEquals(
         List.of(2L),
         store.reader().settled(filter, null, 9, Long.MAX_VALUE).page().items().stream()
-            .map(LedgerEntry::job)
+            .map(HistoryEntry::job)
             .toList());
   }
 
   @Test
   void ticketsAreOrderedByRankInAQueueAndByAgeForAKey() {
-    QueueTicket patient = turn(1, line(0, "k"), 1, Stage.QUEUE);
-    QueueTicket urgent = turn(2, line(9, "k"), 10, Stage.QUEUE);
-    QueueTicket late = turn(3, line(9, "k"), 200, Stage.QUEUE);
-    put(late, urgent, patient, turn(4, line(9, "k"), 0, Stage.UP));
-    put(turn(5, new QueuePlacement("sms", 9, "k"), 0, Stage.QUEUE));
+    QueueTicket patient = ticket(1, line(0, "k"), 1, Stage.QUEUE);
+    QueueTicket urgent = ticket(2, line(9, "k"), 10, Stage.QUEUE);
+    QueueTicket late = ticket(3, line(9, "k"), 200, Stage.QUEUE);
+    put(late, urgent, patient, ticket(4, line(9, "k"), 0, Stage.ADMITTED));
+    put(ticket(5, new QueuePlacement("sms", 9, "k"), 0, Stage.QUEUE));
     writeQueues(queues -> {
       assertEquals(List.of(urgent, patient, late), queues.first("mail", Stage.QUEUE, 9));
       assertEquals(List.of(patient, urgent), queues.first("mail", "k", Stage.QUEUE, 2));
@@ -215,9 +215,9 @@ class QueueStoreTest extends StoreContract {
 
   @Test
   void theOldestTicketMayBeWaitingForAKey() {
-    put(turn(1, line(5, "k"), 7, Stage.QUEUE), turn(2, line(5, "k"), 9, Stage.KEY));
+    put(ticket(1, line(5, "k"), 7, Stage.QUEUE), ticket(2, line(5, "k"), 9, Stage.KEY));
     assertEquals(new Load(2, 0, at(8)), reader().load("mail"));
-    put(turn(3, line(5, "k"), 3, Stage.KEY), turn(4, line(5, "k"), 1, Stage.UP));
+    put(ticket(3, line(5, "k"), 3, Stage.KEY), ticket(4, line(5, "k"), 1, Stage.ADMITTED));
     assertEquals(new Load(3, 1, at(4)), reader().load("mail"));
     assertEquals(new Load(0, 0, null), reader().load("sms"));
   }
@@ -231,12 +231,12 @@ class QueueStoreTest extends StoreContract {
     });
     insert(1, new QueuePlacement("idle", 5, null));
     put(
-        turn(1, line(5, null), 1, Stage.QUEUE),
-        turn(2, new QueuePlacement("sms", 5, "k"), 1, Stage.KEY));
+        ticket(1, line(5, null), 1, Stage.QUEUE),
+        ticket(2, new QueuePlacement("sms", 5, "k"), 1, Stage.KEY));
     put(
-        turn(3, new QueuePlacement(null, 5, "k"), 1, Stage.KEY),
-        turn(4, line(5, "k"), 1, Stage.KEY));
-    put(turn(5, new QueuePlacement("busy", 5, "k"), 1, Stage.UP));
+        ticket(3, new QueuePlacement(null, 5, "k"), 1, Stage.KEY),
+        ticket(4, line(5, "k"), 1, Stage.KEY));
+    put(ticket(5, new QueuePlacement("busy", 5, "k"), 1, Stage.ADMITTED));
     Queue none = Queue.unlimited("");
     List<Queue> waiting = List.of(none, LIMITED, Queue.unlimited("sms"));
     assertEquals(waiting, reader().monitored(3));
@@ -249,8 +249,8 @@ class QueueStoreTest extends StoreContract {
 
   @Test
   void iteratesOverTheKeysOfAQueue() {
-    put(turn(1, line(5, "b"), 1, Stage.KEY), turn(2, line(5, "a"), 1, Stage.UP));
-    put(turn(3, new QueuePlacement(null, 5, "c"), 1, Stage.KEY));
+    put(ticket(1, line(5, "b"), 1, Stage.KEY), ticket(2, line(5, "a"), 1, Stage.ADMITTED));
+    put(ticket(3, new QueuePlacement(null, 5, "c"), 1, Stage.KEY));
     writeQueues(queues -> {
       assertEquals("a", queues.keyAfter("mail", ""));
       assertEquals("b", queues.keyAfter("mail", "a"));
@@ -261,11 +261,11 @@ class QueueStoreTest extends StoreContract {
 
   @Test
   void aTicketIsReplacedAndRemoved() {
-    QueueTicket ticket = turn(1, line(7, null), 1, Stage.QUEUE);
-    put(ticket, ticket.at(Stage.UP));
+    QueueTicket ticket = ticket(1, line(7, null), 1, Stage.QUEUE);
+    put(ticket, ticket.at(Stage.ADMITTED));
     QueueStore.Standing standing = reader().standing(ticket.placement(), 1, at(60));
     assertEquals(
-        new QueueStore.Standing(Queue.unlimited("mail"), ticket.at(Stage.UP), false, null),
+        new QueueStore.Standing(Queue.unlimited("mail"), ticket.at(Stage.ADMITTED), false, null),
         standing);
     assertTrue(reader().hasAdmitted("mail", 1));
     assertFalse(reader().hasAdmitted("mail", 2));
@@ -279,7 +279,7 @@ class QueueStoreTest extends StoreContract {
   @Test
   void deletingAJobRemovesItsTickets() {
     insert(1, line(5, null));
-    put(turn(1, line(5, null), 1, Stage.QUEUE), turn(2, line(5, null), 1, Stage.QUEUE));
+    put(ticket(1, line(5, null), 1, Stage.QUEUE), ticket(2, line(5, null), 1, Stage.QUEUE));
     store.write(writer -> {
       writer.put(entry(6, 1));
       writer.delete(writer.job(1));

@@ -1,6 +1,6 @@
 package io.scheduleddb.storage;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.storage.StoreSamples.T0;
 import static io.scheduleddb.storage.StoreSamples.at;
 import static io.scheduleddb.storage.StoreSamples.attempt;
@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -55,7 +55,7 @@ class RedeliveryStoreTest extends StoreContract {
   }
 
   @Test
-  void aReopenedOccurrenceKeepsItsAttemptsAndLosesItsOutcome() {
+  void aReopenedExecutionKeepsItsAttemptsAndLosesItsOutcome() {
     insert(hourly(1));
     write(writer -> {
       writer.record(1, at(60), attempt(1));
@@ -71,14 +71,14 @@ class RedeliveryStoreTest extends StoreContract {
     write(w -> assertTrue(w.record(1, at(60), Outcome.COMPLETED, at(63), null)));
   }
 
-  private static LedgerEntry.Filter over(
+  private static HistoryEntry.Filter over(
       @Nullable JobId job, Map<String, String> labels, Outcome... outcomes) {
-    return new LedgerEntry.Filter(Set.of(outcomes), job, labels, null, null);
+    return new HistoryEntry.Filter(Set.of(outcomes), job, labels, null, null);
   }
 
-  private List<String> settled(LedgerEntry.Filter filter, int limit) {
+  private List<String> settled(HistoryEntry.Filter filter, int limit) {
     List<String> all = new ArrayList<>();
-    LedgerEntry.Page page = store.reader().settled(filter, null, limit, Long.MAX_VALUE);
+    HistoryEntry.Page page = store.reader().settled(filter, null, limit, Long.MAX_VALUE);
     page.page().items().forEach(it -> all.add(it.job() + "@" + seconds(it.execution())));
     while (page.next() != null) {
       page = store.reader().settled(filter, page.next(), limit, Long.MAX_VALUE);
@@ -92,7 +92,7 @@ class RedeliveryStoreTest extends StoreContract {
   }
 
   @Test
-  void listsFinishedOccurrencesOfAllJobsNewestFirst() {
+  void listsFinishedExecutionsOfAllJobsNewestFirst() {
     Job labelled = labelled(3, Map.of("team", "a"));
     insert(once(1), hourly(2), labelled);
     write(writer -> {
@@ -106,22 +106,22 @@ class RedeliveryStoreTest extends StoreContract {
     });
     JobId two = hourly(2).id();
     for (int limit : new int[] {1, 2, 9}) {
-      LedgerEntry.Filter failed = over(null, Map.of(), Outcome.FAILED, Outcome.TIMEOUT);
+      HistoryEntry.Filter failed = over(null, Map.of(), Outcome.FAILED, Outcome.TIMEOUT);
       assertEquals(List.of("3@6", "2@2", "1@1", "3@5"), settled(failed, limit));
-      LedgerEntry.Filter all = over(two, Map.of(), Outcome.values());
+      HistoryEntry.Filter all = over(two, Map.of(), Outcome.values());
       assertEquals(List.of("2@4", "2@3", "2@2"), settled(all, limit));
-      LedgerEntry.Filter missed = over(two, Map.of(), Outcome.MISSED);
+      HistoryEntry.Filter missed = over(two, Map.of(), Outcome.MISSED);
       assertEquals(List.of("2@4"), settled(missed, limit));
-      LedgerEntry.Filter label = over(null, labelled.spec().labels(), Outcome.FAILED);
+      HistoryEntry.Filter label = over(null, labelled.spec().labels(), Outcome.FAILED);
       assertEquals(List.of("3@6", "3@5"), settled(label, limit));
     }
-    LedgerEntry.Filter span =
-        new LedgerEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), at(50), at(60));
+    HistoryEntry.Filter span =
+        new HistoryEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), at(50), at(60));
     assertEquals(List.of("1@1"), settled(span, 9));
     assertEquals(List.of(), settled(over(new JobId("none"), Map.of(), Outcome.FAILED), 9));
     Set<JobId> jobs = Set.of(two, labelled.id(), new JobId("none"));
-    LedgerEntry.Filter some =
-        new LedgerEntry.Filter(
+    HistoryEntry.Filter some =
+        new HistoryEntry.Filter(
             Set.of(Outcome.FAILED, Outcome.TIMEOUT),
             jobs,
             Map.of(),
@@ -131,7 +131,7 @@ class RedeliveryStoreTest extends StoreContract {
             null,
             ErrorFilter.ANY);
     assertEquals(List.of("3@6", "2@2", "3@5"), settled(some, 2));
-    LedgerEntry newest =
+    HistoryEntry newest =
         store
             .reader()
             .settled(over(null, Map.of(), Outcome.FAILED), null, 1, Long.MAX_VALUE)

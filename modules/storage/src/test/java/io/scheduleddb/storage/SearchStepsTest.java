@@ -9,7 +9,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -54,7 +54,7 @@ class SearchStepsTest {
             null,
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     return new Job(
         number, spec, JobStatus.PENDING, at(0), 1, at(0), at(0), 1, null, null, null, Streak.NONE);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /// The store contract for pending attempts and slot grants.
 class SlotStoreTest extends StoreContract {
   @Test
-  void entriesAreFoundByOccurrenceAndByJob() {
+  void entriesAreFoundByExecutionAndByJob() {
     SlotEntry first = entry(6, 60, 1, 60, 2);
     SlotEntry second = entry(5, 50, 1, 120, 1);
     insert(hourly(1), once(2));
@@ -37,8 +37,8 @@ class SlotStoreTest extends StoreContract {
       assertFalse(writer.hasEntries(7));
     });
     assertEquals(List.of(first, second), store.reader().entries(1));
-    assertTrue(store.reader().hasOpenOccurrenceBefore(1, at(61)));
-    assertFalse(store.reader().hasOpenOccurrenceBefore(1, at(60)));
+    assertTrue(store.reader().hasOpenExecutionBefore(1, at(61)));
+    assertFalse(store.reader().hasOpenExecutionBefore(1, at(60)));
   }
 
   @Test
@@ -110,17 +110,17 @@ class SlotStoreTest extends StoreContract {
   }
 
   @Test
-  void redeliveriesYieldToOtherOccurrences() {
+  void redeliveriesYieldToOtherExecutions() {
     insert(hourly(1));
     SlotEntry.Cause cause = new SlotEntry.Cause(SlotEntry.Origin.BACKFILLED, null, 0, null);
     write(writer -> writer.put(new SlotEntry(6, at(60), 1, at(10), 1, cause)));
-    assertFalse(store.reader().hasOpenOccurrenceBefore(1, at(60)));
+    assertFalse(store.reader().hasOpenExecutionBefore(1, at(60)));
     assertFalse(store.reader().hasPrecedence(1, at(10), at(60)), "not for itself");
     assertTrue(store.reader().hasPrecedence(1, at(20), at(60)), "for an earlier one");
     write(writer -> writer.put(new SlotEntry(6, at(61), 1, at(61), 1)));
     assertFalse(store.reader().hasPrecedence(1, at(10), at(60)), "not due yet");
     assertTrue(store.reader().hasPrecedence(1, at(10), at(61)));
-    assertTrue(store.reader().hasOpenOccurrenceBefore(1, at(62)));
+    assertTrue(store.reader().hasOpenExecutionBefore(1, at(62)));
   }
 
   @Test
@@ -146,7 +146,7 @@ class SlotStoreTest extends StoreContract {
       writer.put(new Grant(4, 1, List.of("a"), 10, null, null));
       writer.put(new Grant(5, 2, List.of("a"), 20, at(5), null));
       writer.put(new Grant(6, 2, List.of("a"), 21, null, null));
-      writer.releaseGrants(2);
+      writer.relinquishGrants(2);
     });
     assertEquals(
         List.of(
@@ -166,7 +166,7 @@ class SlotStoreTest extends StoreContract {
       entries.forEach(entry -> writer.claim(entry, 7));
       entries.forEach(entry -> writer.claim(entry, 8));
       writer.removeGrant(4);
-      writer.releaseGrants(2);
+      writer.relinquishGrants(2);
     });
     assertEquals(
         Arrays.asList(null, 7L, null), entries.stream().map(store.reader()::claimFence).toList());

@@ -69,7 +69,7 @@ class SpaceReclaimerTest {
   @Test
   void aStoreWithoutAutoVacuumIsRewrittenAndCanShrinkFromThenOn() throws Exception {
     open().close();
-    Dump.run(directory.resolve("a.db"), "PRAGMA auto_vacuum = NONE; VACUUM");
+    RawDatabase.run(directory.resolve("a.db"), "PRAGMA auto_vacuum = NONE; VACUUM");
     try (SqliteJobStore store = open()) {
       assertFalse(store.usage().shrinkable());
       assertDeletingShrinksTheFile(store);

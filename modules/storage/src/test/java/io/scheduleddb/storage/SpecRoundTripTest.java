@@ -6,7 +6,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.store.JobStore;
 import java.nio.file.Path;
@@ -100,10 +100,10 @@ class SpecRoundTripTest {
             queued.jitter(),
             queued.exclude(),
             queued.placement(),
-            JobNotices.NONE);
+            JobNotifications.NONE);
     assertComeBack(List.of(named, SpecSamples.targets().get(1)));
     assertEquals(
         "UTC|mail|Invoices|https://example.com/hook\nnull|null|null|null\n",
-        Dump.ask(directory.resolve("a.db"), "SELECT zone, queue, name, url FROM spec"));
+        RawDatabase.ask(directory.resolve("a.db"), "SELECT zone, queue, name, url FROM spec"));
   }
 }

@@ -4,7 +4,7 @@ import static io.scheduleddb.storage.StoreSamples.at;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -96,12 +96,12 @@ public final class SpecSamples {
         new Bounds(at(1), at(2), n),
         policies,
         StoreSamples.TARGET,
-        RetryPolicy.DEFAULT,
+        RetryPolicy.SHORT,
         new JobMetadata(null, null, new TreeMap<>()),
         n % 3 == 0 ? null : Duration.ofMillis(1 + n),
         JobExclusions.NOTHING,
         LINES.get(n % LINES.size()),
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   /// Covers ordered headers with colons, spaces and backslashes; missing, empty and large payloads;
@@ -123,7 +123,7 @@ public final class SpecSamples {
             StoreSamples.target("x".repeat(1 << 20)));
     List<JobSpec> specs = new ArrayList<>();
     for (Target target : targets) {
-      specs.add(with("target-" + specs.size(), target, RetryPolicy.DEFAULT));
+      specs.add(with("target-" + specs.size(), target, RetryPolicy.SHORT));
     }
     return specs;
   }
@@ -135,9 +135,9 @@ public final class SpecSamples {
             new RetryPolicy(
                 100, Duration.ofMillis(7), 1.75, Duration.ofDays(2), true, Duration.ofHours(1)),
             new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null),
-            RetryPolicy.LONG_RUNNING,
-            RetryPolicy.DEFAULT.with(new RetryOn(List.of())),
-            RetryPolicy.LONG_RUNNING.with(new RetryOn(List.of("default", "404"))));
+            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT.with(new RetryOn(List.of())),
+            RetryPolicy.DEFAULT.with(new RetryOn(List.of("default", "404"))));
     List<JobSpec> specs = new ArrayList<>();
     for (RetryPolicy retry : policies) {
       specs.add(with("retry-" + specs.size(), StoreSamples.TARGET, retry));
@@ -167,7 +167,7 @@ public final class SpecSamples {
             Bounds.NONE,
             StoreSamples.POLICIES,
             StoreSamples.target(ODD),
-            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT,
             new TreeMap<>(labels),
             ODD));
   }

@@ -101,7 +101,7 @@ class SqliteSnapshotsTest {
   void aCopyReportsItsPositionAndFileDigest() throws Exception {
     try (Snapshots.Copy copy = shelf(() -> at(0)).open()) {
       assertEquals(POSITION, copy.position());
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(Copies.bytes(copy));
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(StoreCopies.bytes(copy));
       assertEquals(HexFormat.of().formatHex(digest), copy.sha256());
     }
   }

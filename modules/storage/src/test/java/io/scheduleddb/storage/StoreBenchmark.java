@@ -141,7 +141,7 @@ final class StoreBenchmark {
   }
 
   /// Performs the state machine's reads and writes for the start and end of a recurring job's
-  /// occurrence.
+  /// execution.
   private void recur(long number) {
     SlotEntry entry = entry(number);
     Instant next = entry.due().plusSeconds(DUE_SPAN_S);

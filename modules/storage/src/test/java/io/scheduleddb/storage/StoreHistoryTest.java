@@ -35,13 +35,13 @@ class StoreHistoryTest {
     Path other = directory.resolve("other.db");
     run(one, seed, false);
     run(other, seed, true);
-    assertEquals(Dump.content(one), Dump.content(other), () -> "seed " + seed);
+    assertEquals(RawDatabase.content(one), RawDatabase.content(other), () -> "seed " + seed);
     assertEquals(
-        Dump.ask(one, "SELECT status, count(*) FROM job GROUP BY 1"),
-        Dump.ask(one, "SELECT status, jobs FROM status_count WHERE jobs <> 0 ORDER BY 1"),
+        RawDatabase.ask(one, "SELECT status, count(*) FROM job GROUP BY 1"),
+        RawDatabase.ask(one, "SELECT status, jobs FROM status_count WHERE jobs <> 0 ORDER BY 1"),
         () -> "seed " + seed);
-    assertEquals("", Dump.ask(one, ORPHANS), () -> "seed " + seed);
-    assertEquals("ok\n", Dump.ask(one, "PRAGMA integrity_check"));
+    assertEquals("", RawDatabase.ask(one, ORPHANS), () -> "seed " + seed);
+    assertEquals("ok\n", RawDatabase.ask(one, "PRAGMA integrity_check"));
     DatabaseFiles.check(one);
   }
 

@@ -8,7 +8,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
@@ -71,7 +71,7 @@ public final class StoreSamples {
         Bounds.NONE,
         POLICIES,
         TARGET,
-        RetryPolicy.DEFAULT,
+        RetryPolicy.SHORT,
         new TreeMap<>(labels),
         null);
   }
@@ -160,7 +160,7 @@ public final class StoreSamples {
             null,
             new JobExclusions(List.of(calendars), EXCLUSIONS),
             QueuePlacement.NONE,
-            JobNotices.NONE));
+            JobNotifications.NONE));
   }
 
   static Job labelled(long number, Map<String, String> labels) {

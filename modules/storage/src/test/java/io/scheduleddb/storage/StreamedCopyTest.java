@@ -95,10 +95,10 @@ class StreamedCopyTest {
       add(300, "later");
       store.checkpoint();
       new SpaceReclaimer(store, directory).reclaim();
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(Copies.bytes(copy));
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(StoreCopies.bytes(copy));
       assertEquals(copy.sha256(), HexFormat.of().formatHex(digest));
       assertEquals(new LogPosition(1, 200), copy.position());
-      Copies.save(copy, received);
+      StoreCopies.save(copy, received);
     }
     try (SqliteJobStore member = open("b.db")) {
       member.replaceWith(received);
@@ -131,10 +131,11 @@ class StreamedCopyTest {
     try (Snapshots.Copy copy = snapshots.backup(label)) {
       assertArrayEquals(new String[0], directory.resolve("copies").toFile().list());
       add(100, "later");
-      Copies.save(copy, backup);
+      StoreCopies.save(copy, backup);
     }
     assertEquals(label, BackupFormat.verify(backup).label());
-    assertEquals("0\n", Dump.ask(directory.resolve("a.db"), "SELECT count(*) FROM backup_label"));
+    assertEquals(
+        "0\n", RawDatabase.ask(directory.resolve("a.db"), "SELECT count(*) FROM backup_label"));
     BackupFormat.unlabel(backup);
     try (SqliteJobStore restored = open("backup.db")) {
       assertEquals(before, hash(restored));
@@ -147,7 +148,7 @@ class StreamedCopyTest {
     add(50, "secret");
     delete(201, 250);
     try (Snapshots.Copy copy = snapshots.open()) {
-      String text = new String(Copies.bytes(copy), StandardCharsets.ISO_8859_1);
+      String text = new String(StoreCopies.bytes(copy), StandardCharsets.ISO_8859_1);
       assertTrue(text.contains("keptkept"));
       int remaining = text.length() - text.replace("secret", "").length();
       assertTrue(remaining < 4_096, remaining + " of 600,000 deleted bytes are in the copy");

@@ -15,7 +15,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -72,15 +72,15 @@ class UsageStoreTest {
       run(store, 11);
     }
     Path file = directory.resolve("a.db");
-    String counted = Dump.content(file);
-    Dump.run(file, "DELETE FROM namespace_usage");
-    Dump.run(file, "UPDATE api_key SET namespace = 'default'");
+    String counted = RawDatabase.content(file);
+    RawDatabase.run(file, "DELETE FROM namespace_usage");
+    RawDatabase.run(file, "UPDATE api_key SET namespace = 'default'");
 
     try (Session session = Session.writer(file)) {
       UsageMigration.run(session);
     }
 
-    assertEquals(counted, Dump.content(file));
+    assertEquals(counted, RawDatabase.content(file));
   }
 
   @Test
@@ -109,7 +109,8 @@ class UsageStoreTest {
           .forEach(name ->
               writer
                   .namespaces()
-                  .put(new Namespace(name, Quota.NONE, false, at(0), at(0), JobNotices.NONE)));
+                  .put(
+                      new Namespace(name, Quota.NONE, false, at(0), at(0), JobNotifications.NONE)));
       return true;
     });
     for (int i = 0; i < 100; i++) {
@@ -155,7 +156,7 @@ class UsageStoreTest {
             null,
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     Job job = writer.job(id);
     if (job == null) {
       writer.insert(
@@ -214,7 +215,9 @@ class UsageStoreTest {
               .secrets()
               .put(new Secret(name, List.of(new Secret.Sealed(text, null)), at(0), at(0)));
       case 8, 9 ->
-          writer.queues().put(new Queue(name, null, 0, 1, true, text, text, JobNotices.NONE, null));
+          writer
+              .queues()
+              .put(new Queue(name, null, 0, 1, true, text, text, JobNotifications.NONE, null));
       default ->
           writer
               .apiKeys()

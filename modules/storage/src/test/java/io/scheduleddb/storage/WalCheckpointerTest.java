@@ -31,7 +31,7 @@ final class WalCheckpointerTest {
       "\"" + "x".repeat(4096 * WalCheckpointer.SHORT * 3 / 2) + "\"";
 
   @TempDir private Path directory;
-  private final List<Thread> movers = Collections.synchronizedList(new ArrayList<>());
+  private final List<Thread> relocatable = Collections.synchronizedList(new ArrayList<>());
   private Path file;
 
   @BeforeEach
@@ -46,7 +46,7 @@ final class WalCheckpointerTest {
         new Telemetry.Store() {
           @Override
           public void checkpointed(Duration took) {
-            movers.add(Thread.currentThread());
+            relocatable.add(Thread.currentThread());
           }
         });
   }
@@ -76,12 +76,12 @@ final class WalCheckpointerTest {
   @Test
   void aLongLogIsCheckpointedInTheBackground() {
     try (SqliteJobStore store = open()) {
-      movers.clear();
+      relocatable.clear();
       for (int number = 1; number <= 3; number++) {
         write(store, large(number));
       }
     }
-    assertEquals(List.of("log-mover"), movers.stream().map(Thread::getName).toList());
+    assertEquals(List.of("log-mover"), relocatable.stream().map(Thread::getName).toList());
   }
 
   @Test
@@ -93,7 +93,7 @@ final class WalCheckpointerTest {
       }
       long pages = Files.size(Path.of(file + "-wal")) / 4096;
       assertTrue(pages <= (WalCheckpointer.BLOCKING_FACTOR + 1) * LOG_PAGES, "pages: " + pages);
-      assertTrue(movers.contains(Thread.currentThread()), movers::toString);
+      assertTrue(relocatable.contains(Thread.currentThread()), relocatable::toString);
       assertEquals(jobs, store.reader().jobs(JobFilter.ALL, 0, 100).size());
     }
   }

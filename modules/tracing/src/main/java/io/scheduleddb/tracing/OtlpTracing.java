@@ -151,7 +151,7 @@ public final class OtlpTracing implements Tracing {
             .setNoParent()
             .setSpanKind(SpanKind.PRODUCER)
             .setAttribute(SpanAttributes.JOB, job.id().value())
-            .setAttribute(SpanAttributes.OCCURRENCE, lease.due().toString())
+            .setAttribute(SpanAttributes.EXECUTION, lease.due().toString())
             .setAttribute(SpanAttributes.ATTEMPT, (long) lease.attempt())
             .setAttribute(SpanAttributes.FENCE, lease.fence())
             .setAttribute(SpanAttributes.LATENESS, lease.timing().lateness().toMillis())

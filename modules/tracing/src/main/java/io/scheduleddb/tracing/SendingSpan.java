@@ -5,7 +5,7 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.StatusCode;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -23,7 +23,8 @@ record SendingSpan(Span span, Instant at) implements Tracing.Sending {
   static void describe(SpanBuilder span, Job job, SlotEntry entry, long fence) {
     if (job.spec().target() instanceof Target.Http http) {
       String url = http.url();
-      RedactedUrl receiver = RedactedUrl.of(job.id().isNotice() ? NoticeMask.url(url) : url);
+      RedactedUrl receiver =
+          RedactedUrl.of(job.id().isNotification() ? NotificationMask.url(url) : url);
       if (receiver != null) {
         span.setAttribute(SpanAttributes.URL, receiver.url());
         span.setAttribute(SpanAttributes.SERVER, receiver.host());
@@ -32,7 +33,7 @@ record SendingSpan(Span span, Instant at) implements Tracing.Sending {
       span.setAttribute(SpanAttributes.METHOD, http.method());
     }
     span.setAttribute(SpanAttributes.JOB, job.id().value());
-    span.setAttribute(SpanAttributes.OCCURRENCE, entry.due().toString());
+    span.setAttribute(SpanAttributes.EXECUTION, entry.due().toString());
     span.setAttribute(SpanAttributes.ATTEMPT, (long) entry.attempt());
     span.setAttribute(SpanAttributes.SLOT, entry.slot());
     span.setAttribute(SpanAttributes.FENCE, fence);

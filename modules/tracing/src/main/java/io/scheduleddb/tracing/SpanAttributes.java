@@ -24,7 +24,7 @@ final class SpanAttributes {
   static final AttributeKey<String> JOB = AttributeKey.stringKey("scheduled_db.job");
   static final AttributeKey<String> QUEUE = AttributeKey.stringKey("scheduled_db.queue");
   static final AttributeKey<String> HANDLER = AttributeKey.stringKey("scheduled_db.handler");
-  static final AttributeKey<String> OCCURRENCE = AttributeKey.stringKey("scheduled_db.occurrence");
+  static final AttributeKey<String> EXECUTION = AttributeKey.stringKey("scheduled_db.occurrence");
   static final AttributeKey<Long> ATTEMPT = AttributeKey.longKey("scheduled_db.attempt");
   static final AttributeKey<Long> LATENESS = AttributeKey.longKey("scheduled_db.lateness_ms");
   static final AttributeKey<String> LINK = AttributeKey.stringKey("scheduled_db.link");

@@ -26,7 +26,7 @@ import io.scheduleddb.web.endpoint.LeaseEndpoints;
 import io.scheduleddb.web.endpoint.LeaseReportEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
 import io.scheduleddb.web.endpoint.NamespaceEndpoints;
-import io.scheduleddb.web.endpoint.NoticeEndpoints;
+import io.scheduleddb.web.endpoint.NotificationEndpoints;
 import io.scheduleddb.web.endpoint.OpenApiEndpoint;
 import io.scheduleddb.web.endpoint.OverviewEndpoints;
 import io.scheduleddb.web.endpoint.QueueEndpoints;
@@ -141,7 +141,7 @@ final class Endpoints {
         LeaseReportEndpoints.single(ReportForm.Kind.COMPLETE),
         LeaseReportEndpoints.single(ReportForm.Kind.FAIL),
         LeaseReportEndpoints.single(ReportForm.Kind.RELEASE),
-        Endpoint.post("/notifications/test", Set.of(), NoticeEndpoints::test),
+        Endpoint.post("/notifications/test", Set.of(), NotificationEndpoints::test),
         Endpoint.get(
                 "/slots",
                 Set.of("from", "to", QueryParameters.CONSISTENCY),

@@ -1,7 +1,7 @@
 package io.scheduleddb.web;
 
 import io.scheduleddb.api.access.TokenAudiences;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.service.CallSettings;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ final class CallerIdentityTest {
           new CallSettings(
               TokenAudiences.parse("bravo=https://pay.test,alpha=api://alpha"),
               null,
-              JobNotices.NONE));
+              JobNotifications.NONE));
   private KeyedClient alpha;
 
   @BeforeEach

@@ -87,13 +87,13 @@ final class CompressedBodyTest {
             "Content-Length: 33000000",
             "Expect: 100-continue",
             "\r\n");
-    try (Socket first = Wire.connect(server.rest.port());
-        Socket second = Wire.connect(server.rest.port());
-        Socket third = Wire.connect(server.rest.port())) {
+    try (Socket first = RawHttp.connect(server.rest.port());
+        Socket second = RawHttp.connect(server.rest.port());
+        Socket third = RawHttp.connect(server.rest.port())) {
       for (Socket stalled : new Socket[] {first, second, third}) {
-        Wire.send(stalled, announced);
+        RawHttp.send(stalled, announced);
         // The server is now waiting for the body.
-        assertTrue(Wire.head(stalled).startsWith("HTTP/1.1 100"));
+        assertTrue(RawHttp.head(stalled).startsWith("HTTP/1.1 100"));
       }
       assertEquals(200, server.post("/jobs/batch", "[" + JOB + "]").statusCode());
     }

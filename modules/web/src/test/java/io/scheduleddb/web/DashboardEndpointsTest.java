@@ -59,8 +59,8 @@ final class DashboardEndpointsTest {
     assertEquals("/ui/", header(person, "Location"));
     assertEquals(404, ask("/", "*/*").statusCode());
     assertEquals("/ui/", header(ask("/ui", "*/*"), "Location"));
-    String notice = header(ask("/ui?namespace=billing", "*/*"), "Location");
-    assertEquals("/ui/?namespace=billing", notice);
+    String notification = header(ask("/ui?namespace=billing", "*/*"), "Location");
+    assertEquals("/ui/?namespace=billing", notification);
     HttpResponse<String> page = ask("/ui/", "*/*");
     assertEquals("text/html; charset=utf-8", header(page, "Content-Type"));
     String policy = header(page, "Content-Security-Policy");

@@ -2,7 +2,7 @@ package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.RequestBody;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -72,7 +72,7 @@ final class GraphFixture implements AutoCloseable {
 
   /// Returns the body of a job's last call.
   String body(String id) {
-    Courier.Delivery call =
+    CallSender.Delivery call =
         scheduler.receiver.calls.stream()
             .filter(each -> each.job().value().equals(id))
             .toList()

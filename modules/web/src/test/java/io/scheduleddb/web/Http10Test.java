@@ -23,7 +23,7 @@ final class Http10Test {
   }
 
   private String exchange(String text) throws IOException {
-    return Wire.exchange(server.rest.port(), text);
+    return RawHttp.exchange(server.rest.port(), text);
   }
 
   private static String post(String version, String headers) {
@@ -59,10 +59,10 @@ final class Http10Test {
 
   @Test
   void keepsTheConnectionWhenAsked() throws IOException {
-    try (Socket socket = Wire.connect(server.rest.port())) {
+    try (Socket socket = RawHttp.connect(server.rest.port())) {
       for (int i = 0; i < 3; i++) {
-        Wire.send(socket, "HEAD /jobs HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n");
-        String head = Wire.head(socket);
+        RawHttp.send(socket, "HEAD /jobs HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n");
+        String head = RawHttp.head(socket);
         assertTrue(head.startsWith("HTTP/1.1 200"), head);
         assertTrue(head.contains("Connection: keep-alive\r\n"), head);
       }

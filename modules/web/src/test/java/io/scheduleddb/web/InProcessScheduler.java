@@ -45,7 +45,7 @@ public final class InProcessScheduler implements AutoCloseable {
           Duration.ofDays(30),
           Duration.ZERO,
           new SchedulerOptions.Defaults(
-              5, Duration.ofSeconds(30), null, SchedulerOptions.Notices.NONE),
+              5, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),
           EarlyPurge.AUTO,
           "");
 

@@ -43,9 +43,9 @@ final class LongPollTest {
   /// Sends a poll, and returns once it is waiting.
   private Socket waiting(String path, String body) throws Exception {
     int before = longPolls();
-    Socket socket = Wire.connect(server.rest.port());
+    Socket socket = RawHttp.connect(server.rest.port());
     sockets.add(socket);
-    Wire.send(socket, request(path, body));
+    RawHttp.send(socket, request(path, body));
     awaitLongPolls(before + 1);
     return socket;
   }
@@ -59,7 +59,7 @@ final class LongPollTest {
   }
 
   private static String body(Socket socket) throws Exception {
-    String head = Wire.head(socket);
+    String head = RawHttp.head(socket);
     assertTrue(head.startsWith("HTTP/1.1 200"), head);
     int length = Integer.parseInt(head.replaceFirst("(?s).*Content-Length: (\\d+).*", "$1"));
     return new String(socket.getInputStream().readNBytes(length), StandardCharsets.UTF_8).strip();
@@ -70,9 +70,9 @@ final class LongPollTest {
     Socket socket = waiting(POLL, BODY);
     server.create(JOB);
     assertTrue(body(socket).contains("\"token\""));
-    Wire.send(socket, request(POLL, BODY.replace("50s", "50ms")));
+    RawHttp.send(socket, request(POLL, BODY.replace("50s", "50ms")));
     assertEquals(EMPTY, body(socket));
-    Wire.send(socket, "GET /jobs HTTP/1.1\r\nHost: h\r\n\r\n");
+    RawHttp.send(socket, "GET /jobs HTTP/1.1\r\nHost: h\r\n\r\n");
     assertTrue(body(socket).contains("\"total\":1"));
   }
 
@@ -140,11 +140,11 @@ final class LongPollTest {
   void slowReportsWithoutAKeyUseUpNeitherTheNodeNorATeamsShare() throws Exception {
     server.scheduler.services().namespaces().put(new NamespaceName("team"), Quota.NONE);
     for (int i = 0; i < 2; i++) {
-      Socket socket = Wire.connect(server.rest.port());
+      Socket socket = RawHttp.connect(server.rest.port());
       sockets.add(socket);
       String head = request("/namespaces/team/leases/batch", "{}").replace("{}", "");
-      Wire.send(socket, head.replace("Host: h", "Host: h\r\nExpect: 100-continue"));
-      assertTrue(Wire.head(socket).startsWith("HTTP/1.1 100"));
+      RawHttp.send(socket, head.replace("Host: h", "Host: h\r\nExpect: 100-continue"));
+      assertTrue(RawHttp.head(socket).startsWith("HTTP/1.1 100"));
     }
     assertEquals(503, server.post("/leases/forged/heartbeat", "{}").statusCode());
     assertEquals(200, server.get("/namespaces/team/jobs").statusCode());

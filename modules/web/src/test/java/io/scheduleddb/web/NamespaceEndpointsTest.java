@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -82,7 +82,7 @@ final class NamespaceEndpointsTest {
     assertEquals(0, count("\"id\":", body("/namespaces/-/jobs?queue=other")));
     body("/namespaces/-/executions?job=report");
     assertEquals(
-        new LedgerEntry.Filter(
+        new HistoryEntry.Filter(
             Set.of(Outcome.FAILED, Outcome.TIMEOUT),
             Set.of(new JobId("report"), new JobId("billing/report")),
             Map.of(),

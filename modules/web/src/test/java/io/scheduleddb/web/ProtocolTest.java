@@ -30,7 +30,7 @@ final class ProtocolTest {
   }
 
   private String exchange(String text) throws IOException {
-    return Wire.exchange(server.rest.port(), text);
+    return RawHttp.exchange(server.rest.port(), text);
   }
 
   private static String post(String more) {
@@ -121,8 +121,8 @@ final class ProtocolTest {
     try (RunningServer strict = RunningServer.withShortReadTimeout()) {
       for (String begun :
           List.of("GET /jobs HTTP/1.1\r\nHost:", post("").substring(0, post("").length() - 1))) {
-        try (Socket socket = Wire.connect(strict.rest.port())) {
-          Wire.send(socket, begun);
+        try (Socket socket = RawHttp.connect(strict.rest.port())) {
+          RawHttp.send(socket, begun);
           assertEquals(-1, socket.getInputStream().read(), begun);
         }
       }

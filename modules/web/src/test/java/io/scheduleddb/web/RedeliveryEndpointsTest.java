@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -102,7 +102,7 @@ final class RedeliveryEndpointsTest {
             + "\"next_cursor\":\"AAABm31OWA4AAAAAAAAAAQAAAZt9TlgO\"}",
         list.body());
     assertEquals(
-        new LedgerEntry.Filter(
+        new HistoryEntry.Filter(
             Set.of(Outcome.FAILED, Outcome.TIMEOUT),
             Set.of(),
             Map.of(),
@@ -120,8 +120,8 @@ final class RedeliveryEndpointsTest {
   @Test
   void filtersBothTheListAndTheRedelivery() {
     String filter = "?status=failed,skipped&job=a&label=team:x&from=1&to=2026-01-02T06:00:00Z";
-    LedgerEntry.Filter read =
-        new LedgerEntry.Filter(
+    HistoryEntry.Filter read =
+        new HistoryEntry.Filter(
             Set.of(Outcome.FAILED, Outcome.SKIPPED),
             Set.of(new JobId("a")),
             Map.of("team", "x"),

@@ -58,11 +58,11 @@ final class RequestShareTest {
   @Test
   void reportsWithAKeyDoNotCompeteWithThoseThatAnyoneCanSend() throws Exception {
     try (KeyedClient admin = KeyedClient.administrator(4);
-        Socket first = Wire.connect(admin.server().rest.port());
-        Socket second = Wire.connect(admin.server().rest.port())) {
+        Socket first = RawHttp.connect(admin.server().rest.port());
+        Socket second = RawHttp.connect(admin.server().rest.port())) {
       KeyedClient worker = admin.issue("'scopes':['work']");
       for (Socket socket : List.of(first, second)) {
-        Wire.send(
+        RawHttp.send(
             socket,
             String.join(
                 "\r\n",
@@ -73,7 +73,7 @@ final class RequestShareTest {
                 "Expect: 100-continue",
                 "",
                 ""));
-        assertTrue(Wire.head(socket).startsWith("HTTP/1.1 100"));
+        assertTrue(RawHttp.head(socket).startsWith("HTTP/1.1 100"));
       }
       String heartbeat = "/leases/unknown/heartbeat";
       new KeyedClient(admin.server(), worker.key() + "x").expect(503, "POST", heartbeat, "");

@@ -1,7 +1,7 @@
 package io.scheduleddb.web;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.ErrorType;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// Records the scheduler's calls and answers them immediately, by default with 200.
-public final class ScriptedReceiver implements Courier {
+public final class ScriptedReceiver implements CallSender {
   private static final Instant NOW = InProcessScheduler.NOW;
 
   public final List<Delivery> calls = new CopyOnWriteArrayList<>();

@@ -3,7 +3,7 @@ package io.scheduleddb.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.access.TokenAudiences;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.service.CallSettings;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,7 +21,8 @@ final class SecretWarningsTest {
       List.of("299 - \"secret 'crm' doesn't exist; calls that need it fail until you store it\"");
 
   private final KeyedClient admin =
-      KeyedClient.administrator(new CallSettings(TokenAudiences.NONE, "signing", JobNotices.NONE));
+      KeyedClient.administrator(
+          new CallSettings(TokenAudiences.NONE, "signing", JobNotifications.NONE));
 
   @AfterEach
   void stop() {

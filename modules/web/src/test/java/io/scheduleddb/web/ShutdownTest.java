@@ -14,8 +14,8 @@ final class ShutdownTest {
   private static final String CLOSE = "Connection: close\r\n";
 
   private static String ask(Socket socket, String request) throws IOException {
-    Wire.send(socket, request);
-    String head = Wire.head(socket);
+    RawHttp.send(socket, request);
+    String head = RawHttp.head(socket);
     assertTrue(head.startsWith("HTTP/1.1 200"), head);
     return head;
   }
@@ -23,8 +23,8 @@ final class ShutdownTest {
   @Test
   void servesOneMoreRequestOnEachConnectionAndThenClosesIt() throws IOException {
     try (RunningServer server = RunningServer.serving();
-        Socket first = Wire.connect(server.rest.port());
-        Socket second = Wire.connect(server.rest.port())) {
+        Socket first = RawHttp.connect(server.rest.port());
+        Socket second = RawHttp.connect(server.rest.port())) {
       assertFalse(ask(first, REQUEST).contains(CLOSE));
       assertFalse(ask(second, REQUEST).contains(CLOSE));
 
@@ -40,8 +40,8 @@ final class ShutdownTest {
   @Test
   void aPeerThatDisconnectsDuringItsRequestIsNoInternalError() throws IOException {
     try (RunningServer server = RunningServer.serving();
-        Socket peer = Wire.connect(server.rest.port())) {
-      Wire.send(
+        Socket peer = RawHttp.connect(server.rest.port())) {
+      RawHttp.send(
           peer,
           "POST /cluster/link/places HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer %s\r\n"
                   .formatted(RunningServer.TOKEN)
@@ -55,7 +55,7 @@ final class ShutdownTest {
   @Test
   void keepsTheConnectionsOfOtherNodes() throws IOException {
     try (RunningServer server = RunningServer.serving();
-        Socket peer = Wire.connect(server.rest.port())) {
+        Socket peer = RawHttp.connect(server.rest.port())) {
       server.stopping();
 
       String pulse =

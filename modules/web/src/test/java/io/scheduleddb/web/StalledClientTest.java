@@ -28,9 +28,9 @@ final class StalledClientTest {
   void losesItsBackupOrSnapshotWhenItStopsReading() throws Exception {
     server.cluster.snapshot = new byte[LARGE];
     for (String path : List.of("/backup", "/cluster/snapshot")) {
-      try (Socket socket = Wire.connect(server.rest.port())) {
-        Wire.send(socket, "GET " + path + HEADERS + "\r\n");
-        assertTrue(Wire.head(socket).startsWith("HTTP/1.1 200"));
+      try (Socket socket = RawHttp.connect(server.rest.port())) {
+        RawHttp.send(socket, "GET " + path + HEADERS + "\r\n");
+        assertTrue(RawHttp.head(socket).startsWith("HTTP/1.1 200"));
         assertTrue(server.cluster.awaitClosedCopy(), path);
       }
     }

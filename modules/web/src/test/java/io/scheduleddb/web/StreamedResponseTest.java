@@ -81,7 +81,7 @@ final class StreamedResponseTest {
     String send(String start, String content) throws IOException {
       String response;
       try (Socket socket = connect()) {
-        Wire.send(
+        RawHttp.send(
             socket,
             start
                 + "\r\nHost: h\r\nAuthorization: Bearer "
@@ -111,7 +111,7 @@ final class StreamedResponseTest {
 
     private Socket connect() throws IOException {
       if (tls == null) {
-        return Wire.connect(port);
+        return RawHttp.connect(port);
       }
       Socket socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
       socket.setSoTimeout(20_000);

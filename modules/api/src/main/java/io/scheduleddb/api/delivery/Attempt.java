@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt to deliver an occurrence, as recorded in the ledger.
+/// One attempt to deliver an execution, as recorded in the history.
 ///
 /// @param number 1 for the first attempt
 /// @param node the ID of the node that made the call

@@ -21,7 +21,7 @@ public record CallPreview(
   }
 
   /// Builds the request of a delivery that starts at `startedAt`. A negative fence is omitted.
-  public static CallPreview of(Courier.Delivery delivery, Instant startedAt) {
+  public static CallPreview of(CallSender.Delivery delivery, Instant startedAt) {
     Target.Http target = delivery.target();
     String method = target.method().toUpperCase(Locale.ROOT);
     byte[] body = RequestBody.of(delivery, method, startedAt);

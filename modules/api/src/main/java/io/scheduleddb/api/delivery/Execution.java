@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The ledger's record of one occurrence.
+/// The history's record of one execution.
 ///
 /// @param outcome null while it is open
 /// @param reason why it was skipped, missed, cancelled or unknown, or the user's reason for

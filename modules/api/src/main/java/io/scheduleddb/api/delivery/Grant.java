@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// The right to deliver the entries of a slot. It is logged before any of them is delivered.
 ///
 /// @param epoch the Raft term of the granting leader; a slot has one grant per epoch
-/// @param owners the nodes that deliver the entries; empty if the slot was released
+/// @param owners the nodes that deliver the entries; empty if the slot was relinquished
 /// @param fence the log index of the grant. Every call under this grant has a fence of at least
 ///   this value, and every call under an earlier grant of the slot has a lower fence
 /// @param uncertainUntil entries planned up to this instant are *uncertain*: the holder of an
@@ -28,7 +28,7 @@ public record Grant(
   }
 
   /// Returns a copy without owners.
-  public Grant released() {
+  public Grant relinquished() {
     return new Grant(slot, epoch, List.of(), fence, uncertainUntil, claimsAfter);
   }
 

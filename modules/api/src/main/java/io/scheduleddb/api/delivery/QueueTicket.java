@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// An occurrence's position in its queue and among the occurrences with the same concurrency key.
-/// The ticket exists for as long as the occurrence has a slot entry.
+/// An execution's position in its queue and among the executions with the same concurrency key. The
+/// ticket exists for as long as the execution has a slot entry.
 ///
-/// @param job the job's number; together with `due`, it identifies the occurrence
+/// @param job the job's number; together with `due`, it identifies the execution
 /// @param placement the job's placement when the ticket was issued
-/// @param since the planned start of the first attempt; occurrences with the same key run in this
+/// @param since the planned start of the first attempt; executions with the same key run in this
 ///   order
 /// @param asked the planned start of the current attempt
 /// @param tried whether a former leader may have made a call that was never recorded
-/// @param work null unless the occurrence is queued for a worker
+/// @param work null unless the execution is queued for a worker
 public record QueueTicket(
     long job,
     Instant due,
@@ -30,18 +30,18 @@ public record QueueTicket(
   /// The waiting time that is equivalent to one priority level.
   public static final Duration STEP = Duration.ofSeconds(10);
 
-  /// The order in which waiting occurrences start.
+  /// The order in which waiting executions start.
   public static final Comparator<QueueTicket> ORDER =
       Comparator.comparingLong(QueueTicket::rank)
           .thenComparingLong(QueueTicket::job)
           .thenComparing(QueueTicket::due);
 
-  /// What a worker must offer to take an occurrence.
+  /// What a worker must offer to take an execution.
   ///
-  /// @param deadline when the occurrence exceeds `misfire_max_age`; null if it never does
+  /// @param deadline when the execution exceeds `misfire_max_age`; null if it never does
   public record Work(String handler, @Nullable Instant deadline) {}
 
-  /// Creates the ticket of an occurrence that doesn't wait for a worker.
+  /// Creates the ticket of an execution that doesn't wait for a worker.
   public QueueTicket(
       long job,
       Instant due,
@@ -53,28 +53,28 @@ public record QueueTicket(
     this(job, due, placement, since, asked, stage, tried, null);
   }
 
-  /// An occurrence's progress through its queue.
+  /// An execution's progress through its queue.
   public enum Stage {
     /// Not queued yet, because it isn't due or the dispatcher hasn't reached it. Once it is due,
-    /// later occurrences with the same key wait for it.
+    /// later executions with the same key wait for it.
     AHEAD,
-    /// Waiting for other occurrences with the same key.
+    /// Waiting for other executions with the same key.
     KEY,
     /// Holding its key and waiting for the queue's limits.
     QUEUE,
     /// Admitted: its attempt is in flight, or starts at the time of its slot entry.
-    UP,
-    /// Waiting for a retry. It keeps its key, so later occurrences can't overtake it.
+    ADMITTED,
+    /// Waiting for a retry. It keeps its key, so later executions can't overtake it.
     RETRY,
     /// Holding its key and waiting for a worker. The queue's limits apply when a worker asks.
     READY,
-    /// Leased, and holding its key. Without a key, a leased occurrence needs no ticket.
+    /// Leased, and holding its key. Without a key, a leased execution needs no ticket.
     LEASED;
 
-    /// The stages in which an occurrence is queued.
+    /// The stages in which an execution is queued.
     public static final List<Stage> WAITING = List.of(KEY, QUEUE, READY);
 
-    /// Returns whether the occurrence holds its key, which blocks others.
+    /// Returns whether the execution holds its key, which blocks others.
     public boolean hasKey() {
       return this != AHEAD && this != KEY;
     }
@@ -87,8 +87,8 @@ public record QueueTicket(
         entry.job(), entry.due(), placement, since, entry.at(), Stage.AHEAD, tried);
   }
 
-  /// Returns the sort key among waiting occurrences; the lowest starts first. Each priority level
-  /// is worth [#STEP] of waiting, so low priorities can't starve.
+  /// Returns the sort key among waiting executions; the lowest starts first. Each priority level is
+  /// worth [#STEP] of waiting, so low priorities can't starve.
   public long rank() {
     return since.toEpochMilli() - placement.priority() * STEP.toMillis();
   }
@@ -108,7 +108,7 @@ public record QueueTicket(
     return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
   }
 
-  /// Returns when an occurrence that waits for a worker is missed, or null.
+  /// Returns when an execution that waits for a worker is missed, or null.
   public @Nullable Instant deadline() {
     return work == null ? null : work.deadline();
   }
@@ -123,7 +123,7 @@ public record QueueTicket(
     return at(work == null ? Stage.QUEUE : Stage.READY);
   }
 
-  /// Returns what the occurrence waited for, as recorded in the ledger.
+  /// Returns what the execution waited for, as recorded in the history.
   public String reason() {
     String key = placement.key();
     return stage == Stage.KEY || placement.queue() == null

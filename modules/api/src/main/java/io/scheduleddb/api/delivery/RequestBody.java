@@ -3,7 +3,7 @@ package io.scheduleddb.api.delivery;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.LenientJsonScanner;
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.job.Target;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -52,7 +52,7 @@ public final class RequestBody {
   /// Wraps the payload in the JSON envelope. Nothing needs escaping, because the payload and the
   /// checkpoint are already JSON and the other values can't contain special characters.
   private static byte[] envelope(Delivery delivery, String payload, Instant now) {
-    Courier.Callback callback = delivery.callback();
+    CallSender.Callback callback = delivery.callback();
     String checkpoint = callback == null ? null : callback.checkpoint();
     String type = delivery.recurring() ? "recurring" : "one_time";
     NamespaceName namespace = delivery.job().namespace();

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the request headers: the job's own, and those that identify the occurrence and the trace.
+/// Builds the request headers: the job's own, and those that identify the execution and the trace.
 /// If a job sets one of those identifying headers, or a framing header such as `Content-Length`,
 /// the job's value is ignored.
 public final class RequestHeaders {
@@ -71,7 +71,7 @@ public final class RequestHeaders {
     headers.add(new Header("Scheduled-Time", JsonBuffer.format(delivery.due())));
     headers.add(new Header("Scheduled-Attempt", Integer.toString(delivery.attempt())));
     headers.add(new Header("Scheduled-Fence", Long.toString(delivery.fence())));
-    Courier.Callback callback = delivery.callback();
+    CallSender.Callback callback = delivery.callback();
     if (callback != null) {
       headers.add(new Header("Scheduled-Lease", callback.url()));
       boolean hasEnvelope = body.length > 0 && delivery.target().body() == Target.Body.ENVELOPE;

@@ -7,19 +7,19 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A pending attempt. An occurrence has at most one.
+/// A pending attempt. An execution has at most one.
 ///
 /// @param slot the slot that contains `at`
 /// @param at the planned start. This is the scheduled time plus jitter, or the time of a retry, or
 ///   the time when the entry was written if the attempt was already due. While the start is
 ///   unknown, it encodes the [#state].
 /// @param job the job's number
-/// @param due the scheduled time; together with `job`, it identifies the occurrence
+/// @param due the scheduled time; together with `job`, it identifies the execution
 /// @param attempt 1 for the first attempt
-/// @param cause why the occurrence exists
+/// @param cause why the execution exists
 public record SlotEntry(long slot, Instant at, long job, Instant due, int attempt, Cause cause)
     implements Comparable<SlotEntry> {
-  /// What started an occurrence.
+  /// What started an execution.
   public enum Origin {
     /// The schedule, at the regular time.
     SCHEDULED,
@@ -27,7 +27,7 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     TRIGGERED,
     /// A user requested a backfill of a past scheduled time.
     BACKFILLED,
-    /// A user requested that a finished occurrence run again.
+    /// A user requested that a finished execution run again.
     REDELIVERED;
 
     /// Returns the name used in the API.
@@ -35,14 +35,14 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Returns whether this origin repeats or fills in past work. Such occurrences wait for regular
-    /// occurrences, and never cause a regular occurrence to be skipped, queued or replaced.
-    public boolean isRepair() {
+    /// Returns whether this origin repeats or fills in past work. Such executions wait for regular
+    /// executions, and never cause a regular execution to be skipped, queued or replaced.
+    public boolean isRedeliveryOrBackfill() {
       return this == BACKFILLED || this == REDELIVERED;
     }
   }
 
-  /// The origin of an occurrence, and the options that the user requested for it.
+  /// The origin of an execution, and the options that the user requested for it.
   ///
   /// @param overlap overrides the job's overlap policy; null to use the job's
   /// @param before the number of attempts that were made before the user's request. These attempts
@@ -50,7 +50,7 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
   /// @param reason the user's reason, or null
   public record Cause(
       Origin origin, @Nullable Overlap overlap, int before, @Nullable String reason) {
-    /// The cause of a regular scheduled occurrence.
+    /// The cause of a regular scheduled execution.
     public static final Cause SCHEDULE = new Cause(Origin.SCHEDULED, null, 0, null);
 
     /// The cause of a one-time job's scheduled execution after it has waited for another execution.
@@ -72,7 +72,7 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     }
   }
 
-  /// Creates an entry for a regular scheduled occurrence.
+  /// Creates an entry for a regular scheduled execution.
   public SlotEntry(long slot, Instant at, long job, Instant due, int attempt) {
     this(slot, at, job, due, attempt, Cause.SCHEDULE);
   }
@@ -89,13 +89,13 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     return Long.hashCode(job) * 31 + due.hashCode();
   }
 
-  /// Returns whether this is the first attempt since the occurrence was scheduled or requested.
+  /// Returns whether this is the first attempt since the execution was scheduled or requested.
   public boolean isFirst() {
     return attempt == cause.before() + 1;
   }
 
-  public OccurrenceState state() {
-    return OccurrenceState.decode(at);
+  public ExecutionState state() {
+    return ExecutionState.decode(at);
   }
 
   /// Returns a copy with the given cause.

@@ -1,2 +1,2 @@
-/// The lifecycle of an occurrence: its slot entries, grants, attempts and outcome.
+/// The lifecycle of an execution: its slot entries, grants, attempts and outcome.
 package io.scheduleddb.api.delivery;

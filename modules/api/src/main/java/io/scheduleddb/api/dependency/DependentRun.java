@@ -30,7 +30,7 @@ public record DependentRun(
     /// The outcomes so far don't decide whether the job runs.
     WAITING,
     /// The execution of a recurring job is open.
-    RELEASED,
+    UNBLOCKED,
     /// The execution was skipped, and is reopened if an outcome changes.
     SKIPPED
   }
@@ -72,8 +72,8 @@ public record DependentRun(
     return new DependentRun(job, due, State.WAITING, inGraph, atDepth, version, skippedAt, tally);
   }
 
-  public DependentRun released() {
-    return new DependentRun(job, due, State.RELEASED, graph, depth, version, skippedAt, tally);
+  public DependentRun unblocked() {
+    return new DependentRun(job, due, State.UNBLOCKED, graph, depth, version, skippedAt, tally);
   }
 
   public DependentRun skipped(Instant execution) {

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /// A stored job.
 ///
 /// @param number a sequence number assigned at creation and never reused. Slot entries and the
-///   ledger refer to it, so a job that reuses an old ID shares nothing with its predecessor.
-/// @param nextDue the scheduled time of the newest occurrence that has a slot entry and hasn't
+///   history refer to it, so a job that reuses an old ID shares nothing with its predecessor.
+/// @param nextDue the scheduled time of the newest execution that has a slot entry and hasn't
 ///   started, or null
-/// @param occurrences the number of occurrences scheduled so far, including the pending one
+/// @param executions the number of executions scheduled so far, including the pending one
 /// @param revision 1 at creation; incremented by each change of `spec`, `status`, `nextDue` or
 ///   `reason`
 /// @param reason why the job was cancelled, paused or resumed
@@ -24,7 +24,7 @@ public record Job(
     JobSpec spec,
     JobStatus status,
     @Nullable Instant nextDue,
-    long occurrences,
+    long executions,
     Instant createdAt,
     Instant updatedAt,
     long revision,
@@ -39,20 +39,20 @@ public record Job(
 
   /// Returns the next revision, with a new status and next scheduled time.
   public Job moved(JobStatus status, @Nullable Instant nextDue, Instant now) {
-    return changed(spec, status, nextDue, occurrences, now);
+    return changed(spec, status, nextDue, executions, now);
   }
 
-  /// Returns the next revision, with a new spec and occurrence count.
-  public Job replaced(JobSpec spec, @Nullable Instant nextDue, long occurrences, Instant now) {
-    return changed(spec, status, nextDue, occurrences, now);
+  /// Returns the next revision, with a new spec and execution count.
+  public Job replaced(JobSpec spec, @Nullable Instant nextDue, long executions, Instant now) {
+    return changed(spec, status, nextDue, executions, now);
   }
 
-  /// Returns the next revision, with its next occurrence scheduled at `nextDue`.
+  /// Returns the next revision, with its next execution scheduled at `nextDue`.
   ///
-  /// @param passed the number of earlier occurrences that got no slot entry. Pass -1 to leave the
-  ///   occurrence count unchanged, when the new occurrence replaces one that doesn't count
+  /// @param passed the number of earlier executions that got no slot entry. Pass -1 to leave the
+  ///   execution count unchanged, when the new execution replaces one that doesn't count
   public Job scheduled(Instant nextDue, int passed, Instant now) {
-    Job after = changed(spec, status, nextDue, occurrences + passed + 1, now);
+    Job after = changed(spec, status, nextDue, executions + passed + 1, now);
     boolean leavesPause =
         status != JobStatus.PAUSED && pause != null && nextDue.isAfter(pause.until());
     return leavesPause ? after.with(null) : after;
@@ -60,13 +60,13 @@ public record Job(
 
   /// Returns a copy with the revision incremented.
   private Job changed(
-      JobSpec spec, JobStatus status, @Nullable Instant nextDue, long occurrences, Instant now) {
+      JobSpec spec, JobStatus status, @Nullable Instant nextDue, long executions, Instant now) {
     return new Job(
         number,
         spec,
         status,
         nextDue,
-        occurrences,
+        executions,
         createdAt,
         now,
         revision + 1,
@@ -87,13 +87,13 @@ public record Job(
   }
 
   /// Returns a copy with the given streak. The revision stays the same, so that a finished
-  /// occurrence doesn't invalidate a client's conditional update.
+  /// execution doesn't invalidate a client's conditional update.
   public Job withStreak(Streak streak) {
     return with(spec, streak);
   }
 
-  /// Returns the outcome of the last occurrence that was neither skipped nor cancelled, or null if
-  /// there is no such occurrence or its outcome isn't known. For a one-time job, the outcome is
+  /// Returns the outcome of the last execution that was neither skipped nor cancelled, or null if
+  /// there is no such execution or its outcome isn't known. For a one-time job, the outcome is
   /// derived from the job's status.
   public @Nullable Outcome lastOutcome() {
     return spec.schedule().recurring() ? streak.last() : status.outcome();
@@ -124,7 +124,7 @@ public record Job(
         spec,
         status,
         nextDue,
-        occurrences,
+        executions,
         createdAt,
         updatedAt,
         revision,
@@ -154,7 +154,7 @@ public record Job(
         spec,
         status,
         nextDue,
-        occurrences,
+        executions,
         createdAt,
         updatedAt,
         revision,

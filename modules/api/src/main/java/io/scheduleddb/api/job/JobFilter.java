@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param labels labels that the job must have
 /// @param queues the accepted queues; empty for any queue or none
 /// @param text a case-insensitive substring of the ID, name or URL; null for any
-/// @param lastOutcomes the accepted outcomes of the last occurrence; empty for any
+/// @param lastOutcomes the accepted outcomes of the last execution; empty for any
 /// @param newestFirst whether to sort by descending creation order
 /// @param namespace null for any namespace
 /// @param retrying whether the job has a pending retry; null for either
@@ -83,7 +83,7 @@ public record JobFilter(
 
   private static boolean hasText(JobSpec spec, String text) {
     // Don't search a notification's URL: repeated searches would reveal it one character at a time.
-    String url = spec.id().isNotice() ? null : spec.target().url();
+    String url = spec.id().isNotification() ? null : spec.target().url();
     return Stream.of(spec.id().name(), spec.metadata().name(), url)
         .anyMatch(each -> each != null && each.toLowerCase(Locale.ROOT).contains(text));
   }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 ///
 /// @param value the qualified name; see [NamespaceName]
 public record JobId(String value) implements Comparable<JobId> {
-  private static final Pattern NOTICE_NAME =
+  private static final Pattern NOTIFICATION_NAME =
       Pattern.compile("notice-overflow|notice-\\d+-\\d+--?\\d{12,}(-ok)?");
 
   public JobId {
@@ -40,8 +40,8 @@ public record JobId(String value) implements Comparable<JobId> {
   }
 
   /// Returns whether this is the ID of a job that delivers a notification.
-  public boolean isNotice() {
-    return value.contains("notice-") && NOTICE_NAME.matcher(name()).matches();
+  public boolean isNotification() {
+    return value.contains("notice-") && NOTIFICATION_NAME.matcher(name()).matches();
   }
 
   @Override

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// spec is only ever replaced as a whole, by `JobCommand.ReplaceJob`. Components that cache a [Job]
 /// are then notified and reload it.
 ///
-/// @param jitter the upper bound of the start delay, or null for no delay. Every occurrence of the
+/// @param jitter the upper bound of the start delay, or null for no delay. Every execution of the
 ///   job has the same delay; see [#offset]
 /// @param exclude the times excluded from the schedule; none for a one-time job
 /// @param placement the job's queue, priority and concurrency key
-/// @param notices the job's notification rules
+/// @param notifications the job's notification rules
 public record JobSpec(
     JobId id,
     Schedule schedule,
@@ -30,8 +30,8 @@ public record JobSpec(
     @Nullable Duration jitter,
     JobExclusions exclude,
     QueuePlacement placement,
-    JobNotices notices) {
-  /// The latest start time. Later instants encode the states of waiting occurrences.
+    JobNotifications notifications) {
+  /// The latest start time. Later instants encode the states of waiting executions.
   public static final Instant LAST_START = Instant.parse("9999-12-31T23:59:59.997Z");
 
   public JobSpec {
@@ -59,7 +59,7 @@ public record JobSpec(
         null,
         JobExclusions.NOTHING,
         QueuePlacement.NONE,
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   /// Returns the display name, if any.
@@ -79,12 +79,21 @@ public record JobSpec(
   /// Returns a copy with a different schedule.
   public JobSpec with(Schedule schedule) {
     return new JobSpec(
-        id, schedule, bounds, policies, target, retry, metadata, jitter, exclude, placement,
-        notices);
+        id,
+        schedule,
+        bounds,
+        policies,
+        target,
+        retry,
+        metadata,
+        jitter,
+        exclude,
+        placement,
+        notifications);
   }
 
-  /// Returns the jitter delay. It is the same for every occurrence, which preserves the intervals
-  /// of the schedule.
+  /// Returns the jitter delay. It is the same for every execution, which preserves the intervals of
+  /// the schedule.
   public Duration offset() {
     return jitter == null ? Duration.ZERO : JitterOffset.of(id, jitter);
   }
@@ -92,11 +101,20 @@ public record JobSpec(
   /// Returns a copy with a different target.
   public JobSpec with(Target other) {
     return new JobSpec(
-        id, schedule, bounds, policies, other, retry, metadata, jitter, exclude, placement,
-        notices);
+        id,
+        schedule,
+        bounds,
+        policies,
+        other,
+        retry,
+        metadata,
+        jitter,
+        exclude,
+        placement,
+        notifications);
   }
 
-  /// Returns the planned start of the occurrence scheduled for `due`, at most [#LAST_START].
+  /// Returns the planned start of the execution scheduled for `due`, at most [#LAST_START].
   public Instant startOf(Instant due) {
     Instant start = due.plus(offset());
     return start.isBefore(LAST_START) ? start : LAST_START;
@@ -116,7 +134,7 @@ public record JobSpec(
     String url = target.url();
     int length = url == null ? 0 : url.length();
     length += payload == null ? 0 : payload.length();
-    length += metadata.length() + notices.length();
+    length += metadata.length() + notifications.length();
     for (String predecessor : schedule.predecessors()) {
       length += predecessor.length();
     }
@@ -143,6 +161,6 @@ public record JobSpec(
         jitter,
         exclude,
         placement,
-        notices);
+        notifications);
   }
 }

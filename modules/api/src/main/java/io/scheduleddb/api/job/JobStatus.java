@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 public enum JobStatus {
   /// The job is waiting for its scheduled time.
   PENDING,
-  /// An occurrence has started and has no outcome yet.
+  /// An execution has started and has no outcome yet.
   IN_PROGRESS,
-  /// All occurrences have ended. For a one-time job, this means that the job was delivered.
+  /// All executions have ended. For a one-time job, this means that the job was delivered.
   COMPLETED,
   /// The final attempt of a one-time job failed.
   FAILED,

@@ -2,7 +2,7 @@ package io.scheduleddb.api.job;
 
 import java.util.Locale;
 
-/// How an occurrence ended. Every occurrence gets exactly one outcome.
+/// How an execution ended. Every execution gets exactly one outcome.
 public enum Outcome {
   /// The receiver responded with 2xx.
   COMPLETED,
@@ -12,7 +12,7 @@ public enum Outcome {
   TIMEOUT,
   /// Cancelled before an attempt succeeded.
   CANCELLED,
-  /// Not delivered because an earlier occurrence was still open.
+  /// Not delivered because an earlier execution was still open.
   SKIPPED,
   /// Not delivered because of the misfire policy.
   MISSED,

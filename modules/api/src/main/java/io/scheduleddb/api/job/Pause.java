@@ -15,7 +15,7 @@ public record Pause(Instant until, @Nullable Misfire misfire) {
   /// The `until` of a pause that lasts until a user resumes the job.
   public static final Instant OPEN = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /// The reason that is recorded when an occurrence isn't delivered because it was due during a
+  /// The reason that is recorded when an execution isn't delivered because it was due during a
   /// pause.
   public static final String REASON = "the job was paused";
 

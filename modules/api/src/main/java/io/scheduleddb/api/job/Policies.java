@@ -21,7 +21,7 @@ public record Policies(
     this(misfire, overlap, delivery, null, 0);
   }
 
-  /// How misfires are handled. An occurrence is a misfire if it is overdue by more than the
+  /// How misfires are handled. An execution is a misfire if it is overdue by more than the
   /// scheduler's misfire grace period. Until then it is merely late, and is delivered.
   public enum Misfire {
     /// Deliver all of them, in order.
@@ -32,21 +32,21 @@ public record Policies(
     SKIP
   }
 
-  /// How an occurrence is handled if it becomes due while an earlier occurrence of the job is still
+  /// How an execution is handled if it becomes due while an earlier execution of the job is still
   /// open.
   public enum Overlap {
     /// Record it as skipped.
     SKIP,
     /// Deliver it concurrently.
     ALLOW,
-    /// Start it when the earlier one has ended. Only one occurrence waits; any others are recorded
+    /// Start it when the earlier one has ended. Only one execution waits; any others are recorded
     /// as skipped.
     QUEUE,
     /// Cancel the earlier one, aborting its call and its retries, and then start the new one.
     REPLACE
   }
 
-  /// How an occurrence is handled if a crash leaves it uncertain whether the call was made.
+  /// How an execution is handled if a crash leaves it uncertain whether the call was made.
   public enum Guarantee {
     /// Deliver it again, with the same `webhook-id`.
     AT_LEAST_ONCE,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param paused whether new calls are blocked until the queue is resumed
 /// @param reason the user's reason for the latest pause, or null
 /// @param signingSecret the name of the secret that signs its jobs' calls, or null
-/// @param notices the notification rules for its jobs
+/// @param notifications the notification rules for its jobs
 /// @param oauth the credentials for its jobs' access tokens, or null
 public record Queue(
     String name,
@@ -23,7 +23,7 @@ public record Queue(
     boolean paused,
     @Nullable String reason,
     @Nullable String signingSecret,
-    JobNotices notices,
+    JobNotifications notifications,
     @Nullable OAuthClient oauth) {
   /// The maximum value of `concurrency` and `keyConcurrency`.
   public static final int MAX_CONCURRENCY = 1_000;
@@ -44,7 +44,8 @@ public record Queue(
       int keyConcurrency,
       boolean paused,
       @Nullable String reason) {
-    this(name, rate, concurrency, keyConcurrency, paused, reason, null, JobNotices.NONE, null);
+    this(
+        name, rate, concurrency, keyConcurrency, paused, reason, null, JobNotifications.NONE, null);
   }
 
   /// A rate limit of `starts` calls per `period`, evenly spaced.
@@ -65,7 +66,7 @@ public record Queue(
     return new Queue(name, null, 0, 1, false, null);
   }
 
-  /// Returns whether the queue can make an occurrence wait.
+  /// Returns whether the queue can make an execution wait.
   public boolean isLimited() {
     return paused || rate != null || concurrency > 0;
   }
@@ -73,6 +74,14 @@ public record Queue(
   /// Returns a paused or resumed copy.
   public Queue paused(boolean paused, @Nullable String reason) {
     return new Queue(
-        name, rate, concurrency, keyConcurrency, paused, reason, signingSecret, notices, oauth);
+        name,
+        rate,
+        concurrency,
+        keyConcurrency,
+        paused,
+        reason,
+        signingSecret,
+        notifications,
+        oauth);
   }
 }

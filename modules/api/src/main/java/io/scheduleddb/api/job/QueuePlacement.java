@@ -24,7 +24,7 @@ public record QueuePlacement(@Nullable String queue, int priority, @Nullable Str
     Invariant.check(priority >= 0 && priority <= HIGHEST_PRIORITY, "priority", priority);
   }
 
-  /// Returns whether an occurrence may have to wait for other jobs.
+  /// Returns whether an execution may have to wait for other jobs.
   public boolean waits() {
     return queue != null || key != null;
   }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The complete list of failures that are retried. Any other failure ends the occurrence.
+/// The complete list of failures that are retried. Any other failure ends the execution.
 ///
 /// @param causes status codes (`404`), classes or ranges of them (`5xx`, `50x`, `500-504`), names
 ///   of [ErrorType]s, or [#USUAL]

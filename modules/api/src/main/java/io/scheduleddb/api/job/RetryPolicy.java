@@ -25,12 +25,12 @@ public record RetryPolicy(
   /// The defaults for a client that sets only some retry fields: five attempts, a backoff that
   /// doubles from 1 s up to 5 min, and full jitter. A receiver outage of 20 s exhausts these
   /// attempts.
-  public static final RetryPolicy DEFAULT =
+  public static final RetryPolicy SHORT =
       new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null);
 
   /// The policy for jobs that set no retry fields: 14 attempts over up to three days, with a
-  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#isLongRunning].
-  public static final RetryPolicy LONG_RUNNING =
+  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#isDefault].
+  public static final RetryPolicy DEFAULT =
       new RetryPolicy(14, Duration.ofSeconds(1), 3.0, Duration.ofDays(1), true, null);
 
   /// Creates a policy that retries the default failures.
@@ -56,16 +56,16 @@ public record RetryPolicy(
     return new RetryPolicy(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter, maxAge, on);
   }
 
-  /// Returns whether this policy equals [#LONG_RUNNING], ignoring `on`. That policy has two special
+  /// Returns whether this policy equals [#DEFAULT], ignoring `on`. That policy has two special
   /// rules. Jitter shortens each backoff by at most half, so the attempts span at least a day and a
-  /// half. And a recurring job stops retrying when its next occurrence is due.
-  public boolean isLongRunning() {
+  /// half. And a recurring job stops retrying when its next execution is due.
+  public boolean isDefault() {
     // This runs before every call, so compare the fields instead of allocating a copy.
-    return maxAttempts == LONG_RUNNING.maxAttempts
-        && multiplier == LONG_RUNNING.multiplier
-        && jitter == LONG_RUNNING.jitter
+    return maxAttempts == DEFAULT.maxAttempts
+        && multiplier == DEFAULT.multiplier
+        && jitter == DEFAULT.jitter
         && maxAge == null
-        && initialBackoff.equals(LONG_RUNNING.initialBackoff)
-        && maxBackoff.equals(LONG_RUNNING.maxBackoff);
+        && initialBackoff.equals(DEFAULT.initialBackoff)
+        && maxBackoff.equals(DEFAULT.maxBackoff);
   }
 }

@@ -2,8 +2,8 @@ package io.scheduleddb.api.job;
 
 import org.jspecify.annotations.Nullable;
 
-/// The recent outcomes of a recurring job. The streak ignores occurrences that were skipped or
-/// cancelled, and misfires that were dropped in favor of a newer occurrence.
+/// The recent outcomes of a recurring job. The streak ignores executions that were skipped or
+/// cancelled, and misfires that were dropped in favor of a newer execution.
 ///
 /// @param last the latest outcome that wasn't ignored; null if there has been none since the
 ///   cluster was upgraded to release 1.0
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record Streak(@Nullable Outcome last, int failures, boolean notified) {
   public static final Streak NONE = new Streak(null, 0, false);
 
-  /// Returns the streak after an occurrence with the given outcome.
+  /// Returns the streak after an execution with the given outcome.
   ///
   /// @param again whether this is a redelivery or backfill, whose failure doesn't lengthen an
   ///   existing streak

@@ -46,8 +46,8 @@ public sealed interface Target {
   /// Returns a copy without the payload and the headers.
   Target bare();
 
-  /// Nothing is called. Each occurrence completes at its scheduled time and is only recorded in the
-  /// ledger.
+  /// Nothing is called. Each execution completes at its scheduled time and is only recorded in the
+  /// history.
   record None(@Nullable String payload, Duration timeout, Proof proof) implements Target {
     public None {
       Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The latest lease of an open occurrence. It is kept after it has ended, until the occurrence is
+/// The latest lease of an open execution. It is kept after it has ended, until the execution is
 /// leased again or ends, because it holds the checkpoint and decides whether a late report counts.
 ///
-/// @param job the job's number; together with `due`, it identifies the occurrence
+/// @param job the job's number; together with `due`, it identifies the execution
 /// @param fence the log index at which a worker got the lease, or the fence of a callback's call
-/// @param cancelReason the user's reason for cancelling the occurrence, or null
+/// @param cancelReason the user's reason for cancelling the execution, or null
 
 public record StoredLease(
     long job,
@@ -36,12 +36,12 @@ public record StoredLease(
     this(job, due, attempt, fence, holder, timing, progress, phase, null);
   }
 
-  /// Whether the lease is open, and otherwise how it ended. A completion ends the occurrence.
+  /// Whether the lease is open, and otherwise how it ended. A completion ends the execution.
   public enum Phase {
     OPEN,
     /// Open, but the holder is asked to stop because of a cancel.
     CANCELLING,
-    /// Open, but the holder is asked to stop because a later occurrence replaces this one.
+    /// Open, but the holder is asked to stop because a later execution replaces this one.
     REPLACING,
     EXPIRED,
     FAILED,
@@ -155,7 +155,7 @@ public record StoredLease(
     return new StoredLease(job, due, attempt, fence, holder, timing, progress, phase, cancelReason);
   }
 
-  /// Returns a released copy whose occurrence may be leased again from `until`.
+  /// Returns a released copy whose execution may be leased again from `until`.
   public StoredLease released(Instant until) {
     Timing released =
         new Timing(

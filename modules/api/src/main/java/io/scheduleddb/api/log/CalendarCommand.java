@@ -1,7 +1,7 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
+import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
@@ -28,12 +28,12 @@ public sealed interface CalendarCommand extends Command {
   record FollowCalendar(String calendar, long revision, @Nullable Long through)
       implements CalendarCommand {}
 
-  /// Moves a job's next occurrence from `expected` to `nextDue`, because one of its calendars has
+  /// Moves a job's next execution from `expected` to `nextDue`, because one of its calendars has
   /// changed or an operator has applied new time zone data. Applies only if the job is still at
-  /// `expected` and that occurrence can't have started. `inFlight` is as in [JobCommand.CancelJob].
+  /// `expected` and that execution can't have started. `inFlight` is as in [JobCommand.CancelJob].
   ///
-  /// @param expected null if the job has no next occurrence
-  /// @param nextDue null if the job no longer has a next occurrence
+  /// @param expected null if the job has no next execution
+  /// @param nextDue null if the job no longer has a next execution
   record RescheduleJob(
       JobId id, @Nullable Instant expected, @Nullable Instant nextDue, List<Instant> inFlight)
       implements CalendarCommand, ClientCommand<Reply> {
@@ -43,7 +43,7 @@ public sealed interface CalendarCommand extends Command {
   }
 
   /// Records the version of the time zone data that the delivering node uses from now on. The
-  /// version is stored with each job's next occurrence, and has no other effect.
+  /// version is stored with each job's next execution, and has no other effect.
   record NoteZoneData(String version) implements CalendarCommand {}
 
   /// The wire format and the properties of each command.
@@ -55,7 +55,7 @@ public sealed interface CalendarCommand extends Command {
                 .read(in ->
                     new PutCalendar(
                         in.text(1), Exclusions.parse(in.text(in.has(4) ? 4 : 2)), in.maybeText(3)))
-                .since(it -> it.exclusions().isInJobZone() ? RELEASE_1_0 : RELEASE_0_1)
+                .since(it -> it.exclusions().isInJobZone() ? VERSION_1_0 : VERSION_0_1)
                 .auditSubject(PutCalendar::name)
                 .takesNoLock()
                 .stores(it -> CommandWeight.of(it.exclusions()))
@@ -63,7 +63,7 @@ public sealed interface CalendarCommand extends Command {
             CommandType.define(41, DeleteCalendar.class)
                 .write((out, it) -> out.text(1, it.name()))
                 .read(in -> new DeleteCalendar(in.text(1)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(DeleteCalendar::name)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -72,7 +72,7 @@ public sealed interface CalendarCommand extends Command {
                 .write(Types::writeFollow)
                 .read(in ->
                     new FollowCalendar(in.text(1), in.number(2), in.maybe(3, ProtoReader::number)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -86,7 +86,7 @@ public sealed interface CalendarCommand extends Command {
                 .read(in ->
                     new RescheduleJob(
                         new JobId(in.text(1)), in.maybeTime(2), in.maybeTime(3), in.times(4)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -97,7 +97,7 @@ public sealed interface CalendarCommand extends Command {
             CommandType.define(70, NoteZoneData.class)
                 .write((out, it) -> out.text(1, it.version()))
                 .read(in -> new NoteZoneData(in.text(1)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

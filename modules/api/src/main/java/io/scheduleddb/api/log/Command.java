@@ -13,14 +13,14 @@ public sealed interface Command
         PauseCommand,
         ManualRunCommand,
         SlotCommand,
-        OccurrenceCommand,
+        ExecutionCommand,
         QueueCommand,
         LeaseCommand,
         DependencyCommand,
         CalendarCommand,
         NamespaceCommand,
         CredentialCommand,
-        NoticeCommand,
+        NotificationCommand,
         HistoryCommand {
   /// The maximum encoded size of a command. A command shares a log entry with up to 1 MB of other
   /// commands, and an entry must stay below 4 MB.

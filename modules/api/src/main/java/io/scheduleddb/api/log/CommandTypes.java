@@ -16,14 +16,14 @@ final class CommandTypes {
     add(PauseCommand.Types.ALL);
     add(ManualRunCommand.Types.ALL);
     add(SlotCommand.Types.ALL);
-    add(OccurrenceCommand.Types.ALL);
+    add(ExecutionCommand.Types.ALL);
     add(QueueCommand.Types.ALL);
     add(LeaseCommand.Types.ALL);
     add(DependencyCommand.Types.ALL);
     add(CalendarCommand.Types.ALL);
     add(NamespaceCommand.Types.ALL);
     add(CredentialCommand.Types.ALL);
-    add(NoticeCommand.Types.ALL);
+    add(NotificationCommand.Types.ALL);
     add(HistoryCommand.Types.ALL);
   }
 

@@ -58,9 +58,9 @@ public record Envelope(
   /// Returns the lowest log format in which the envelope itself can be logged.
   int format() {
     if (condition != null && condition.expected instanceof Precondition.SameJob) {
-      return LogFormat.RELEASE_1_1;
+      return LogFormat.VERSION_1_1;
     }
-    return condition == null && calendarIndex == null ? LogFormat.FIRST : LogFormat.RELEASE_0_1;
+    return condition == null && calendarIndex == null ? LogFormat.FIRST : LogFormat.VERSION_0_1;
   }
 
   @Override

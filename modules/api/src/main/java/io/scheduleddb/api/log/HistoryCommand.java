@@ -1,8 +1,8 @@
 package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
@@ -31,7 +31,7 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// An occurrence whose outcome was recorded at `at`.
+  /// An execution whose outcome was recorded at `at`.
   ///
   /// @param job the job's number
   record Recorded(long job, Instant due, Instant at) {}
@@ -67,14 +67,14 @@ public sealed interface HistoryCommand extends Command {
                     out.messages(1, it.executions(), ManualRunCommand.Types::writeRecorded))
                 .read(
                     in -> new PurgeSuccesses(in.messages(1, ManualRunCommand.Types::readRecorded)))
-                .since(RELEASE_1_1)
+                .since(VERSION_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(86, NoteAudit.class)
                 .write((out, it) -> out.messages(1, it.entries(), Types::writeEntry))
                 .read(in -> new NoteAudit(in.messages(1, Types::readEntry)))
-                .since(RELEASE_1_0)
+                .since(VERSION_1_0)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()

@@ -1,8 +1,8 @@
 package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface JobCommand extends Command {
   /// Stores a job and its first slot entry.
   ///
-  /// @param firstDue the scheduled time of the first occurrence; unused if the schedule has no
+  /// @param firstDue the scheduled time of the first execution; unused if the schedule has no
   ///   instants
   /// @param fingerprint a digest of the request. Set only if the request has a job ID or an
   ///   idempotency key, which makes it safe to repeat
@@ -68,8 +68,8 @@ public sealed interface JobCommand extends Command {
   /// [CreateJob]. Attempts in flight finish under the old spec; all later ones use the new spec.
   ///
   /// If the scheduled times are unchanged, the job continues as before. Otherwise the old schedule
-  /// applies up to `from`, and the new schedule applies afterward. Occurrences that are due by
-  /// `from` keep their slot entries, and the pending occurrence is replaced by one at
+  /// applies up to `from`, and the new schedule applies afterward. Executions that are due by
+  /// `from` keep their slot entries, and the pending execution is replaced by one at
   /// `job.firstDue()`.
   ///
   /// @param from the time up to which the proposer evaluated the old schedule; a recurring job's
@@ -129,7 +129,7 @@ public sealed interface JobCommand extends Command {
 
   /// Cancels a job and keeps its history.
   ///
-  /// @param inFlight the scheduled times of occurrences with an attempt in flight, whose outcomes
+  /// @param inFlight the scheduled times of executions with an attempt in flight, whose outcomes
   ///   will still be recorded. The leader fills this in before it logs the command.
   /// @param passed past scheduled times that got no entry because no node was delivering; they are
   ///   also recorded as cancelled
@@ -170,7 +170,7 @@ public sealed interface JobCommand extends Command {
                     new CreateJobs(
                         in.messages(1, Types::readCreate), in.maybeMessage(2, Types::readKey)))
                 .since(
-                    it -> it.jobs().stream().mapToInt(LogFormat::of).reduce(RELEASE_0_1, Math::max))
+                    it -> it.jobs().stream().mapToInt(LogFormat::of).reduce(VERSION_0_1, Math::max))
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())
@@ -178,7 +178,7 @@ public sealed interface JobCommand extends Command {
             CommandType.define(26, UseKey.class)
                 .write((out, it) -> writeKey(out, it.key()))
                 .readInOrder(in -> new UseKey(readKey(in)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -201,7 +201,7 @@ public sealed interface JobCommand extends Command {
                         in.times(5),
                         in.maybeMessage(6, Types::readKey)))
                 .since(it ->
-                    Math.max(it.key() == null ? RELEASE_0_1 : RELEASE_1_1, LogFormat.of(it.job())))
+                    Math.max(it.key() == null ? VERSION_0_1 : VERSION_1_1, LogFormat.of(it.job())))
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),

@@ -6,7 +6,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ public sealed interface LeaseCommand extends Command {
     }
   }
 
-  /// Leases the first occurrences that wait for one of the request's handlers.
+  /// Leases the first executions that wait for one of the request's handlers.
   ///
   /// @param node the node that answers the worker
   record TakeLeases(LeaseRequest request, String node)
@@ -58,7 +58,7 @@ public sealed interface LeaseCommand extends Command {
   /// Postpones the end of a lease whose holder may have been unable to reach the cluster.
   record ExtendLease(LeaseId lease, Instant until) implements LeaseCommand {}
 
-  /// Ends a batch of the occurrences that have waited for a worker beyond `misfire_max_age`.
+  /// Ends a batch of the executions that have waited for a worker beyond `misfire_max_age`.
   record ExpireWaiting() implements LeaseCommand {}
 
   /// The wire format and the properties of each command.
@@ -76,7 +76,7 @@ public sealed interface LeaseCommand extends Command {
                 .write((out, it) -> {
                   out.message(1, it.lease(), LeaseReportCodec::writeId);
                   out.time(2, it.expiresAt());
-                  OccurrenceCommand.Types.writeVerdict(out, it.verdict());
+                  ExecutionCommand.Types.writeVerdict(out, it.verdict());
                   out.number(7, it.term());
                   out.time(8, it.decidedAt());
                 })
@@ -86,7 +86,7 @@ public sealed interface LeaseCommand extends Command {
                         in.time(2),
                         in.number(7),
                         in.time(8),
-                        ProtoFields.required(OccurrenceCommand.Types.readVerdict(in), "verdict"))),
+                        ProtoFields.required(ExecutionCommand.Types.readVerdict(in), "verdict"))),
             define(104, ExtendLease.class)
                 .write((out, it) -> {
                   out.message(1, it.lease(), LeaseReportCodec::writeId);
@@ -99,7 +99,7 @@ public sealed interface LeaseCommand extends Command {
 
     private static <C extends Command> CommandType.Builder<C> define(int field, Class<C> kind) {
       return CommandType.define(field, kind)
-          .since(LogFormat.RELEASE_1_1)
+          .since(LogFormat.VERSION_1_1)
           .notAudited()
           .takesNoLock()
           .exemptFromStorageLimits()

@@ -25,7 +25,7 @@ final class LeaseReportCodec {
   static void write(ProtoWriter out, LeaseCommand.Report report) {
     out.message(1, report.lease(), LeaseReportCodec::writeId);
     if (report.retry() != null) {
-      OccurrenceCommand.Types.writeVerdict(out, report.retry());
+      ExecutionCommand.Types.writeVerdict(out, report.retry());
     }
     switch (report.action()) {
       case LeaseReport.Complete it ->
@@ -60,7 +60,7 @@ final class LeaseReportCodec {
     return new LeaseCommand.Report(
         in.message(1, LeaseReportCodec::readId),
         readAction(in),
-        OccurrenceCommand.Types.readVerdict(in));
+        ExecutionCommand.Types.readVerdict(in));
   }
 
   private static LeaseReport.Action readAction(ProtoFields report) {

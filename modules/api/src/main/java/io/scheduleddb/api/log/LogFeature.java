@@ -1,74 +1,74 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 /// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
 /// it, so that old and new nodes compute the same state during a rolling upgrade.
 public enum LogFeature {
-  /// Occurrences that are due during a pause are counted and get an outcome, and a pause doesn't
-  /// skip an occurrence that may have been called before its queue had limits.
-  PAUSE_OUTCOMES(RELEASE_0_1),
-  /// `max_occurrences` doesn't count missed occurrences.
-  MISSED_NOT_COUNTED(RELEASE_1_0),
+  /// Executions that are due during a pause are counted and get an outcome, and a pause doesn't
+  /// skip an execution that may have been called before its queue had limits.
+  PAUSE_OUTCOMES(VERSION_0_1),
+  /// `max_occurrences` doesn't count missed executions.
+  MISSED_NOT_COUNTED(VERSION_1_0),
   /// `Retry-After` is stored and holds queues, and rates are enforced as the receiver sees them.
-  RECEIVER_THROTTLING(RELEASE_1_0),
-  /// A pause keeps the occurrences that may have been attempted, and outlasts its job's completion.
-  PAUSE_KEEPS_PROGRESS(RELEASE_1_0),
-  /// An occurrence that has waited never gets the start time of its previous entry.
-  UNIQUE_START_TIMES(RELEASE_1_0),
+  RECEIVER_THROTTLING(VERSION_1_0),
+  /// A pause keeps the executions that may have been attempted, and outlasts its job's completion.
+  PAUSE_KEEPS_PROGRESS(VERSION_1_0),
+  /// An execution that has waited never gets the start time of its previous entry.
+  UNIQUE_START_TIMES(VERSION_1_0),
   /// Paused and conditionally rescheduled jobs follow changes to their calendars.
-  FOLLOW_CALENDAR_CHANGES(RELEASE_1_0),
-  /// A reopened occurrence ends when its job is cancelled, but not when the schedule passes it.
-  REOPENED_OCCURRENCES(RELEASE_1_0),
+  FOLLOW_CALENDAR_CHANGES(VERSION_1_0),
+  /// A reopened execution ends when its job is cancelled, but not when the schedule passes it.
+  REOPENED_EXECUTIONS(VERSION_1_0),
   /// Commands are recorded in the audit log.
-  AUDIT_LOG(RELEASE_1_0),
+  AUDIT_LOG(VERSION_1_0),
   /// Outcomes update failure streaks, cause notifications and can pause their job.
-  NOTICES(RELEASE_1_0),
+  NOTIFICATIONS(VERSION_1_0),
   /// A failure streak that was notified is kept even if it has no outcome.
-  STREAK_WITHOUT_OUTCOME(RELEASE_1_1),
+  STREAK_WITHOUT_OUTCOME(VERSION_1_1),
   /// An attempt's fence is the log index at its start, instead of the index of its grant.
-  FENCE_PER_CALL(RELEASE_1_1),
-  /// Overlap policies apply to one-time jobs, and to an occurrence whose policy changes.
-  ONE_TIME_OVERLAP(RELEASE_1_1),
-  /// Namespaces have byte quotas and their own limits on resources and notices.
-  STORAGE_QUOTAS(RELEASE_1_1),
+  FENCE_PER_CALL(VERSION_1_1),
+  /// Overlap policies apply to one-time jobs, and to an execution whose policy changes.
+  ONE_TIME_OVERLAP(VERSION_1_1),
+  /// Namespaces have byte quotas and their own limits on resources and notifications.
+  STORAGE_QUOTAS(VERSION_1_1),
   /// A rotation keeps all earlier secrets and tokens that are still valid.
-  ROTATION_KEEPS_ALL(RELEASE_1_1),
+  ROTATION_KEEPS_ALL(VERSION_1_1),
   /// Deleting a namespace removes it from API keys.
-  KEYS_LEAVE_NAMESPACE(RELEASE_1_1),
+  KEYS_LEAVE_NAMESPACE(VERSION_1_1),
   /// Calls and outcomes are counted in rollups.
-  STATISTICS(RELEASE_1_1),
+  STATISTICS(VERSION_1_1),
 
   /// A job's spec is kept when its request is replaced.
-  PAST_SPECS(RELEASE_1_1),
-  /// A replacement that shortens a job's jitter offset also applies it to the pending occurrence.
-  SHORTER_JITTER(RELEASE_1_1),
+  PAST_SPECS(VERSION_1_1),
+  /// A replacement that shortens a job's jitter offset also applies it to the pending execution.
+  SHORTER_JITTER(VERSION_1_1),
 
   /// The call of an at-most-once attempt is claimed in the log before it starts.
-  CALL_CLAIMS(RELEASE_1_1),
+  CALL_CLAIMS(VERSION_1_1),
   /// A trigger doesn't take the next due time of a paused job.
-  TRIGGER_AVOIDS_NEXT_DUE(RELEASE_1_1),
+  TRIGGER_AVOIDS_NEXT_DUE(VERSION_1_1),
   /// Successful executions can be purged early.
-  EARLY_PURGE(RELEASE_1_1),
-  /// A pause skips an occurrence that has waited for an earlier one or for its predecessors and
+  EARLY_PURGE(VERSION_1_1),
+  /// A pause skips an execution that has waited for an earlier one or for its predecessors and
   /// hasn't started since.
-  PAUSE_SKIPS_RELEASED(RELEASE_1_1),
+  PAUSE_SKIPS_ADMITTED(VERSION_1_1),
   /// The reasons that the state machine itself writes have their current wording.
-  REWORDED_REASONS(RELEASE_1_1),
-  /// A replacement records an open occurrence as missed only if the job hasn't advanced past it.
-  REPLACEMENT_MISSES_ONLY_NEXT(RELEASE_1_1),
-  /// A job's open occurrences are limited.
-  OPEN_OCCURRENCE_LIMIT(RELEASE_1_1),
-  /// Notices are sent only if the oldest of them is still pending.
-  EXACT_NOTICE_RANGES(RELEASE_1_1),
-  /// An occurrence that may have been attempted keeps that mark when its job leaves its queue.
-  TRIED_WITHOUT_QUEUE(RELEASE_1_1),
-  /// An occurrence doesn't inherit the queue ticket of a withdrawn one with the same due time.
-  FRESH_TICKETS(RELEASE_1_1),
+  REWORDED_REASONS(VERSION_1_1),
+  /// A replacement records an open execution as missed only if the job hasn't advanced past it.
+  REPLACEMENT_MISSES_ONLY_NEXT(VERSION_1_1),
+  /// A job's open executions are limited.
+  OPEN_EXECUTION_LIMIT(VERSION_1_1),
+  /// Notifications are sent only if the oldest of them is still pending.
+  EXACT_NOTIFICATION_RANGES(VERSION_1_1),
+  /// An execution that may have been attempted keeps that mark when its job leaves its queue.
+  TRIED_WITHOUT_QUEUE(VERSION_1_1),
+  /// An execution doesn't inherit the queue ticket of a withdrawn one with the same due time.
+  FRESH_TICKETS(VERSION_1_1),
   /// A job's mark for rescheduling lasts as long as its schedule, even if its spec is replaced.
-  MARKS_FOLLOW_SCHEDULE(RELEASE_1_1);
+  MARKS_FOLLOW_SCHEDULE(VERSION_1_1);
 
   private final int since;
 
@@ -78,6 +78,6 @@ public enum LogFeature {
 
   /// Returns whether entries of `format` are applied with this feature.
   public boolean isIn(int format) {
-    return LogFormat.released(format) >= since;
+    return LogFormat.ofVersion(format) >= since;
   }
 }

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.log;
 
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.DstRules;
@@ -25,26 +25,26 @@ public final class LogFormat {
   public static final int FIRST = 2;
 
   /// The format of release 0.1.
-  public static final int RELEASE_0_1 = 9;
+  public static final int VERSION_0_1 = 9;
 
   /// The format of release 1.0.
-  public static final int RELEASE_1_0 = 17;
+  public static final int VERSION_1_0 = 17;
 
   /// The format of release 1.1.
-  public static final int RELEASE_1_1 = 18;
+  public static final int VERSION_1_1 = 18;
 
   /// The newest format that this version can read.
-  public static final int NEWEST = RELEASE_1_1;
+  public static final int NEWEST = VERSION_1_1;
 
   private LogFormat() {}
 
   /// Returns the first released format that includes `format`. The numbers between releases occur
   /// only in `since` markers: a cluster writes the format of its oldest member, so it skips them.
-  public static int released(int format) {
-    if (format <= FIRST || format > RELEASE_1_0) {
+  public static int ofVersion(int format) {
+    if (format <= FIRST || format > VERSION_1_0) {
       return format;
     }
-    return format <= RELEASE_0_1 ? RELEASE_0_1 : RELEASE_1_0;
+    return format <= VERSION_0_1 ? VERSION_0_1 : VERSION_1_0;
   }
 
   /// Returns the lowest format in which `command` can be logged.
@@ -53,26 +53,26 @@ public final class LogFormat {
     return command instanceof Envelope envelope ? Math.max(format, envelope.format()) : format;
   }
 
-  static int of(JobNotices notices) {
-    return notices.isPlain() ? RELEASE_1_0 : RELEASE_1_1;
+  static int of(JobNotifications notifications) {
+    return notifications.isPlain() ? VERSION_1_0 : VERSION_1_1;
   }
 
   static int of(JobSpec spec) {
-    if (!spec.notices().isPlain() || spec.retry().on().namesLeaseError()) {
-      return RELEASE_1_1;
+    if (!spec.notifications().isPlain() || spec.retry().on().namesLeaseError()) {
+      return VERSION_1_1;
     }
     boolean plain =
         spec.id().namespace().isDefault()
             && spec.target() instanceof Target.Http http
             && !hasSecrets(http);
-    int target = plain ? FIRST : RELEASE_1_0;
+    int target = plain ? FIRST : VERSION_1_0;
     int overlap =
         switch (spec.policies().overlap()) {
           case SKIP, ALLOW -> FIRST;
-          case QUEUE, REPLACE -> RELEASE_0_1;
+          case QUEUE, REPLACE -> VERSION_0_1;
         };
     return Math.max(
-        Math.max(released(JobSchema.since(spec)), target), Math.max(overlap, of(spec.schedule())));
+        Math.max(ofVersion(JobSchema.since(spec)), target), Math.max(overlap, of(spec.schedule())));
   }
 
   /// Nodes that don't support secrets would send the placeholders literally.
@@ -83,29 +83,29 @@ public final class LogFormat {
 
   private static int of(Schedule schedule) {
     return switch (schedule) {
-      case Schedule.Once once -> once.debounce() == null ? FIRST : RELEASE_1_1;
+      case Schedule.Once once -> once.debounce() == null ? FIRST : VERSION_1_1;
       case Schedule.Every _ -> FIRST;
-      case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> RELEASE_1_1;
+      case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> VERSION_1_1;
       case Schedule.Cron cron ->
-          cron.dialect() == Schedule.Dialect.UNIX ? of(cron.dst()) : RELEASE_0_1;
+          cron.dialect() == Schedule.Dialect.UNIX ? of(cron.dst()) : VERSION_0_1;
       case Schedule.EveryPeriod every -> of(every.dst());
-      case Schedule.Recurrence _ -> RELEASE_0_1;
+      case Schedule.Recurrence _ -> VERSION_0_1;
     };
   }
 
   private static int of(DstRules rules) {
-    return rules.equals(DstRules.UNSPECIFIED) ? FIRST : RELEASE_0_1;
+    return rules.equals(DstRules.UNSPECIFIED) ? FIRST : VERSION_0_1;
   }
 
   static int of(SlotEntry entry) {
-    return entry.cause().equals(SlotEntry.Cause.SCHEDULE) ? FIRST : RELEASE_0_1;
+    return entry.cause().equals(SlotEntry.Cause.SCHEDULE) ? FIRST : VERSION_0_1;
   }
 
-  static int of(OccurrenceCommand.Verdict verdict) {
+  static int of(ExecutionCommand.Verdict verdict) {
     return switch (verdict) {
-      case OccurrenceCommand.Verdict.Final end -> end.reason() == null ? FIRST : RELEASE_0_1;
-      case OccurrenceCommand.Verdict.Retry _ -> FIRST;
-      case OccurrenceCommand.Verdict.Leased _ -> RELEASE_1_1;
+      case ExecutionCommand.Verdict.Final end -> end.reason() == null ? FIRST : VERSION_0_1;
+      case ExecutionCommand.Verdict.Retry _ -> FIRST;
+      case ExecutionCommand.Verdict.Leased _ -> VERSION_1_1;
     };
   }
 }

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// The commands that start or stop single executions on request.
 public sealed interface ManualRunCommand extends Command {
   /// Runs a job now, regardless of its schedule. For a one-time job that is still pending, this
-  /// replaces its scheduled occurrence.
+  /// replaces its scheduled execution.
   ///
-  /// @param at the scheduled time for the occurrence. If the job already has an occurrence at that
+  /// @param at the scheduled time for the execution. If the job already has an execution at that
   ///   time, the next free millisecond is used
   /// @param overlap overrides the job's overlap policy; null to use the job's
   /// @param inFlight as in [JobCommand.CancelJob]
-  /// @param payload JSON text that replaces the job's payload for this occurrence, or null
+  /// @param payload JSON text that replaces the job's payload for this execution, or null
   record TriggerJob(
       JobId id,
       Instant at,
@@ -47,28 +47,28 @@ public sealed interface ManualRunCommand extends Command {
     }
   }
 
-  /// Cancels one open occurrence. If its attempt is in flight, the leader only aborts the call, and
-  /// the occurrence ends when the attempt is recorded.
+  /// Cancels one open execution. If its attempt is in flight, the leader only aborts the call, and
+  /// the execution ends when the attempt is recorded.
   ///
   /// @param inFlight as in [JobCommand.CancelJob]
-  record CancelOccurrence(JobId id, Instant due, String reason, List<Instant> inFlight)
+  record CancelExecution(JobId id, Instant due, String reason, List<Instant> inFlight)
       implements ManualRunCommand, ClientCommand<Reply.Done> {
-    public CancelOccurrence {
+    public CancelExecution {
       inFlight = List.copyOf(inFlight);
     }
   }
 
-  /// Redelivers a finished occurrence.
-  record RedeliverOccurrence(
+  /// Redelivers a finished execution.
+  record RedeliverExecution(
       JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)
       implements ManualRunCommand, ClientCommand<Reply.Placed> {}
 
-  /// Redelivers the given occurrences. An occurrence is left out if it or its job has changed since
+  /// Redelivers the given executions. An execution is left out if it or its job has changed since
   /// the list was read.
-  record RedeliverOccurrences(List<HistoryCommand.Recorded> occurrences, @Nullable String reason)
-      implements ManualRunCommand, ClientCommand<Reply.Repaired> {
-    public RedeliverOccurrences {
-      occurrences = List.copyOf(occurrences);
+  record RedeliverExecutions(List<HistoryCommand.Recorded> executions, @Nullable String reason)
+      implements ManualRunCommand, ClientCommand<Reply.ExecutionsAdded> {
+    public RedeliverExecutions {
+      executions = List.copyOf(executions);
     }
   }
 
@@ -83,7 +83,7 @@ public sealed interface ManualRunCommand extends Command {
       @Nullable Overlap overlap,
       boolean again,
       @Nullable String reason)
-      implements ManualRunCommand, ClientCommand<Reply.Repaired>, StoringCommand {
+      implements ManualRunCommand, ClientCommand<Reply.ExecutionsAdded>, StoringCommand {
     public BackfillJob {
       dues = List.copyOf(dues);
     }
@@ -112,7 +112,7 @@ public sealed interface ManualRunCommand extends Command {
                         in.maybeMessage(5, JobCommand.Types::readKey),
                         in.times(6),
                         in.maybeText(7)))
-                .since(it -> it.payload() == null ? RELEASE_0_1 : RELEASE_1_1)
+                .since(it -> it.payload() == null ? VERSION_0_1 : VERSION_1_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -138,14 +138,14 @@ public sealed interface ManualRunCommand extends Command {
                         new JobId(in.text(1)),
                         in.maybeMessage(2, JobCommand.Types::readKey),
                         in.times(3)))
-                .since(RELEASE_1_1)
+                .since(VERSION_1_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) -> new RetryJob(it.id(), it.key(), calls.of(it.id())))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
-            CommandType.define(69, CancelOccurrence.class)
+            CommandType.define(69, CancelExecution.class)
                 .write((out, it) -> {
                   out.text(1, it.id().value());
                   out.time(2, it.due());
@@ -153,17 +153,16 @@ public sealed interface ManualRunCommand extends Command {
                   out.times(4, it.inFlight());
                 })
                 .read(in ->
-                    new CancelOccurrence(
-                        new JobId(in.text(1)), in.time(2), in.text(3), in.times(4)))
-                .since(RELEASE_1_1)
+                    new CancelExecution(new JobId(in.text(1)), in.time(2), in.text(3), in.times(4)))
+                .since(VERSION_1_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
-                        new CancelOccurrence(it.id(), it.due(), it.reason(), calls.of(it.id())))
+                        new CancelExecution(it.id(), it.due(), it.reason(), calls.of(it.id())))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
-            CommandType.define(60, RedeliverOccurrence.class)
+            CommandType.define(60, RedeliverExecution.class)
                 .write((out, it) -> {
                   out.text(1, it.id().value());
                   out.time(2, it.due());
@@ -171,24 +170,24 @@ public sealed interface ManualRunCommand extends Command {
                   out.maybeMessage(4, it.key(), JobCommand.Types::writeKey);
                 })
                 .read(in ->
-                    new RedeliverOccurrence(
+                    new RedeliverExecution(
                         new JobId(in.text(1)),
                         in.time(2),
                         in.maybeText(3),
                         in.maybeMessage(4, JobCommand.Types::readKey)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
-            CommandType.define(61, RedeliverOccurrences.class)
+            CommandType.define(61, RedeliverExecutions.class)
                 .write((out, it) -> {
-                  out.messages(1, it.occurrences(), Types::writeRecorded);
+                  out.messages(1, it.executions(), Types::writeRecorded);
                   out.maybeText(2, it.reason());
                 })
                 .read(in ->
-                    new RedeliverOccurrences(in.messages(1, Types::readRecorded), in.maybeText(2)))
-                .since(RELEASE_0_1)
+                    new RedeliverExecutions(in.messages(1, Types::readRecorded), in.maybeText(2)))
+                .since(VERSION_0_1)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -208,7 +207,7 @@ public sealed interface ManualRunCommand extends Command {
                         in.maybeConstant(3, ProtoEnums.OVERLAP),
                         in.flag(4),
                         in.maybeText(5)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .stores(_ -> 0)

@@ -1,13 +1,13 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue.Rate;
 import io.scheduleddb.api.namespace.Quota;
 import java.util.List;
@@ -15,10 +15,10 @@ import java.util.List;
 /// The commands for namespaces.
 public sealed interface NamespaceCommand extends Command {
   /// Creates a namespace or changes its quota.
-  record PutNamespace(NamespaceName name, Quota quota, JobNotices notices)
+  record PutNamespace(NamespaceName name, Quota quota, JobNotifications notifications)
       implements NamespaceCommand, ClientCommand<Reply.NamespaceStored> {
     public PutNamespace(NamespaceName name, Quota quota) {
-      this(name, quota, JobNotices.NONE);
+      this(name, quota, JobNotifications.NONE);
     }
   }
 
@@ -36,9 +36,9 @@ public sealed interface NamespaceCommand extends Command {
                 .write(Types::writePut)
                 .read(Types::readPut)
                 .since(it ->
-                    it.quota().maxBytes() == 0 && it.notices().equals(JobNotices.NONE)
-                        ? RELEASE_1_0
-                        : RELEASE_1_1)
+                    it.quota().maxBytes() == 0 && it.notifications().equals(JobNotifications.NONE)
+                        ? VERSION_1_0
+                        : VERSION_1_1)
                 .auditSubject(it -> it.name().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -49,7 +49,7 @@ public sealed interface NamespaceCommand extends Command {
                   out.flag(2, it.whole());
                 })
                 .read(in -> new DeleteNamespace(new NamespaceName(in.text(1)), in.flag(2)))
-                .since(RELEASE_1_0)
+                .since(VERSION_1_0)
                 .auditSubject(it -> it.name().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -65,7 +65,7 @@ public sealed interface NamespaceCommand extends Command {
       out.maybeMessage(4, quota.callRate(), Types::writeRate);
       out.number(5, quota.concurrency());
       out.number(6, quota.maxBytes());
-      NoticeCommand.Types.writeRules(out, 7, put.notices());
+      NotificationCommand.Types.writeRules(out, 7, put.notifications());
     }
 
     private static void writeRate(ProtoWriter out, Rate rate) {
@@ -82,7 +82,7 @@ public sealed interface NamespaceCommand extends Command {
               in.small(5),
               in.number(6));
       return new PutNamespace(
-          new NamespaceName(in.text(1)), quota, NoticeCommand.Types.readRules(in, 7));
+          new NamespaceName(in.text(1)), quota, NotificationCommand.Types.readRules(in, 7));
     }
 
     private static Rate readRate(ProtoReader message) {

@@ -1,8 +1,8 @@
 package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The commands that pause and resume.
 public sealed interface PauseCommand extends Command {
-  /// Pauses a job. The slot entry of the pending occurrence is removed, but an occurrence that has
+  /// Pauses a job. The slot entry of the pending execution is removed, but an execution that has
   /// already started continues. `inFlight` is as in [JobCommand.CancelJob].
   ///
   /// @param pause when and how the job resumes automatically; null to wait for a user
@@ -72,7 +72,7 @@ public sealed interface PauseCommand extends Command {
             CommandType.define(4, PauseJob.class)
                 .write(Types::writePause)
                 .read(Types::readPause)
-                .since(it -> it.pause() == null ? FIRST : RELEASE_0_1)
+                .since(it -> it.pause() == null ? FIRST : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -104,7 +104,7 @@ public sealed interface PauseCommand extends Command {
                         in.maybeTime(2),
                         in.maybeConstant(3, ProtoEnums.MISFIRE),
                         in.maybeText(4)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -116,7 +116,7 @@ public sealed interface PauseCommand extends Command {
                   out.time(3, it.nextDue());
                 })
                 .read(in -> new PassPause(new JobId(in.text(1)), in.times(2), in.time(3)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -127,7 +127,7 @@ public sealed interface PauseCommand extends Command {
                   out.maybeTime(2, it.startedUntil());
                 })
                 .read(in -> new PauseDeliveries(in.maybeText(1), in.maybeTime(2)))
-                .since(RELEASE_1_1)
+                .since(VERSION_1_1)
                 .auditSubject(_ -> null)
                 .locks(
                     _ -> new CommandLock.OfAllJobs(),
@@ -137,7 +137,7 @@ public sealed interface PauseCommand extends Command {
             CommandType.define(67, ResumeDeliveries.class)
                 .write((_, _) -> {})
                 .read(_ -> new ResumeDeliveries())
-                .since(RELEASE_1_1)
+                .since(VERSION_1_1)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()

@@ -1,13 +1,13 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.RELEASE_0_1;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_0;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import java.time.Instant;
@@ -34,9 +34,9 @@ public sealed interface QueueCommand extends Command {
   ///
   /// @param fence the fence of the grant under which this was decided
   /// @param nextDue the job's next scheduled time, used if the attempt has to wait
-  record LineUp(SlotEntry entry, long fence, @Nullable Instant nextDue) implements QueueCommand {}
+  record Enqueue(SlotEntry entry, long fence, @Nullable Instant nextDue) implements QueueCommand {}
 
-  /// Admits the waiting occurrences that a queue now has room for, because its limits have changed
+  /// Admits the waiting executions that a queue now has room for, because its limits have changed
   /// or its rate limit permits another start.
   record Proceed(String queue) implements QueueCommand {}
 
@@ -59,7 +59,7 @@ public sealed interface QueueCommand extends Command {
             CommandType.define(51, DeleteQueue.class)
                 .write((out, it) -> out.text(1, it.name()))
                 .read(in -> new DeleteQueue(in.text(1)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(DeleteQueue::name)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -71,28 +71,28 @@ public sealed interface QueueCommand extends Command {
                   out.maybeText(3, it.reason());
                 })
                 .read(in -> new PauseQueue(in.text(1), in.flag(2), in.maybeText(3)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .auditSubject(PauseQueue::name)
                 .locks(it -> it.paused() ? new CommandLock.OfQueue(it.name()) : null)
                 .stores(_ -> 0)
                 .advancesNoJob(),
-            CommandType.define(53, LineUp.class)
+            CommandType.define(53, Enqueue.class)
                 .write((out, it) -> {
                   out.message(1, it.entry(), AttemptCodec::writeEntry);
                   out.number(2, it.fence());
                   out.maybeTime(3, it.nextDue());
                 })
                 .read(in ->
-                    new LineUp(
+                    new Enqueue(
                         in.message(1, AttemptCodec::readEntry), in.number(2), in.maybeTime(3)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(54, Proceed.class)
                 .write((out, it) -> out.text(1, it.queue()))
                 .read(in -> new Proceed(in.text(1)))
-                .since(RELEASE_0_1)
+                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -102,7 +102,7 @@ public sealed interface QueueCommand extends Command {
                   out.time(2, it.until());
                 })
                 .read(in -> new HoldQueue(in.text(1), in.time(2)))
-                .since(RELEASE_1_0)
+                .since(VERSION_1_0)
                 .locks(it -> new CommandLock.OfQueue(it.queue()))
                 .exemptFromStorageLimits()
                 .advancesNoJob());
@@ -122,7 +122,7 @@ public sealed interface QueueCommand extends Command {
       out.maybeText(7, queue.reason());
       out.flag(8, put.keepsPause());
       out.maybeText(9, queue.signingSecret());
-      NoticeCommand.Types.writeRules(out, 10, queue.notices());
+      NotificationCommand.Types.writeRules(out, 10, queue.notifications());
       out.maybeText(12, OAuthClient.textOrNull(queue.oauth()));
     }
 
@@ -137,17 +137,19 @@ public sealed interface QueueCommand extends Command {
               in.flag(6),
               in.maybeText(7),
               in.maybeText(9),
-              NoticeCommand.Types.readRules(in, 10),
+              NotificationCommand.Types.readRules(in, 10),
               OAuthClient.parseOrNull(in.maybeText(12)));
       return new PutQueue(queue, in.flag(8));
     }
 
     private static int format(Queue queue) {
       if (queue.oauth() != null) {
-        return RELEASE_1_1;
+        return VERSION_1_1;
       }
-      int secret = queue.signingSecret() == null ? RELEASE_0_1 : RELEASE_1_0;
-      return queue.notices().equals(JobNotices.NONE) ? secret : LogFormat.of(queue.notices());
+      int secret = queue.signingSecret() == null ? VERSION_0_1 : VERSION_1_0;
+      return queue.notifications().equals(JobNotifications.NONE)
+          ? secret
+          : LogFormat.of(queue.notifications());
     }
   }
 }

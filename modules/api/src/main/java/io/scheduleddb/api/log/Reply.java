@@ -38,11 +38,11 @@ public sealed interface Reply {
   /// The paused or resumed job, as [Job#bare].
   record Changed(Job job) implements Reply {}
 
-  /// An occurrence was added for delivery. The job is [Job#bare].
+  /// An execution was added for delivery. The job is [Job#bare].
   record Placed(Job job, Instant due, SlotEntry.Origin origin) implements Reply {}
 
-  /// The number of occurrences added for redelivery or backfill.
-  record Repaired(int count) implements Reply {}
+  /// The number of executions added for redelivery or backfill.
+  record ExecutionsAdded(int count) implements Reply {}
 
   /// The stored calendar. `created` is false if it replaced an existing one.
   record CalendarStored(Calendar calendar, boolean created) implements Reply {}

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.RELEASE_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
@@ -22,11 +22,11 @@ public sealed interface SlotCommand extends Command {
   /// Removes the grant of a slot that has ended and is empty.
   record CloseSlot(long slot, long epoch) implements SlotCommand {}
 
-  /// Releases the grants of `epoch`. The node that held them starts no further calls. That node has
-  /// recorded all of its attempts except those described by `inFlight`, so only those attempts
+  /// Relinquishes the grants of `epoch`. The node that held them starts no further calls. That node
+  /// has recorded all of its attempts except those described by `inFlight`, so only those attempts
   /// become uncertain.
-  record ReleaseGrants(long epoch, List<InFlight> inFlight) implements SlotCommand {
-    public ReleaseGrants {
+  record RelinquishGrants(long epoch, List<InFlight> inFlight) implements SlotCommand {
+    public RelinquishGrants {
       inFlight = List.copyOf(inFlight);
     }
   }
@@ -67,12 +67,12 @@ public sealed interface SlotCommand extends Command {
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
-            CommandType.define(8, ReleaseGrants.class)
+            CommandType.define(8, RelinquishGrants.class)
                 .write((out, it) -> {
                   out.number(1, it.epoch());
                   out.messages(2, it.inFlight(), Types::writeInFlight);
                 })
-                .read(in -> new ReleaseGrants(in.number(1), in.messages(2, Types::readInFlight)))
+                .read(in -> new RelinquishGrants(in.number(1), in.messages(2, Types::readInFlight)))
                 .since(FIRST)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -83,7 +83,7 @@ public sealed interface SlotCommand extends Command {
                   out.number(2, it.fence());
                 })
                 .read(in -> new ClaimCall(in.message(1, AttemptCodec::readEntry), in.number(2)))
-                .since(RELEASE_1_1)
+                .since(VERSION_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

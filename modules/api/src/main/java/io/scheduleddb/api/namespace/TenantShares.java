@@ -47,8 +47,8 @@ public final class TenantShares {
     use(tenant, 1).left.acquireUninterruptibly();
   }
 
-  /// Releases one or more permits that the tenant holds.
-  public void release(String tenant, int permits) {
+  /// Frees one or more permits that the tenant holds.
+  public void free(String tenant, int permits) {
     Objects.requireNonNull(accounts.get(tenant)).left.release(permits);
     decrementUses(tenant, permits);
   }

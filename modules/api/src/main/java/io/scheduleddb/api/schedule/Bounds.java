@@ -4,7 +4,7 @@ import io.scheduleddb.api.Invariant;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The bounds of a recurring job: no occurrence before `start` or after `last`, and at most
+/// The bounds of a recurring job: no execution before `start` or after `last`, and at most
 /// `maxOccurrences` in total (0 for no limit).
 public record Bounds(@Nullable Instant start, @Nullable Instant last, long maxOccurrences) {
   /// No bounds.

@@ -44,8 +44,8 @@ public final class NamespacePermits {
     return false;
   }
 
-  /// Releases a permit.
-  public void release(NamespaceName namespace) {
+  /// Frees a permit.
+  public void free(NamespaceName namespace) {
     Objects.requireNonNull(entries.get(namespace)).semaphore.release();
     leave(namespace);
   }

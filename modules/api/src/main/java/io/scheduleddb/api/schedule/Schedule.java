@@ -139,7 +139,7 @@ public sealed interface Schedule {
     return null;
   }
 
-  /// Returns whether this schedule can have more than one occurrence.
+  /// Returns whether this schedule can have more than one execution.
   default boolean recurring() {
     return !(this instanceof Once);
   }

@@ -51,7 +51,7 @@ public final class WorkPacer {
       }
     } finally {
       turn.release();
-      nextInNamespace.release(namespace);
+      nextInNamespace.free(namespace);
     }
   }
 }

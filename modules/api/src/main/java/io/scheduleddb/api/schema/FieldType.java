@@ -1,7 +1,7 @@
 package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.codec.ProtoEnums;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
@@ -51,7 +51,7 @@ public sealed interface FieldType<T> {
   /// An instant. A client may also give a local time in the job's time zone.
   record Moment() implements FieldType<Instant> {}
 
-  /// The time between consecutive occurrences.
+  /// The time between consecutive executions.
   record Interval() implements FieldType<JobInterval> {}
 
   /// A job's inline exclusions.
@@ -76,7 +76,7 @@ public sealed interface FieldType<T> {
   /// A notification rule.
   ///
   /// @param counts whether the rule can have a failure threshold
-  record Notice(boolean counts) implements FieldType<NoticeRule> {}
+  record Notification(boolean counts) implements FieldType<NotificationRule> {}
 
   /// OAuth 2.0 client credentials.
   record OAuth() implements FieldType<OAuthClient> {}

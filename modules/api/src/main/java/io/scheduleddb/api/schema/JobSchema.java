@@ -10,7 +10,7 @@ import static io.scheduleddb.api.schema.JobPart.TARGET;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -611,26 +611,26 @@ public final class JobSchema {
           request was sent\
           """);
 
-  public static final JobField<NoticeRule> ON_FAILURE =
+  public static final JobField<NotificationRule> ON_FAILURE =
       add(
-          row("on_failure", new FieldType.Notice(true))
-              .from(spec -> spec.notices().onFailure())
+          row("on_failure", new FieldType.Notification(true))
+              .from(spec -> spec.notifications().onFailure())
               .optional(SPEC, 19, 12),
           """
           Where to send a notification when an execution fails permanently or is missed, and when
           the job recovers\
           """);
 
-  public static final JobField<NoticeRule> ON_SUCCESS =
+  public static final JobField<NotificationRule> ON_SUCCESS =
       add(
-          row("on_success", new FieldType.Notice(false))
-              .from(spec -> spec.notices().onSuccess())
+          row("on_success", new FieldType.Notification(false))
+              .from(spec -> spec.notifications().onSuccess())
               .optional(SPEC, 20, 12),
           "Where to send a notification for each completed execution");
 
   public static final JobField<Long> PAUSE_AFTER_FAILURES =
       add(
-          row("pause_after_failures", new FieldType.Whole(1, NoticeRule.MOST_FAILURES))
+          row("pause_after_failures", new FieldType.Whole(1, NotificationRule.MOST_FAILURES))
               .from(spec -> {
                 int limit = spec.policies().pauseAfterFailures();
                 return limit == 0 ? null : (long) limit;

@@ -5,7 +5,7 @@ import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
@@ -135,7 +135,7 @@ public final class JobSpecCodec {
       case FieldType.Times _ -> out.maybeText(number, ((Exclusions) value).text());
       case FieldType.OAuth _ -> out.maybeText(number, ((OAuthClient) value).text());
       case FieldType.Causes _ -> out.maybeText(number, ((RetryOn) value).text());
-      case FieldType.Notice _ -> out.maybeText(number, ((NoticeRule) value).text());
+      case FieldType.Notification _ -> out.maybeText(number, ((NotificationRule) value).text());
       case FieldType.Headers _ ->
           ((List<Target.Header>) value)
               .forEach(header -> write(out, number, header.name(), header.value()));
@@ -236,7 +236,7 @@ public final class JobSpecCodec {
           case FieldType.Times _ -> Exclusions.parse(in.text());
           case FieldType.OAuth _ -> OAuthClient.parse(in.text());
           case FieldType.Causes _ -> RetryOn.parse(in.text());
-          case FieldType.Notice _ -> NoticeRule.parse(in.text());
+          case FieldType.Notification _ -> NotificationRule.parse(in.text());
           case FieldType.Headers _ -> {
             NamedText pair = in.message(NamedText::read);
             yield plus(

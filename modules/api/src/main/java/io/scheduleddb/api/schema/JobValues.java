@@ -2,7 +2,7 @@ package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.OAuthClient;
@@ -97,7 +97,7 @@ public final class JobValues {
         get(JobSchema.JITTER),
         exclude(),
         line(),
-        JobNotices.of(get(JobSchema.ON_FAILURE), get(JobSchema.ON_SUCCESS)));
+        JobNotifications.of(get(JobSchema.ON_FAILURE), get(JobSchema.ON_SUCCESS)));
   }
 
   /// Returns the bounds of a recurring job.
@@ -169,7 +169,7 @@ public final class JobValues {
   private RetryPolicy retry() {
     Long attempts = get(JobSchema.MAX_ATTEMPTS);
     return attempts == null
-        ? RetryPolicy.DEFAULT
+        ? RetryPolicy.SHORT
         : new RetryPolicy(
             attempts.intValue(),
             required(JobSchema.INITIAL_BACKOFF),

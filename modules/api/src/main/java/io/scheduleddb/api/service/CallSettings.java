@@ -1,16 +1,16 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.access.TokenAudiences;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import org.jspecify.annotations.Nullable;
 
 /// The node's settings for outgoing calls. API requests are validated against these settings.
 ///
 /// @param signingSecret the name of the secret in `SIGNING_SECRET`, or null
-/// @param notices the cluster's default notification rules
+/// @param notifications the cluster's default notification rules
 public record CallSettings(
-    TokenAudiences audiences, @Nullable String signingSecret, JobNotices notices) {
+    TokenAudiences audiences, @Nullable String signingSecret, JobNotifications notifications) {
   /// The value for a node that configures none of these settings.
   public static final CallSettings NONE =
-      new CallSettings(TokenAudiences.NONE, null, JobNotices.NONE);
+      new CallSettings(TokenAudiences.NONE, null, JobNotifications.NONE);
 }

@@ -6,7 +6,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionProgress;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
@@ -28,7 +28,7 @@ public interface ExecutionService {
   ///
   /// @param after the cursor from the previous page; null for the first page
   OpenPage open(
-      LedgerEntry.Filter filter,
+      HistoryEntry.Filter filter,
       Set<ExecutionProgress.Kind> states,
       @Nullable OpenPlace after,
       int limit,

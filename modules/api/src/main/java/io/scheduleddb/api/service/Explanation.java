@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param due whether the job's current definition is due at that time; null if this node can't
 ///   determine it
 /// @param reasons in causal order, from the schedule to the outcome
-/// @param execution the ledger's record of the occurrence, or null
+/// @param execution the history's record of the execution, or null
 /// @param before the last scheduled time before `at` and since the job's creation; null if none is
 ///   known
 /// @param after the first scheduled time after `at`; null if none is known
@@ -46,13 +46,13 @@ public record Explanation(
 
   /// The short answer.
   public enum Verdict {
-    /// The occurrence was delivered.
+    /// The execution was delivered.
     RAN("ran for"),
     /// The receiver was called, but no attempt succeeded.
     FAILED("failed for"),
-    /// The occurrence has started or is due, and has no outcome yet.
+    /// The execution has started or is due, and has no outcome yet.
     OPEN("has an open execution for"),
-    /// The occurrence is in the future.
+    /// The execution is in the future.
     WILL_RUN("will run at"),
     /// The time matches the schedule, but no call will be made.
     WILL_NOT_RUN("won't run at"),
@@ -103,25 +103,25 @@ public record Explanation(
     ZONE_UNKNOWN,
     /// Jitter delays the start.
     JITTER,
-    /// A user requested the occurrence.
+    /// A user requested the execution.
     REQUESTED,
-    /// The occurrence came from an earlier schedule of the job.
+    /// The execution came from an earlier schedule of the job.
     EARLIER_SCHEDULE,
     /// An attempt was made.
     ATTEMPT,
     /// The outcome was recorded.
     OUTCOME,
-    /// The occurrence is waiting, or waited, for its queue.
+    /// The execution is waiting, or waited, for its queue.
     QUEUE,
-    /// The occurrence is waiting, or waited, for other jobs with the same key.
+    /// The execution is waiting, or waited, for other jobs with the same key.
     CONCURRENCY_KEY,
-    /// The job is waiting for its predecessors, or their outcomes made it skip the occurrence.
+    /// The job is waiting for its predecessors, or their outcomes made it skip the execution.
     DEPENDENCY,
-    /// An earlier occurrence was open.
+    /// An earlier execution was open.
     OVERLAP,
-    /// The occurrence is a misfire.
+    /// The execution is a misfire.
     MISFIRE,
-    /// The job or the occurrence was cancelled.
+    /// The job or the execution was cancelled.
     CANCELLED,
     /// The job is paused.
     PAUSED,
@@ -136,21 +136,21 @@ public record Explanation(
     RETRY,
     /// The slot was granted to the node that delivers it.
     GRANT,
-    /// The occurrence is due: its call is in flight or waiting for capacity.
+    /// The execution is due: its call is in flight or waiting for capacity.
     UNDER_WAY,
-    /// The occurrence is waiting for a worker.
+    /// The execution is waiting for a worker.
     WORKER,
-    /// A worker or the receiver of a callback holds a lease on the occurrence.
+    /// A worker or the receiver of a callback holds a lease on the execution.
     LEASE,
-    /// The occurrence is scheduled to start on time.
+    /// The execution is scheduled to start on time.
     SCHEDULED,
     /// The job hasn't reached that time yet.
     AHEAD,
-    /// The job's next occurrence was computed with rules that differ from this node's rules.
+    /// The job's next execution was computed with rules that differ from this node's rules.
     RECKONED_OTHERWISE,
     /// The job was created later.
     CREATION,
-    /// There is no record of the occurrence, but there may once have been one.
+    /// There is no record of the execution, but there may once have been one.
     NO_RECORD;
 
     /// Returns the name used in the API.

@@ -131,7 +131,7 @@ public interface JobService {
   /// Returns the scheduler's current gauges.
   Telemetry.Vitals vitals();
 
-  /// Returns the `webhook-id` that all attempts of an occurrence share.
+  /// Returns the `webhook-id` that all attempts of an execution share.
   String webhookId(JobId id, Instant due);
 
   /// One page of a list. `more` is true if another page follows.

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /// calls.
 ///
 /// @param job the job's state at the end
-/// @param occurrences the simulated occurrences, oldest first
+/// @param executions the simulated executions, oldest first
 /// @param until the time that the simulation reached
 /// @param end why the simulation ended
-public record JobSimulation(Job job, List<Occurrence> occurrences, Instant until, End end) {
+public record JobSimulation(Job job, List<SimulatedExecution> executions, Instant until, End end) {
   /// The longest time range that can be simulated.
   public static final Duration MAX_SPAN = Duration.ofDays(3_660);
 
   public JobSimulation {
-    occurrences = List.copyOf(occurrences);
+    executions = List.copyOf(executions);
   }
 
   /// The scenario to simulate.
@@ -46,13 +46,13 @@ public record JobSimulation(Job job, List<Occurrence> occurrences, Instant until
   /// @param failures the number of initial calls that get a 503. All later calls get `status`
   public record Receiver(Duration responseTime, int status, int failures) {}
 
-  /// One simulated occurrence.
+  /// One simulated execution.
   ///
-  /// @param execution its ledger record, which has no outcome if it was still open at the end
+  /// @param execution its history record, which has no outcome if it was still open at the end
   /// @param calls the times of its calls, including those that a node made but couldn't record
   ///   before it stopped
-  public record Occurrence(Execution execution, List<Instant> calls) {
-    public Occurrence {
+  public record SimulatedExecution(Execution execution, List<Instant> calls) {
+    public SimulatedExecution {
       calls = List.copyOf(calls);
     }
   }
@@ -63,8 +63,8 @@ public record JobSimulation(Job job, List<Occurrence> occurrences, Instant until
     COMPLETE,
     /// The job ended.
     OVER,
-    /// The limit of occurrences was reached.
-    MOST_OCCURRENCES,
+    /// The limit of executions was reached.
+    MOST_EXECUTIONS,
     /// The limit of calls was reached.
     MOST_CALLS,
     /// The simulation took too long.

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -16,11 +16,11 @@ import java.util.Map;
 public interface NamespaceService {
 
   /// Creates a namespace or changes its quota.
-  Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotices notices);
+  Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotifications notifications);
 
   /// Creates or replaces a namespace that has no notification rules.
   default Reply.NamespaceStored put(NamespaceName name, Quota quota) {
-    return put(name, quota, JobNotices.NONE);
+    return put(name, quota, JobNotifications.NONE);
   }
 
   /// Deletes a namespace. Returns false if the deletion of a large namespace is still in progress.

@@ -35,7 +35,7 @@ public interface OverviewService {
   /// Returns statistics for the calls of all nodes in the last hour.
   Activity activity();
 
-  /// Returns the number of occurrences from `from` to `to`, in buckets of length `step`.
+  /// Returns the number of executions from `from` to `to`, in buckets of length `step`.
   ///
   /// @param namespace null for all namespaces
   Timeline timeline(
@@ -73,8 +73,8 @@ public interface OverviewService {
   /// @param lastError the error of the last failed call; null if none failed
   record Host(String name, int calls, int failed, Duration mean, @Nullable String lastError) {}
 
-  /// @param runs the occurrences per bucket, excluding frequent jobs
-  /// @param frequent the occurrences per bucket of jobs that are due in nearly every bucket
+  /// @param runs the executions per bucket, excluding frequent jobs
+  /// @param frequent the executions per bucket of jobs that are due in nearly every bucket
   /// @param complete false if there were too many recurring jobs to examine them all
   record Timeline(
       Instant from, Duration step, List<Long> runs, List<Long> frequent, boolean complete) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Port for pausing and resuming jobs. Blocks and reports errors like [JobService].
 public interface PauseService {
 
-  /// Pauses a job, so that no occurrence starts until it resumes. If it is already paused, updates
+  /// Pauses a job, so that no execution starts until it resumes. If it is already paused, updates
   /// the pause.
   ///
   /// @param until when the job resumes automatically; null to wait for a user

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.ResultPage;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Port for redelivery and backfill. Blocks and reports errors like [JobService].
 public interface RedeliveryService {
 
-  /// Redelivers a finished occurrence under the same webhook-id.
+  /// Redelivers a finished execution under the same webhook-id.
   ///
   /// @param due its scheduled time
   Reply.Placed redeliver(
@@ -25,19 +25,19 @@ public interface RedeliveryService {
       @Nullable IdempotencyKey key,
       Precondition expected);
 
-  /// Returns the finished occurrences that match the filter, most recently recorded first.
+  /// Returns the finished executions that match the filter, most recently recorded first.
   ///
   /// @param after the cursor from the previous page; null for the first page
-  ResultPage<LedgerEntry, LedgerEntry.Place> settled(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+  ResultPage<HistoryEntry, HistoryEntry.Place> settled(
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       Consistency consistency);
 
-  /// Redelivers one page of the occurrences that [#settled] returns.
+  /// Redelivers one page of the executions that [#settled] returns.
   Redelivered redeliver(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       @Nullable String reason);
 
@@ -49,10 +49,10 @@ public interface RedeliveryService {
 
   /// The result of redelivering one page.
   ///
-  /// @param taken the number of occurrences that are redelivered
-  /// @param left the number skipped because the occurrence or its job changed in the meantime
+  /// @param taken the number of executions that are redelivered
+  /// @param left the number skipped because the execution or its job changed in the meantime
   /// @param next the cursor for the next page; null at the end
-  record Redelivered(int taken, int left, LedgerEntry.@Nullable Place next) {}
+  record Redelivered(int taken, int left, HistoryEntry.@Nullable Place next) {}
 
   /// A request to deliver a past time range.
   ///

@@ -15,5 +15,5 @@ public record Services(
     NamespaceService namespaces,
     DeliveryService deliveries,
     LeaseService leases,
-    NoticeService notices,
+    NotificationService notifications,
     ExecutionService executions) {}

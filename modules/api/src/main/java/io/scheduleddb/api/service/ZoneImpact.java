@@ -17,7 +17,7 @@ public record ZoneImpact(List<Affected> jobs, long reached, boolean more) {
   }
 
   /// @param job the stored job
-  /// @param data the version of the time zone data used for its next occurrence; null if unknown
+  /// @param data the version of the time zone data used for its next execution; null if unknown
   /// @param known whether this node's data has the job's zone
   /// @param due the next scheduled time under this node's data; null if there is none or it is
   ///   unknown

@@ -18,7 +18,7 @@ public interface DependencyStore {
   enum Mark {
     /// The latest scheduled time of a triggered execution among the jobs that have this root.
     LAST_TRIGGER,
-    /// The time until which the cluster of a restored backup may have released this job.
+    /// The time until which the cluster of a restored backup may have unblocked this job.
     RESTORED
   }
 
@@ -35,7 +35,7 @@ public interface DependencyStore {
 
     @Nullable DependentRun run(long job, Instant due);
 
-    /// Returns up to `limit` runs of a job that are waiting or released, oldest first.
+    /// Returns up to `limit` runs of a job that are waiting or unblocked, oldest first.
     List<DependentRun> openRuns(long job, int limit);
 
     /// Returns the job with the lowest depth that has this state in a run, or null. `state` must

@@ -6,7 +6,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Port for storing jobs, slot entries, grants and the ledger.
+/// Port for storing jobs, slot entries, grants and the history.
 ///
 /// There is one writer at a time. Readers run concurrently on any thread, and each call sees a
 /// consistent state. A storage failure causes an unchecked exception, and the caller must then
@@ -74,7 +74,7 @@ public interface JobStore extends AutoCloseable {
 
     AuditStore.Writer audit();
 
-    NoticeStore.Writer notices();
+    NotificationStore.Writer notifications();
 
     EarlyPurgeStore.Writer earlyPurge();
 
@@ -123,7 +123,7 @@ public interface JobStore extends AutoCloseable {
     /// Removes an entry, and returns false if it didn't exist.
     boolean remove(SlotEntry entry);
 
-    /// Returns the pending attempt of an occurrence, or null.
+    /// Returns the pending attempt of an execution, or null.
     @Nullable SlotEntry entry(long job, Instant due);
 
     /// Returns all pending attempts of a job, ordered by scheduled time.
@@ -134,9 +134,9 @@ public interface JobStore extends AutoCloseable {
     /// @param from null to start with the oldest
     List<SlotEntry> entries(long job, @Nullable Instant from, int limit);
 
-    /// Returns whether a job has at least `count` open occurrences, without reading them.
+    /// Returns whether a job has at least `count` open executions, without reading them.
     /// Redeliveries and backfills don't count.
-    boolean hasOpenOccurrences(long job, int count);
+    boolean hasOpenExecutions(long job, int count);
 
     boolean hasEntries(long slot);
 
@@ -154,22 +154,22 @@ public interface JobStore extends AutoCloseable {
 
     /// Removes the grants of an epoch. Grants that have an `uncertainUntil` are kept, but lose
     /// their owners.
-    void releaseGrants(long epoch);
+    void relinquishGrants(long epoch);
 
     void record(long job, Instant due, Attempt attempt);
 
-    /// Records the outcome of an occurrence. Returns false and changes nothing if it already has
+    /// Records the outcome of an execution. Returns false and changes nothing if it already has
     /// one.
     boolean record(
         long job, Instant due, Outcome outcome, Instant recordedAt, @Nullable String reason);
 
-    /// Records the outcome and origin of the occurrence that `entry` belongs or belonged to.
+    /// Records the outcome and origin of the execution that `entry` belongs or belonged to.
     boolean record(SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason);
 
-    /// Returns the outcome of an occurrence, or null if it has none yet.
+    /// Returns the outcome of an execution, or null if it has none yet.
     @Nullable Outcome outcome(long job, Instant due);
 
-    /// Returns the operations on redelivered and backfilled occurrences.
+    /// Returns the operations on redelivered and backfilled executions.
     RedeliveryStore redeliveries();
 
     /// Returns what an idempotency key was used for, or null if it is unused.
@@ -183,13 +183,13 @@ public interface JobStore extends AutoCloseable {
 
     DependencyStore.Writer dependencies();
 
-    /// Returns the recorded attempts of an occurrence, in order.
+    /// Returns the recorded attempts of an execution, in order.
     List<Attempt> attempts(long job, Instant due);
 
     /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge:
     ///
     /// - finished jobs last changed before `before`, with all their data
-    /// - ledger rows of other jobs, recorded before `before`
+    /// - history rows of other jobs, recorded before `before`
     /// - the history of deleted jobs
     /// - idempotency keys used before `keysBefore`
     Purged purge(Instant before, Instant keysBefore, int limit);
@@ -205,7 +205,7 @@ public interface JobStore extends AutoCloseable {
 
     AuditStore.Reader audit();
 
-    NoticeStore.Reader notices();
+    NotificationStore.Reader notifications();
 
     EarlyPurgeStore.Reader earlyPurge();
 
@@ -253,10 +253,10 @@ public interface JobStore extends AutoCloseable {
     List<ZonedJob> zoned(long after, long last, int limit);
 
     /// Returns a job's executions scheduled before `before` (null for no bound), newest first. It
-    /// includes every occurrence that has an outcome or an attempt, or is a redelivery or backfill.
+    /// includes every execution that has an outcome or an attempt, or is a redelivery or backfill.
     List<Execution> executions(long job, @Nullable Instant before, int limit);
 
-    /// Returns the attempts of an occurrence so far, in order.
+    /// Returns the attempts of an execution so far, in order.
     List<Attempt> attempts(long job, Instant due);
 
     /// Like [#executions(long, Instant, int)], but loads only as many executions as fit in
@@ -266,7 +266,7 @@ public interface JobStore extends AutoCloseable {
       return PartialPage.complete(executions(job, before, limit));
     }
 
-    /// Returns the ledger's record of an occurrence, or null.
+    /// Returns the history's record of an execution, or null.
     default @Nullable Execution execution(long job, Instant due) {
       List<Execution> newest = executions(job, due.plusMillis(1), 1);
       return newest.isEmpty() || !newest.getFirst().due().equals(due) ? null : newest.getFirst();
@@ -275,11 +275,11 @@ public interface JobStore extends AutoCloseable {
     /// Returns up to `limit` paused jobs that resume automatically, earliest first.
     List<PauseEnd> pauseEnds(int limit);
 
-    /// Returns up to `limit` finished occurrences of all jobs after `after` (null for the first
+    /// Returns up to `limit` finished executions of all jobs after `after` (null for the first
     /// page), most recently recorded first. Those that don't fit in `maxBytes` are returned without
     /// their attempts.
-    LedgerEntry.Page settled(
-        LedgerEntry.Filter filter, LedgerEntry.@Nullable Place after, int limit, long maxBytes);
+    HistoryEntry.Page settled(
+        HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit, long maxBytes);
 
     /// Returns up to `limit` entries of a slot after `after` (null for the first page), in order
     /// and with their jobs. If the jobs' request data would exceed `maxBytes`, returns fewer
@@ -289,18 +289,18 @@ public interface JobStore extends AutoCloseable {
     /// Returns all pending attempts of a job, ordered by scheduled time.
     List<SlotEntry> entries(long job);
 
-    /// Returns the outcome of an occurrence, or null if it has none yet.
+    /// Returns the outcome of an execution, or null if it has none yet.
     @Nullable Outcome outcome(long job, Instant due);
 
-    /// Returns whether an occurrence of the job before `due` still has an entry. Redeliveries and
-    /// backfills ([SlotEntry.Origin#isRepair]) don't count.
-    boolean hasOpenOccurrenceBefore(long job, Instant due);
+    /// Returns whether an execution of the job before `due` still has an entry. Redeliveries and
+    /// backfills ([SlotEntry.Origin#isRedeliveryOrBackfill]) don't count.
+    boolean hasOpenExecutionBefore(long job, Instant due);
 
-    /// Like [#hasOpenOccurrenceBefore], for at least `count` occurrences.
-    boolean hasOpenOccurrencesBefore(long job, Instant due, int count);
+    /// Like [#hasOpenExecutionBefore], for at least `count` executions.
+    boolean hasOpenExecutionsBefore(long job, Instant due, int count);
 
     /// Returns whether a redelivery or backfill must wait at `now`. It waits for any scheduled or
-    /// triggered occurrence that is due, and for any earlier redelivery or backfill that isn't
+    /// triggered execution that is due, and for any earlier redelivery or backfill that isn't
     /// parked or queued.
     boolean hasPrecedence(long job, Instant due, Instant now);
 
@@ -367,7 +367,7 @@ public interface JobStore extends AutoCloseable {
   /// The request that used an idempotency key.
   ///
   /// @param job the number of the affected job; 0 for a batch
-  /// @param due the affected occurrence; null if the request concerned the whole job
+  /// @param due the affected execution; null if the request concerned the whole job
   record KeyUse(long job, @Nullable Instant due, @Nullable String fingerprint) {
     /// Creates the record for a request that concerned the whole job.
     public KeyUse(long job, @Nullable String fingerprint) {

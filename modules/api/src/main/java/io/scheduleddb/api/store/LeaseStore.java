@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a [JobStore] that stores leases, and finds the occurrences that wait for a worker.
+/// The part of a [JobStore] that stores leases, and finds the executions that wait for a worker.
 public interface LeaseStore {
   /// The queries that both the state machine and the services use.
   interface View {
-    /// Returns the latest lease of an open occurrence, which may have ended, or null.
+    /// Returns the latest lease of an open execution, which may have ended, or null.
     @Nullable StoredLease lease(long job, Instant due);
 
     /// Returns the open leases of a queue that were taken with a request ID, in key order.
@@ -42,17 +42,17 @@ public interface LeaseStore {
 
   /// Write operations, valid only inside [JobStore#write].
   interface Writer extends View {
-    /// Inserts or replaces the lease of an occurrence.
+    /// Inserts or replaces the lease of an execution.
     void put(StoredLease lease);
 
-    /// Removes the lease of an occurrence, if it has one.
+    /// Removes the lease of an execution, if it has one.
     void remove(long job, Instant due);
 
     /// The most queues that [#readyQueues] returns. It runs while the log is applied, and a
     /// namespace can have a queue for every job.
     int MAX_READY_QUEUES = 32;
 
-    /// Returns the first queues of a namespace that have occurrences waiting for a worker, by name.
+    /// Returns the first queues of a namespace that have executions waiting for a worker, by name.
     List<String> readyQueues(NamespaceName namespace);
 
     /// Stores the state of a namespace's rate limit (see [LeaseLimits.Pace]); 0 removes it.

@@ -1,7 +1,7 @@
 package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -20,7 +20,7 @@ public interface OpenExecutionStore {
   /// Returns the matching retries after `after`, ordered by job, start time and scheduled time.
   Scan retries(Search search, SlotEntry after);
 
-  /// Returns the entry of one occurrence, or null if the occurrence isn't open.
+  /// Returns the entry of one execution, or null if the execution isn't open.
   @Nullable SlotEntry entry(long job, Instant due);
 
   /// Like [JobStore.Reader#slots], for the jobs of one namespace. Takes time proportional to the
@@ -29,7 +29,7 @@ public interface OpenExecutionStore {
 
   /// @param wanted an additional condition; it must not block
   /// @param limit the maximum number of results
-  record Search(LedgerEntry.Filter filter, Predicate<Match> wanted, int limit) {}
+  record Search(HistoryEntry.Filter filter, Predicate<Match> wanted, int limit) {}
 
   /// An entry, with the ID and status of its job.
   record Match(SlotEntry entry, JobId id, JobStatus status) {}

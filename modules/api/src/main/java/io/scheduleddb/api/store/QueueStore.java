@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a [JobStore] that stores queue settings and the tickets of waiting occurrences.
+/// The part of a [JobStore] that stores queue settings and the tickets of waiting executions.
 public interface QueueStore {
 
   /// Write operations, valid only inside [JobStore#write].
@@ -42,9 +42,9 @@ public interface QueueStore {
     /// Removes the holds that ended before `now`.
     void forgetHolds(Instant now);
 
-    @Nullable QueueTicket turn(long job, Instant due);
+    @Nullable QueueTicket ticket(long job, Instant due);
 
-    /// Inserts or replaces the ticket of an occurrence.
+    /// Inserts or replaces the ticket of an execution.
     void put(QueueTicket ticket);
 
     void remove(QueueTicket ticket);
@@ -72,27 +72,27 @@ public interface QueueStore {
     /// Returns the queues after `after` that have settings or jobs, ordered by name.
     List<Queue> queues(String after, int limit);
 
-    /// Returns the ticket of an occurrence and the state of the queue in `placement`.
+    /// Returns the ticket of an execution and the state of the queue in `placement`.
     Standing standing(QueuePlacement placement, long job, Instant due);
 
     Load load(String queue);
 
-    /// Returns whether at least `count` occurrences in a queue are admitted.
+    /// Returns whether at least `count` executions in a queue are admitted.
     boolean hasAdmitted(String queue, int count);
 
-    /// Returns the queues that have occurrences waiting for the queue's limits or for a worker.
+    /// Returns the queues that have executions waiting for the queue's limits or for a worker.
     List<String> waiting();
 
-    /// Returns the queues to monitor: first those with occurrences that are leased or waiting (also
+    /// Returns the queues to monitor: first those with executions that are leased or waiting (also
     /// for a key), then the others that have settings. Each group is ordered by name. The unnamed
     /// queue represents jobs without a queue.
     List<Queue> monitored(int limit);
   }
 
-  /// The state of an occurrence and its queue.
+  /// The state of an execution and its queue.
   ///
-  /// @param ticket null if the occurrence isn't queued
-  /// @param crowded whether more occurrences are admitted than allowed, because the limit was
+  /// @param ticket null if the execution isn't queued
+  /// @param crowded whether more executions are admitted than allowed, because the limit was
   ///   lowered
   /// @param heldUntil the end of the queue's hold; null if there is none
   record Standing(
@@ -105,10 +105,10 @@ public interface QueueStore {
 
   /// The load of a queue. Each count is capped at [#MOST].
   ///
-  /// @param waiting the due occurrences that are waiting for the queue, their key or a worker
+  /// @param waiting the due executions that are waiting for the queue, their key or a worker
   /// @param inFlight the admitted attempts, which are in flight, about to start or leased
-  /// @param oldest the earliest time at which one of the next [#NEXT] occurrences began to wait;
-  ///   null if none is waiting. If priorities differ, an occurrence further back in the queue may
+  /// @param oldest the earliest time at which one of the next [#NEXT] executions began to wait;
+  ///   null if none is waiting. If priorities differ, an execution further back in the queue may
   ///   have waited slightly longer.
   /// @param heldUntil as in [Standing]
   record Load(int waiting, int inFlight, @Nullable Instant oldest, @Nullable Instant heldUntil) {
@@ -120,8 +120,8 @@ public interface QueueStore {
     /// The cap for each count.
     public static final int MOST = 100_000;
 
-    /// The number of occurrences that are examined to determine `oldest`. One is not enough,
-    /// because the next occurrence to start may be a retry that has only just rejoined the queue.
+    /// The number of executions that are examined to determine `oldest`. One is not enough, because
+    /// the next execution to start may be a retry that has only just rejoined the queue.
     public static final int NEXT = 50;
   }
 }

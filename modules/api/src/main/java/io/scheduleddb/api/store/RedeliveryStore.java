@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The operations of a [JobStore] writer on redeliveries and backfills
-/// ([SlotEntry.Origin#isRepair]). The cost of a query depends on the size of its result, not on the
-/// total number of entries.
+/// ([SlotEntry.Origin#isRedeliveryOrBackfill]). The cost of a query depends on the size of its
+/// result, not on the total number of entries.
 public interface RedeliveryStore {
 
-  /// Returns when the outcome of an occurrence was recorded, or null if it has none.
+  /// Returns when the outcome of an execution was recorded, or null if it has none.
   @Nullable Instant recordedAt(long job, Instant due);
 
-  /// Removes the outcome of an occurrence, if any. Returns the number of its last attempt, or 0 if
+  /// Removes the outcome of an execution, if any. Returns the number of its last attempt, or 0 if
   /// there was none.
   int reopen(long job, Instant due);
 

@@ -5,7 +5,7 @@ import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.codec.SecretCodec;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.schedule.Calendar;
@@ -62,8 +62,8 @@ public final class StoredSize {
         + utf8(queue.name())
         + utf8(queue.signingSecret())
         + utf8(OAuthClient.textOrNull(queue.oauth()))
-        + destination(queue.notices().onFailure())
-        + destination(queue.notices().onSuccess());
+        + destination(queue.notifications().onFailure())
+        + destination(queue.notifications().onSuccess());
   }
 
   public static long of(ApiKey key) {
@@ -82,7 +82,7 @@ public final class StoredSize {
     return OUTCOME + utf8(reason);
   }
 
-  private static long destination(@Nullable NoticeRule rule) {
+  private static long destination(@Nullable NotificationRule rule) {
     return rule == null || rule.destination() == null ? 0 : utf8(rule.destination().text());
   }
 

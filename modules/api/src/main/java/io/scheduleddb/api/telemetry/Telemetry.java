@@ -30,7 +30,7 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// A lease ended with this attempt.
     default void leaseEnded(Attempt attempt) {}
 
-    /// Occurrences of a job got an outcome.
+    /// Executions of a job got an outcome.
     default void recorded(Outcome outcome, int count) {}
 
     /// The execution of a notification job got an outcome.

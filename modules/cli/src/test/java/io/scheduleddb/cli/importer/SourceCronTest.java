@@ -97,7 +97,7 @@ class SourceCronTest {
               || (syntax == CronSyntax.ROBFIG && text.split(" ", -1).length == 6);
       SourceCron source =
           seconds ? SourceCron.ofSeconds(text, syntax) : SourceCron.ofMinutes(text, syntax);
-      // No job runs only at the second occurrence of a repeated time, as Quartz does.
+      // No job runs only at the second execution of a repeated time, as Quartz does.
       ZoneId zone = syntax == CronSyntax.QUARTZ ? UTC : BERLIN;
       Instant after = transitions.get(i % 2).plusSeconds(random.nextInt(7_200));
       Map<String, String> fields = CronTranslation.fields(source, zone);
@@ -129,7 +129,7 @@ class SourceCronTest {
                 Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
             new Target.Http(
                 "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(1)),
-            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT,
             new TreeMap<>(),
             null);
     return ScheduleCalculator.next(job, after, 8);

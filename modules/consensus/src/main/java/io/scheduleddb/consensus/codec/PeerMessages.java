@@ -24,7 +24,7 @@ public final class PeerMessages {
   /// A command that was definitely not logged.
   ///
   /// @param problem null if the command can be retried, with this leader or another
-  public record Turned(long number, @Nullable Problem problem, String why) {}
+  public record Rejected(long number, @Nullable Problem problem, String why) {}
 
   public record Read(String cluster, boolean unconfirmed) {}
 
@@ -149,9 +149,9 @@ public final class PeerMessages {
     return new Item(number, ProtoFields.required(command, "command in a proposal"));
   }
 
-  public static byte[] write(List<Turned> turned) {
+  public static byte[] write(List<Rejected> rejected) {
     ProtoWriter out = new ProtoWriter();
-    for (Turned each : turned) {
+    for (Rejected each : rejected) {
       out.message(
           1,
           each,
@@ -164,15 +164,16 @@ public final class PeerMessages {
     return out.toBytes();
   }
 
-  public static List<Turned> readProposed(byte[] bytes) {
-    return reader(bytes).fields().messages(1, PeerMessages::turned);
+  public static List<Rejected> readProposed(byte[] bytes) {
+    return reader(bytes).fields().messages(1, PeerMessages::rejected);
   }
 
-  private static Turned turned(ProtoReader message) {
+  private static Rejected rejected(ProtoReader message) {
     ProtoFields in = message.fields();
     String kind = in.text(2);
     String detail = in.text(3);
-    return new Turned(in.number(1), kind.isEmpty() ? null : Problem.of(kind(kind), detail), detail);
+    return new Rejected(
+        in.number(1), kind.isEmpty() ? null : Problem.of(kind(kind), detail), detail);
   }
 
   /// Parses the name of a problem kind. An unknown name comes from a newer leader, and is mapped to

@@ -27,7 +27,7 @@ public final class ClusterViews {
   private final RaftNode raft;
   private final LogApplier applier;
   private final NodeTrouble nodeTrouble;
-  private final RemovalNotice removal;
+  private final RemovalSignal removal;
   private final KnownCommitIndex committed;
   private final ReplicaCheck replicaCheck;
   private final LeaderContact contact;
@@ -38,7 +38,7 @@ public final class ClusterViews {
       LogApplier applier,
       KnownCommitIndex committed,
       NodeTrouble nodeTrouble,
-      RemovalNotice removal,
+      RemovalSignal removal,
       ReplicaCheck replicaCheck,
       LeaderContact contact) {
     this.contact = contact;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds the most important reason why this node can't do its work. Thread-safe.
 public final class NodeTrouble {
   private final FatalErrors failure;
-  private final RemovalNotice removal;
+  private final RemovalSignal removal;
   private final KnownCommitIndex committed;
   private final SnapshotInstaller installer;
   private final ClusterClock clock;
@@ -19,7 +19,7 @@ public final class NodeTrouble {
 
   public NodeTrouble(
       FatalErrors failure,
-      RemovalNotice removal,
+      RemovalSignal removal,
       KnownCommitIndex committed,
       SnapshotInstaller installer,
       ClusterClock clock) {

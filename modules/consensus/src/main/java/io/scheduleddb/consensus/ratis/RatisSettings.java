@@ -160,7 +160,7 @@ public final class RatisSettings {
         (builder, types) ->
             types.contains(GrpcServices.Type.SERVER)
                 ? builder
-                    .intercept(new SnapshotNoticeFilter(applied))
+                    .intercept(new SnapshotNotificationFilter(applied))
                     .intercept(new LostReplyFilter())
                     .intercept(new MisdirectedRequestFilter(self))
                 : withoutServices());

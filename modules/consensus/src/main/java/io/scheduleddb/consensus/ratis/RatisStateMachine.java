@@ -50,7 +50,7 @@ public final class RatisStateMachine extends BaseStateMachine {
   private final EntryStamper stamper;
   private final FatalErrors failure;
   private final SnapshotInstaller installer;
-  private final RemovalNotice removal;
+  private final RemovalSignal removal;
   private final RoleReport roles;
   private final LeaderChangeListener leaderChanges;
   private volatile TermIndex configuration = TermIndex.INITIAL_VALUE;
@@ -61,7 +61,7 @@ public final class RatisStateMachine extends BaseStateMachine {
       EntryStamper stamper,
       FatalErrors failure,
       SnapshotInstaller installer,
-      RemovalNotice removal,
+      RemovalSignal removal,
       RoleReport roles,
       LeaderChangeListener leaderChanges) {
     this.applier = applier;

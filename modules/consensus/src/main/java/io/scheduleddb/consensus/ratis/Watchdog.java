@@ -30,7 +30,7 @@ public final class Watchdog implements AutoCloseable {
 
   private final RaftServer.Division division;
   private final FatalErrors failure;
-  private final RemovalNotice removal;
+  private final RemovalSignal removal;
   private final Runnable otherChecks;
   private final AtomicLong lockAcquisitions = new AtomicLong();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -42,7 +42,7 @@ public final class Watchdog implements AutoCloseable {
   public Watchdog(
       RaftServer.Division division,
       FatalErrors failure,
-      RemovalNotice removal,
+      RemovalSignal removal,
       Runnable otherChecks) {
     this.division = division;
     this.failure = failure;

@@ -214,7 +214,7 @@ public final class CommandForwarder implements AutoCloseable {
             .whenComplete((response, failure) -> {
               messagePermits.release();
               if (failure == null) {
-                turned(leader.term(), batch, PeerMessages.readProposed(response));
+                rejected(leader.term(), batch, PeerMessages.readProposed(response));
               } else {
                 failed(leader.term(), batch, failure);
               }
@@ -248,13 +248,14 @@ public final class CommandForwarder implements AutoCloseable {
     }
   }
 
-  private void turned(long term, List<PendingRequest> batch, List<PeerMessages.Turned> turned) {
-    if (turned.isEmpty()) {
+  private void rejected(
+      long term, List<PendingRequest> batch, List<PeerMessages.Rejected> rejected) {
+    if (rejected.isEmpty()) {
       return;
     }
     Map<Long, PendingRequest> byNumber = new HashMap<>();
     batch.forEach(request -> byNumber.put(request.number(), request));
-    for (PeerMessages.Turned each : turned) {
+    for (PeerMessages.Rejected each : rejected) {
       PendingRequest request = byNumber.get(each.number());
       if (request != null && request.unsent(term)) {
         if (each.problem() == null) {

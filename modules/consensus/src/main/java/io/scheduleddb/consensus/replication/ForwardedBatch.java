@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /// outcome. Thread-safe.
 public final class ForwardedBatch {
   private final CompletableFuture<byte[]> response = new CompletableFuture<>();
-  private final List<PeerMessages.Turned> turned = new ArrayList<>();
+  private final List<PeerMessages.Rejected> rejected = new ArrayList<>();
   private int remaining;
 
   private ForwardedBatch(int commands) {
@@ -39,10 +39,10 @@ public final class ForwardedBatch {
   }
 
   private void ended() {
-    List<PeerMessages.Turned> all = null;
+    List<PeerMessages.Rejected> all = null;
     synchronized (this) {
       if (--remaining == 0) {
-        all = List.copyOf(turned);
+        all = List.copyOf(rejected);
       }
     }
     if (all != null) {
@@ -50,8 +50,8 @@ public final class ForwardedBatch {
     }
   }
 
-  private synchronized void note(PeerMessages.Turned one) {
-    turned.add(one);
+  private synchronized void note(PeerMessages.Rejected one) {
+    rejected.add(one);
   }
 
   private final class ItemOutcome implements Proposal.Listener {
@@ -68,13 +68,13 @@ public final class ForwardedBatch {
 
     @Override
     public void refused(Problem problem) {
-      note(new PeerMessages.Turned(number, problem, problem.detail()));
+      note(new PeerMessages.Rejected(number, problem, problem.detail()));
       ForwardedBatch.this.ended();
     }
 
     @Override
     public void onRetryableRejection(String why) {
-      note(new PeerMessages.Turned(number, null, why));
+      note(new PeerMessages.Rejected(number, null, why));
       ForwardedBatch.this.ended();
     }
 

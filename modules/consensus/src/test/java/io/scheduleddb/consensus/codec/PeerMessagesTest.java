@@ -19,7 +19,7 @@ import io.scheduleddb.consensus.codec.PeerMessages.Propose;
 import io.scheduleddb.consensus.codec.PeerMessages.Pulse;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.codec.PeerMessages.Read;
-import io.scheduleddb.consensus.codec.PeerMessages.Turned;
+import io.scheduleddb.consensus.codec.PeerMessages.Rejected;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,13 +64,13 @@ class PeerMessagesTest {
 
   @Test
   void distinguishesRetryableFromFinalRejections() throws Exception {
-    List<Turned> turned =
+    List<Rejected> rejected =
         List.of(
-            new Turned(3, null, "this node doesn't lead"),
-            new Turned(4, Problem.of(Problem.Kind.CAPACITY, "full"), "full"));
-    byte[] bytes = PeerMessages.write(turned);
+            new Rejected(3, null, "this node doesn't lead"),
+            new Rejected(4, Problem.of(Problem.Kind.CAPACITY, "full"), "full"));
+    byte[] bytes = PeerMessages.write(rejected);
     assertFits("Proposed", bytes);
-    assertEquals(turned, PeerMessages.readProposed(bytes));
+    assertEquals(rejected, PeerMessages.readProposed(bytes));
     assertEquals(List.of(), PeerMessages.readProposed(new byte[0]));
   }
 

@@ -6,7 +6,7 @@ import io.scheduleddb.api.schedule.Schedule.Dialect;
 import io.scheduleddb.api.schedule.WorkMeter;
 import org.jspecify.annotations.Nullable;
 
-/// Caches parsed cron expressions. A job's next time is computed for every occurrence, and parsing
+/// Caches parsed cron expressions. A job's next time is computed for every execution, and parsing
 /// takes longer than that computation.
 ///
 /// The cache is direct-mapped and lock-free: each expression hashes to one bucket, which holds the

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.config;
 
 import io.scheduleddb.api.Invariant;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.service.JobSimulation;
 import java.time.Duration;
 import java.util.UUID;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The scheduler's settings on one node.
 ///
-/// @param node the ID of this node, as it appears in grants and in the ledger
+/// @param node the ID of this node, as it appears in grants and in the history
 /// @param slotGap the length of a slot, from 1 s to 1 h; fixed when the cluster is formed
 /// @param maxInFlight the maximum number of concurrent calls, which bounds memory
 /// @param maxInFlightPerHost the maximum number of concurrent calls to one host and port, so that a
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// @param maxInFlightBytes the maximum total size of the calls in flight
 /// @param maxBuffered the maximum number of due entries in memory, including those that wait for a
 ///   busy host
-/// @param catchUpRate the number of backlog occurrences that start per second
+/// @param catchUpRate the number of backlog executions that start per second
 /// @param jobLimit the maximum number of stored jobs
-/// @param retention how long finished jobs and the ledger are kept
+/// @param retention how long finished jobs and the history are kept
 /// @param auditRetention how long the audit log is kept
 /// @param fenceWindow how long a node may keep starting calls after a majority last confirmed its
 ///   leadership. Its successor must wait at least as long. The state machine ignores this setting
@@ -48,15 +48,15 @@ public record SchedulerOptions(
 
   /// The operator's defaults for jobs.
   ///
-  /// @param maxAttempts the attempts per occurrence; null uses the default of `RetryPolicy`
+  /// @param maxAttempts the attempts per execution; null uses the default of `RetryPolicy`
   /// @param timeout the timeout of one attempt
   /// @param signingSecret the name of the secret that signs calls, or null
-  /// @param notices the notification settings
+  /// @param notifications the notification settings
   public record Defaults(
       @Nullable Integer maxAttempts,
       Duration timeout,
       @Nullable String signingSecret,
-      Notices notices) {}
+      Notifications notifications) {}
 
   /// The operator's notification settings.
   ///
@@ -64,11 +64,11 @@ public record SchedulerOptions(
   ///   no rule of their own
   /// @param publicUrl the URL of the dashboard, or null if it is unknown
   /// @param cluster the ID of the cluster, which identifies the sender
-  public record Notices(JobNotices defaults, @Nullable String publicUrl, UUID cluster) {
-    public static final Notices NONE = new Notices(JobNotices.NONE, null);
+  public record Notifications(JobNotifications defaults, @Nullable String publicUrl, UUID cluster) {
+    public static final Notifications NONE = new Notifications(JobNotifications.NONE, null);
 
     /// Creates the settings of a scheduler that belongs to no cluster.
-    public Notices(JobNotices defaults, @Nullable String publicUrl) {
+    public Notifications(JobNotifications defaults, @Nullable String publicUrl) {
       this(defaults, publicUrl, new UUID(0, 0));
     }
   }
@@ -108,7 +108,9 @@ public record SchedulerOptions(
 
   /// Returns a copy for a member of the given cluster.
   public SchedulerOptions inCluster(UUID cluster) {
-    Notices notices = new Notices(defaults.notices.defaults, defaults.notices.publicUrl, cluster);
+    Notifications notifications =
+        new Notifications(
+            defaults.notifications.defaults, defaults.notifications.publicUrl, cluster);
     return new SchedulerOptions(
         node,
         slotGap,
@@ -121,7 +123,7 @@ public record SchedulerOptions(
         retention,
         auditRetention,
         fenceWindow,
-        new Defaults(defaults.maxAttempts, defaults.timeout, defaults.signingSecret, notices),
+        new Defaults(defaults.maxAttempts, defaults.timeout, defaults.signingSecret, notifications),
         earlyPurge,
         apiUrl);
   }

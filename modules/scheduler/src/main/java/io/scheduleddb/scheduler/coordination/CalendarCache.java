@@ -160,7 +160,7 @@ public final class CalendarCache {
       // after releasing the permit.
       times = WorkMeter.NONE.<@Nullable ExcludedTimes>measure(() -> load(name));
     } finally {
-      reading.release(namespace);
+      reading.free(namespace);
     }
     if (times != null) {
       meter.loaded(times.bytes());

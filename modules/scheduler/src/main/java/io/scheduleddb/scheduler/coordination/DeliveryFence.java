@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.coordination;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// Determines whether a call may start. The dispatcher checks it before each call. The courier
+/// Determines whether a call may start. The dispatcher checks it before each call. The call sender
 /// checks it again once it has connected, because connecting can take as long as the call's
 /// timeout.
 ///

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param host the key for the per-host limit
 /// @param bytes the size of the payload
 /// @param fence the value of the `Scheduled-Fence` header
-/// @param recordedFence the fence to store in the ledger, which differs from `fence` only before
+/// @param recordedFence the fence to store in the history, which differs from `fence` only before
 ///   log format 18
 /// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
 /// @param waited how long it waited in its queue

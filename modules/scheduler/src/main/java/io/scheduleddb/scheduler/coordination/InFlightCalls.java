@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.coordination;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.SlotCommand;
@@ -22,10 +22,10 @@ public final class InFlightCalls {
   private enum Stage {
     /// The call is being made, or its result is being logged.
     STARTED,
-    /// The call may or may not have been made, and can no longer start. Its occurrence counts as in
+    /// The call may or may not have been made, and can no longer start. Its execution counts as in
     /// flight until it is repeated or settled.
     LOST,
-    /// The call was not made, so its occurrence doesn't count as in flight.
+    /// The call was not made, so its execution doesn't count as in flight.
     WITHHELD
   }
 
@@ -33,8 +33,8 @@ public final class InFlightCalls {
   private static final class Call {
     private final JobId job;
     private Stage stage = Stage.WITHHELD;
-    private Courier.@Nullable Ongoing ongoing;
-    private @Nullable String replaced;
+    private CallSender.@Nullable Ongoing ongoing;
+    private @Nullable String abortReason;
     private @Nullable Instant lostAt;
     private boolean wasWithheld;
 
@@ -64,7 +64,7 @@ public final class InFlightCalls {
     }
     call.stage = to;
     call.ongoing = null;
-    call.replaced = null;
+    call.abortReason = null;
   }
 
   private @Nullable Call started(SlotEntry entry) {
@@ -74,21 +74,21 @@ public final class InFlightCalls {
 
   /// Sets the handle that aborts a call. The handle refers to the payload, so it is set to null as
   /// soon as the call ends.
-  public synchronized void handle(SlotEntry entry, Courier.@Nullable Ongoing ongoing) {
+  public synchronized void handle(SlotEntry entry, CallSender.@Nullable Ongoing ongoing) {
     Call call = started(entry);
     if (call != null) {
       call.ongoing = ongoing;
     }
   }
 
-  /// Aborts the call for this entry, if there is one, because a newer occurrence replaces it or a
+  /// Aborts the call for this entry, if there is one, because a newer execution replaces it or a
   /// user has cancelled it.
-  public void replace(SlotEntry entry, String reason) {
-    Courier.Ongoing ongoing = null;
+  public void abort(SlotEntry entry, String reason) {
+    CallSender.Ongoing ongoing = null;
     synchronized (this) {
       Call call = started(entry);
-      if (call != null && call.replaced == null) {
-        call.replaced = reason;
+      if (call != null && call.abortReason == null) {
+        call.abortReason = reason;
         ongoing = call.ongoing;
       }
     }
@@ -97,10 +97,10 @@ public final class InFlightCalls {
     }
   }
 
-  /// Returns the reason that was passed to [#replace], or null if the call wasn't replaced.
-  public synchronized @Nullable String replaced(SlotEntry entry) {
+  /// Returns the reason that was passed to [#abort], or null if the call wasn't replaced.
+  public synchronized @Nullable String abortReason(SlotEntry entry) {
     Call call = calls.get(entry);
-    return call == null ? null : call.replaced;
+    return call == null ? null : call.abortReason;
   }
 
   /// Notes that a call was not made. If an earlier call of the entry was lost, the entry still
@@ -153,7 +153,7 @@ public final class InFlightCalls {
     return call != null && call.wasWithheld;
   }
 
-  /// Returns the due instants of the job's occurrences that are in flight.
+  /// Returns the due instants of the job's executions that are in flight.
   public synchronized List<Instant> dues(JobId job) {
     return List.copyOf(byJob.getOrDefault(job, List.of()));
   }
@@ -162,7 +162,7 @@ public final class InFlightCalls {
     return dues(job).contains(due);
   }
 
-  /// Returns whether an occurrence of the job other than `due` is in flight.
+  /// Returns whether an execution of the job other than `due` is in flight.
   public boolean hasOtherInFlight(JobId job, Instant due) {
     return dues(job).stream().anyMatch(other -> !other.equals(due));
   }

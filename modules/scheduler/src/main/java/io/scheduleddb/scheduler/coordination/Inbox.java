@@ -6,7 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class Inbox {
     /// The log has settled a command of the `CalendarRescheduler`.
     record Rescheduled(Command command, Reply reply) implements ForTasks {}
 
-    /// A queue has waiting occurrences, and can start them at `at` or later.
+    /// A queue has waiting executions, and can start them at `at` or later.
     record Waiting(String queue, Instant at) implements ForTasks {}
 
     /// Workers can lease from a queue, as of the log time `at`. Every node wakes its pollers.
@@ -101,7 +101,7 @@ public final class Inbox {
     record LeaseFailed(Job job, SlotEntry entry, Attempt attempt, Verdict verdict)
         implements Message {}
 
-    /// A lease, or an occurrence's wait for a worker, ends at `at`.
+    /// A lease, or an execution's wait for a worker, ends at `at`.
     ///
     /// @param loggedAt the time of the log entry that set the deadline
     record LeaseDeadline(Instant at, Instant loggedAt) implements ForTasks {}
@@ -109,7 +109,7 @@ public final class Inbox {
     /// A job was paused and resumes automatically at `until`.
     record Paused(Instant until) implements ForTasks {}
 
-    /// A user has cancelled an occurrence whose call may be in flight.
+    /// A user has cancelled an execution whose call may be in flight.
     record AbortCall(SlotEntry entry, String reason) implements Message {}
 
     /// The dispatcher has paused a job for `reason`.
@@ -118,14 +118,14 @@ public final class Inbox {
     /// Outcomes are waiting to be passed to dependent jobs.
     record SignalsWait() implements ForTasks {}
 
-    /// The log has applied a command of the `DependentReleaser`.
+    /// The log has applied a command of the `DependentUnblocker`.
     record SignalsPassed() implements ForTasks {}
 
     /// Notifications are waiting to be sent.
-    record NoticesWait() implements ForTasks {}
+    record NotificationsPending() implements ForTasks {}
 
-    /// The call for the occurrence at `due` has started, and the job has since advanced to its next
-    /// due time, or has no further occurrence.
+    /// The call for the execution at `due` has started, and the job has since advanced to its next
+    /// due time, or has no further execution.
     record Advanced(long job, Instant due) implements ForEntries {}
 
     /// A call ended.
@@ -146,13 +146,13 @@ public final class Inbox {
     /// connection was established.
     record Withheld(InFlightAttempt flight) implements ForEntries {}
 
-    /// The grants were released.
-    record GrantsReleased() implements Message {}
+    /// The grants were relinquished.
+    record GrantsRelinquished() implements Message {}
 
     /// No new call may start.
     record Stop() implements Message {}
 
-    /// The grants must be released, even if calls are in flight.
+    /// The grants must be relinquished, even if calls are in flight.
     record GiveBack() implements Message {}
   }
 

@@ -87,15 +87,15 @@ public final class JobLocks {
   }
 
   /// Releases the lock that `command` took. Does nothing if the command no longer holds the lock.
-  public void release(Command command) {
+  public void unlock(Command command) {
     Object id = subject(command);
     if (id != null) {
-      release(id, command);
+      unlock(id, command);
     }
   }
 
   /// Releases the lock that `holder` took. Does nothing if `holder` no longer holds the lock.
-  public synchronized void release(Object id, Object holder) {
+  public synchronized void unlock(Object id, Object holder) {
     held.computeIfPresent(
         id,
         (_, holders) -> {

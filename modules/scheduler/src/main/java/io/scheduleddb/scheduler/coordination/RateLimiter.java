@@ -105,7 +105,7 @@ public final class RateLimiter {
   }
 
   /// Returns the time, `now` or later, at which an entry's call may start. The entry must already
-  /// have been released by its queue.
+  /// have been admitted by its queue.
   public Instant start(String queue, Queue.Rate rate, SlotEntry entry, Instant now) {
     CallWindow window = queues.get(queue);
     if (window == null || !window.rate.equals(rate)) {

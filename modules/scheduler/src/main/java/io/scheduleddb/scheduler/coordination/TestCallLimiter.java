@@ -4,7 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,27 +16,27 @@ public final class TestCallLimiter {
   private static final int MAX_CALLS_PER_NAMESPACE = 4;
   private static final int MAX_CALLS = 64;
 
-  private final Courier courier;
+  private final CallSender callSender;
   private final String subject;
   private final Map<NamespaceName, Integer> inFlight = new HashMap<>();
 
   /// @param subject the name of the calls in error messages, in the plural
-  public TestCallLimiter(Courier courier, String subject) {
-    this.courier = courier;
+  public TestCallLimiter(CallSender callSender, String subject) {
+    this.callSender = callSender;
     this.subject = subject;
   }
 
   /// Makes one call on behalf of `namespace` and waits for its result.
   ///
   /// @throws ProblemException if too many tests are in progress
-  public Attempt.Result call(NamespaceName namespace, Courier.Delivery delivery) {
+  public Attempt.Result call(NamespaceName namespace, CallSender.Delivery delivery) {
     CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
     acquire(namespace, delivery.target().timeout());
     try {
-      var _ = courier.deliver(delivery, result::complete);
+      var _ = callSender.deliver(delivery, result::complete);
       return result.join();
     } finally {
-      release(namespace);
+      free(namespace);
     }
   }
 
@@ -52,7 +52,7 @@ public final class TestCallLimiter {
     inFlight.merge(namespace, 1, Integer::sum);
   }
 
-  private synchronized void release(NamespaceName namespace) {
+  private synchronized void free(NamespaceName namespace) {
     inFlight.computeIfPresent(namespace, (_, calls) -> calls == 1 ? null : calls - 1);
   }
 }

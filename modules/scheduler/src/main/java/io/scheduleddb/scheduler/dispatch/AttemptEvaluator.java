@@ -5,8 +5,8 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
@@ -53,8 +53,8 @@ public record AttemptEvaluator(
   }
 
   /// Returns the command that records an attempt of the current epoch. A call that a newer
-  /// occurrence has aborted ends as cancelled, unless it had reached a final result of its own.
-  OccurrenceCommand.RecordAttempt evaluate(Inbox.Message.Ended call, Attempt attempt, Instant now) {
+  /// execution has aborted ends as cancelled, unless it had reached a final result of its own.
+  ExecutionCommand.RecordAttempt evaluate(Inbox.Message.Ended call, Attempt attempt, Instant now) {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
     LeaseTerms lease = flight.job().spec().target().lease();
@@ -62,14 +62,14 @@ public record AttemptEvaluator(
         lease != null && result.httpStatus() == ACCEPTED && result.errorType() == null
             ? new Verdict.Leased(lease)
             : retries.verdict(flight.job().spec(), flight.entry(), result, call.sent());
-    String replaced = context.jobLocks().calls().replaced(flight.entry());
-    if (replaced != null
+    String abortReason = context.jobLocks().calls().abortReason(flight.entry());
+    if (abortReason != null
         && (verdict instanceof Verdict.Retry || result.errorType() == ErrorType.CANCELLED)) {
-      verdict = new Verdict.Final(Outcome.CANCELLED, replaced);
+      verdict = new Verdict.Final(Outcome.CANCELLED, abortReason);
     }
     failures.ended(flight.job(), flight.entry(), attempt, verdict, now);
     throttleQueue(flight.job().spec(), result);
-    return new OccurrenceCommand.RecordAttempt(
+    return new ExecutionCommand.RecordAttempt(
         flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict));
   }
 

@@ -5,7 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.leader.CommandSender;
@@ -18,19 +18,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Sends the log commands for a call: `AdvanceJob` when an occurrence of a recurring job starts,
-/// and `RecordAttempt` when an attempt ends.
+/// Sends the log commands for a call: `AdvanceJob` when an execution of a recurring job starts, and
+/// `RecordAttempt` when an attempt ends.
 ///
 /// `RecordAttempt` is sent only after the log has applied `AdvanceJob`. Otherwise, if `AdvanceJob`
-/// failed and the leader then crashed, the job would be left without a next occurrence.
+/// failed and the leader then crashed, the job would be left without a next execution.
 final class AttemptRecorder {
   private final CommandSender commandSender;
   private final JobLocks jobLocks;
   private final DueTimes dueTimes;
-  private final Map<Occurrence, List<Command>> advancing = new HashMap<>();
+  private final Map<ExecutionKey, List<Command>> advancing = new HashMap<>();
   private final Map<SlotEntry, PauseLock> lockedForPause = new HashMap<>();
 
-  private record Occurrence(long job, Instant due) {}
+  private record ExecutionKey(long job, Instant due) {}
 
   /// The holder of a lock on a job.
   private record PauseLock(JobId job) {}
@@ -46,8 +46,8 @@ final class AttemptRecorder {
     lockedForPause.clear();
   }
 
-  /// Returns the commands that move a recurring job to its next occurrence, to be sent when this
-  /// call starts. Returns an empty list if the call isn't for the job's newest occurrence. Has no
+  /// Returns the commands that move a recurring job to its next execution, to be sent when this
+  /// call starts. Returns an empty list if the call isn't for the job's newest execution. Has no
   /// side effects.
   List<Command> advance(InFlightAttempt flight) {
     Job job = flight.job();
@@ -55,14 +55,14 @@ final class AttemptRecorder {
     boolean newest = job.spec().schedule().recurring() && due.equals(job.nextDue());
     // A call that was withheld is started again later. By then, the `AdvanceJob` from its first
     // start may not have been applied yet.
-    if (!newest || advancing.containsKey(new Occurrence(job.number(), due))) {
+    if (!newest || advancing.containsKey(new ExecutionKey(job.number(), due))) {
       return List.of();
     }
     long index = dueTimes.index();
     Instant next = dueTimes.after(job, due, 0);
     Command advance =
         dueTimes.withCalendarCheck(
-            index, job.spec(), new OccurrenceCommand.AdvanceJob(job.number(), due, next));
+            index, job.spec(), new ExecutionCommand.AdvanceJob(job.number(), due, next));
     return UnknownZones.stays(due, next)
         ? List.of(advance, UnknownZones.pause(job))
         : List.of(advance);
@@ -72,7 +72,7 @@ final class AttemptRecorder {
   void started(InFlightAttempt flight, List<Command> advance) {
     if (!advance.isEmpty()) {
       advancing.put(
-          new Occurrence(flight.job().number(), flight.entry().due()), new ArrayList<>(1));
+          new ExecutionKey(flight.job().number(), flight.entry().due()), new ArrayList<>(1));
       advance.forEach(commandSender::send);
     }
   }
@@ -80,7 +80,7 @@ final class AttemptRecorder {
   /// Notes that the job has advanced past `due`, and sends the `RecordAttempt` commands that were
   /// waiting for `AdvanceJob` to be applied.
   void advanced(long job, Instant due) {
-    var waiting = advancing.remove(new Occurrence(job, due));
+    var waiting = advancing.remove(new ExecutionKey(job, due));
     if (waiting != null) {
       waiting.forEach(commandSender::send);
     }
@@ -89,7 +89,7 @@ final class AttemptRecorder {
   /// Records the end of a call. If the result may pause the job, locks the job until the command is
   /// applied. The lock is needed because a pause removes the job's next entry, and assumes that the
   /// call for that entry hasn't started.
-  void ended(InFlightAttempt flight, OccurrenceCommand.RecordAttempt attempt) {
+  void ended(InFlightAttempt flight, ExecutionCommand.RecordAttempt attempt) {
     if (mayPause(flight.job(), attempt) && !lockedForPause.containsKey(flight.entry())) {
       PauseLock lock = new PauseLock(flight.job().id());
       lockedForPause.put(flight.entry(), lock);
@@ -99,8 +99,8 @@ final class AttemptRecorder {
   }
 
   /// Sends the record of a call as soon as its job has advanced.
-  void send(OccurrenceCommand.RecordAttempt attempt) {
-    var waiting = advancing.get(new Occurrence(attempt.entry().job(), attempt.entry().due()));
+  void send(ExecutionCommand.RecordAttempt attempt) {
+    var waiting = advancing.get(new ExecutionKey(attempt.entry().job(), attempt.entry().due()));
     if (waiting == null) {
       commandSender.send(attempt);
     } else {
@@ -108,9 +108,9 @@ final class AttemptRecorder {
     }
   }
 
-  private static boolean mayPause(Job job, OccurrenceCommand.RecordAttempt attempt) {
+  private static boolean mayPause(Job job, ExecutionCommand.RecordAttempt attempt) {
     boolean failed =
-        attempt.verdict() instanceof OccurrenceCommand.Verdict.Final(Outcome outcome, _)
+        attempt.verdict() instanceof ExecutionCommand.Verdict.Final(Outcome outcome, _)
             && outcome != Outcome.COMPLETED;
     return attempt.pauseJob() || (failed && job.spec().policies().pauseAfterFailures() > 0);
   }
@@ -119,7 +119,7 @@ final class AttemptRecorder {
   boolean settled(SlotEntry entry) {
     PauseLock lock = lockedForPause.remove(entry);
     if (lock != null) {
-      jobLocks.release(lock.job(), lock);
+      jobLocks.unlock(lock.job(), lock);
     }
     return lock != null;
   }

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that wait for an earlier occurrence of their job to end. Entries are ordered oldest
+/// Entries that wait for an earlier execution of their job to end. Entries are ordered oldest
 /// first, except that backfills and redeliveries come last, because they wait for all other
-/// occurrences.
+/// executions.
 final class BlockedEntries {
   private static final Comparator<SlotEntry> ORDER =
-      Comparator.comparing((SlotEntry entry) -> entry.cause().origin().isRepair())
+      Comparator.comparing((SlotEntry entry) -> entry.cause().origin().isRedeliveryOrBackfill())
           .thenComparing(SlotEntry::due)
           .thenComparing(Comparator.naturalOrder());
 

@@ -88,7 +88,7 @@ final class CallClaims {
     return !ready.isEmpty();
   }
 
-  /// Returns a call whose wait is over. The caller must release its permits.
+  /// Returns a call whose wait is over. The caller must free its permits.
   InFlightAttempt poll() {
     return Objects.requireNonNull(held.remove(ready.removeFirst()));
   }
@@ -109,7 +109,7 @@ final class CallClaims {
     }
   }
 
-  /// Forgets a settled entry. Returns its call if it was held, so that its permits can be released.
+  /// Forgets a settled entry. Returns its call if it was held, so that its permits can be freed.
   @Nullable InFlightAttempt settled(SlotEntry entry) {
     InFlightAttempt flight = held.remove(entry);
     Window window = flight == null ? null : windows.get(flight.host());
@@ -125,9 +125,9 @@ final class CallClaims {
     return held.size();
   }
 
-  /// Forgets everything, and passes each held call to `release`.
-  void clear(Consumer<InFlightAttempt> release) {
-    held.values().forEach(release);
+  /// Forgets everything, and passes each held call to `free`.
+  void clear(Consumer<InFlightAttempt> free) {
+    held.values().forEach(free);
     held.clear();
     windows.clear();
     places.clear();

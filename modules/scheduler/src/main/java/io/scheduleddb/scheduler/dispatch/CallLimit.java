@@ -27,7 +27,7 @@ interface CallLimit {
   /// Counts the start of an admitted call against the rate limit.
   default void started(InFlightAttempt flight, Instant now) {}
 
-  /// Releases an admitted call that has ended or didn't start. Returns the scope of the permit that
-  /// it held, or null if it held none.
-  @Nullable String release(InFlightAttempt flight);
+  /// Frees an admitted call that has ended or didn't start. Returns the scope of the permit that it
+  /// held, or null if it held none.
+  @Nullable String free(InFlightAttempt flight);
 }

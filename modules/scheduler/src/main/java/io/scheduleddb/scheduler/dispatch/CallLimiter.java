@@ -38,7 +38,7 @@ final class CallLimiter {
   private final class HostLimit implements CallLimit {
     @Override
     public Admission admit(InFlightAttempt flight, Instant now) {
-      if (!hosts.enter(flight.host(), free())) {
+      if (!hosts.enter(flight.host(), available())) {
         return new Admission.NoPermit(flight.host());
       }
       inFlight++;
@@ -47,7 +47,7 @@ final class CallLimiter {
     }
 
     @Override
-    public String release(InFlightAttempt flight) {
+    public String free(InFlightAttempt flight) {
       inFlight--;
       bytesInFlight -= flight.bytes();
       hosts.leave(flight.host());
@@ -60,14 +60,14 @@ final class CallLimiter {
     return inFlight < maxInFlight && bytesInFlight < maxInFlightBytes;
   }
 
-  private int free() {
+  private int available() {
     return maxInFlight - inFlight;
   }
 
   /// If `scope` is a host, returns the number of free global permits. If it is a namespace, returns
   /// [Integer#MAX_VALUE], because namespace permits don't depend on the global limit.
-  private int free(String scope) {
-    return NamespaceLimiter.isNamespace(scope) ? Integer.MAX_VALUE : free();
+  private int available(String scope) {
+    return NamespaceLimiter.isNamespace(scope) ? Integer.MAX_VALUE : available();
   }
 
   private HostLimiter limiterFor(String scope) {
@@ -76,7 +76,7 @@ final class CallLimiter {
 
   /// Returns a host that has waiting entries and a free permit, or null if none was found.
   @Nullable String next() {
-    return hosts.next(free());
+    return hosts.next(available());
   }
 
   /// Returns a namespace that has waiting entries and a free permit, or null if none was found.
@@ -89,7 +89,7 @@ final class CallLimiter {
     for (int i = 0; i < limits.size(); i++) {
       Admission admission = limits.get(i).admit(flight, now);
       if (!(admission instanceof Admission.Admitted)) {
-        limits.subList(0, i).forEach(earlier -> earlier.release(flight));
+        limits.subList(0, i).forEach(earlier -> earlier.free(flight));
         return admission;
       }
     }
@@ -100,9 +100,9 @@ final class CallLimiter {
     limits.forEach(limit -> limit.started(flight, now));
   }
 
-  /// Releases the permits of an admitted call, and passes their scopes to `freed`.
-  void release(InFlightAttempt flight, Consumer<@Nullable String> freed) {
-    limits.forEach(limit -> freed.accept(limit.release(flight)));
+  /// Frees the permits of an admitted call, and passes their scopes to `freed`.
+  void free(InFlightAttempt flight, Consumer<@Nullable String> freed) {
+    limits.forEach(limit -> freed.accept(limit.free(flight)));
   }
 
   /// Queues an entry for a permit.
@@ -114,9 +114,9 @@ final class CallLimiter {
   /// or null if there is none. If the entry then makes no call, the caller must offer the permit to
   /// the next entry (see [#admitted]). Otherwise entries would keep waiting for an idle host.
   @Nullable SlotEntry offer(String scope, Predicate<SlotEntry> wanted) {
-    SlotEntry next = limiterFor(scope).unpark(scope, free(scope));
+    SlotEntry next = limiterFor(scope).unpark(scope, available(scope));
     while (next != null && !wanted.test(next)) {
-      next = limiterFor(scope).unpark(scope, free(scope));
+      next = limiterFor(scope).unpark(scope, available(scope));
     }
     if (next != null) {
       admitted.put(next, scope);

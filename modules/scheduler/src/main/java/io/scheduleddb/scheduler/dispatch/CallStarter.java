@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.TraceContext;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The last stage of a due entry: builds its call and passes it to the courier. The result returns
-/// through a [CourierCallback].
+/// The last stage of a due entry: builds its call and passes it to the call sender. The result
+/// returns through a [CallListener].
 
 public record CallStarter(
     LeaderContext context,
-    Courier courier,
+    CallSender callSender,
     Tracing tracing,
     LeaseTokens leaseTokens,
     InstantSource clock) {
@@ -38,15 +38,15 @@ public record CallStarter(
   /// @param trace the span of the grant, or null if it has none
   void start(InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Tracing.Sending sending = tracing.sending(flight.job(), flight.entry(), flight.fence(), trace);
-    Courier.Ongoing call =
-        courier.deliver(
+    CallSender.Ongoing call =
+        callSender.deliver(
             delivery(flight, grant, sending.context()),
-            new CourierCallback(flight, sending, context.fence(), context.inbox(), clock));
+            new CallListener(flight, sending, context.fence(), context.inbox(), clock));
     context.jobLocks().calls().handle(flight.entry(), call);
   }
 
   /// Builds the delivery.
-  private Courier.Delivery delivery(
+  private CallSender.Delivery delivery(
       InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
@@ -57,7 +57,7 @@ public record CallStarter(
             job.spec(),
             entry.due(),
             ExecutionInputs.mayBeTriggered(entry));
-    return new Courier.Delivery(
+    return new CallSender.Delivery(
         job.id(),
         job.spec().schedule().recurring(),
         inputs.applyTo((Target.Http) job.spec().target()),
@@ -74,9 +74,9 @@ public record CallStarter(
         inputs.after());
   }
 
-  private Courier.Callback callback(SlotEntry entry) {
+  private CallSender.Callback callback(SlotEntry entry) {
     StoredLease previous = context.reader().leases().lease(entry.job(), entry.due());
-    return new Courier.Callback(
+    return new CallSender.Callback(
         context.options().apiUrl()
             + "/leases/"
             + Objects.requireNonNull(leaseTokens.forCall(entry)),

@@ -13,16 +13,16 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// Releases late entries a few at a time. Starting the whole backlog of an outage at once would
-/// flood the receivers and take every permit from on-time calls.
+/// Admits late entries a few at a time. Starting the whole backlog of an outage at once would flood
+/// the receivers and take every permit from on-time calls.
 ///
 /// Late entries use at most half of the permits, both in total and per host. The backlog from an
 /// outage is also limited to the catch-up rate; entries that are late because of a burst are not. A
-/// released entry holds a catch-up permit until its call ends or the log settles it.
+/// admitted entry holds a catch-up permit until its call ends or the log settles it.
 ///
 /// Each host has one *lane* per namespace, in which the oldest entry goes first. Hosts and their
 /// lanes are served round-robin, so a slow host or a large backlog delays only its own entries. If
-/// a released entry then has to wait for something in its own namespace, such as a quota, it is
+/// an admitted entry then has to wait for something in its own namespace, such as a quota, it is
 /// *suspended*: it gives up its permit and counts only against the limit of its lane. A waiting
 /// entry uses about 100 bytes.
 final class CatchUpQueue {
@@ -31,11 +31,11 @@ final class CatchUpQueue {
   private static final Duration MAX_ACCUMULATION = Duration.ofMillis(20);
 
   private final double perMilli;
-  private final int maxReleased;
-  private final int maxReleasedPerHost;
+  private final int maxAdmitted;
+  private final int maxAdmittedPerHost;
   private final Map<String, Host> hosts = new HashMap<>();
   private final Map<SlotEntry, Lane> waiting = new HashMap<>();
-  private final Map<SlotEntry, Lane> released = new HashMap<>();
+  private final Map<SlotEntry, Lane> admitted = new HashMap<>();
   private final Map<SlotEntry, Lane> suspended = new HashMap<>();
 
   /// The hosts that have both a waiting entry and a free permit, in round-robin order.
@@ -48,16 +48,16 @@ final class CatchUpQueue {
     private final String name;
     private final Map<NamespaceName, Lane> lanes = new HashMap<>();
 
-    /// The lanes that can release an entry, in round-robin order.
+    /// The lanes that can admit an entry, in round-robin order.
     private final SequencedSet<Lane> readyLanes = new LinkedHashSet<>();
 
-    private int released;
+    private int admitted;
 
     Host(String name) {
       this.name = name;
     }
 
-    /// Returns the entry that this host releases next, paired with a flag that is true if the
+    /// Returns the entry that this host admits next, paired with a flag that is true if the
     /// catch-up rate applies to the entry.
     Map.Entry<SlotEntry, Boolean> next() {
       return readyLanes.getFirst().queue.firstEntry();
@@ -71,7 +71,7 @@ final class CatchUpQueue {
     /// The waiting entries in order. The value is true if the catch-up rate applies to the entry.
     private final SequencedMap<SlotEntry, Boolean> queue = new LinkedHashMap<>();
 
-    private int released;
+    private int admitted;
     private int suspended;
 
     Lane(Host host, NamespaceName namespace) {
@@ -82,13 +82,13 @@ final class CatchUpQueue {
 
   CatchUpQueue(SchedulerOptions options) {
     this.perMilli = options.catchUpRate() / 1_000.0;
-    this.maxReleased = Math.max(1, options.maxInFlight() / 2);
-    this.maxReleasedPerHost = Math.max(1, options.maxInFlightPerHost() / 2);
+    this.maxAdmitted = Math.max(1, options.maxInFlight() / 2);
+    this.maxAdmittedPerHost = Math.max(1, options.maxInFlightPerHost() / 2);
   }
 
-  /// Returns whether an entry has been released and may start.
-  boolean isReleased(SlotEntry entry) {
-    return released.containsKey(entry) || suspended.containsKey(entry);
+  /// Returns whether an entry has been admitted and may start.
+  boolean isAdmitted(SlotEntry entry) {
+    return admitted.containsKey(entry) || suspended.containsKey(entry);
   }
 
   /// Queues an entry.
@@ -103,7 +103,7 @@ final class CatchUpQueue {
     }
   }
 
-  /// Releases and returns the next entry, or null if none can be released at `now`.
+  /// Admits and returns the next entry, or null if none can be admitted at `now`.
   @Nullable SlotEntry poll(Instant now) {
     if (!isDue(now)) {
       return null;
@@ -117,10 +117,10 @@ final class CatchUpQueue {
     return entry;
   }
 
-  /// Frees the permit of a released entry while it waits for something in its own namespace. The
-  /// entry stays released, so it doesn't queue here again.
+  /// Frees the permit of an admitted entry while it waits for something in its own namespace. The
+  /// entry stays admitted, so it doesn't queue here again.
   void suspend(SlotEntry entry) {
-    Lane lane = released.get(entry);
+    Lane lane = admitted.get(entry);
     if (lane != null) {
       suspended.put(entry, lane);
       lane.suspended++;
@@ -139,34 +139,34 @@ final class CatchUpQueue {
   }
 
   private void takePermit(SlotEntry entry, Lane lane) {
-    released.put(entry, lane);
-    lane.released++;
-    lane.host.released++;
+    admitted.put(entry, lane);
+    lane.admitted++;
+    lane.host.admitted++;
     updateReadiness(lane);
   }
 
   private void freePermit(SlotEntry entry) {
-    Lane lane = released.remove(entry);
+    Lane lane = admitted.remove(entry);
     if (lane != null) {
-      lane.released--;
-      lane.host.released--;
+      lane.admitted--;
+      lane.host.admitted--;
       updateReadiness(lane);
     }
   }
 
   private void updateReadiness(Lane lane) {
     Host host = lane.host;
-    if (lane.queue.isEmpty() || lane.suspended >= maxReleasedPerHost) {
+    if (lane.queue.isEmpty() || lane.suspended >= maxAdmittedPerHost) {
       host.readyLanes.remove(lane);
     } else {
       host.readyLanes.add(lane);
     }
-    if (host.readyLanes.isEmpty() || host.released >= maxReleasedPerHost) {
+    if (host.readyLanes.isEmpty() || host.admitted >= maxAdmittedPerHost) {
       readyHosts.remove(host);
     } else {
       readyHosts.add(host);
     }
-    if (lane.queue.isEmpty() && lane.released == 0 && lane.suspended == 0) {
+    if (lane.queue.isEmpty() && lane.admitted == 0 && lane.suspended == 0) {
       host.lanes.remove(lane.namespace);
     }
     if (host.lanes.isEmpty()) {
@@ -174,20 +174,20 @@ final class CatchUpQueue {
     }
   }
 
-  /// Returns whether an entry can be released at `now`.
+  /// Returns whether an entry can be admitted at `now`.
   boolean isDue(Instant now) {
     refill(now);
-    return canRelease() && (allowed >= 1 || !readyHosts.getFirst().next().getValue());
+    return canAdmit() && (allowed >= 1 || !readyHosts.getFirst().next().getValue());
   }
 
-  private boolean canRelease() {
-    return !readyHosts.isEmpty() && released.size() < maxReleased;
+  private boolean canAdmit() {
+    return !readyHosts.isEmpty() && admitted.size() < maxAdmitted;
   }
 
   /// Returns when to poll again, or null if nothing changes until an entry is added or a call ends.
   @Nullable Instant next(Instant now) {
     long millis = (long) Math.ceil((1 - allowed) / perMilli);
-    return canRelease() ? now.plusMillis(Math.max(1, millis)) : null;
+    return canAdmit() ? now.plusMillis(Math.max(1, millis)) : null;
   }
 
   /// Adds the allowance for the elapsed time. A clock that went back adds nothing.
@@ -198,7 +198,7 @@ final class CatchUpQueue {
     refilledAt = now;
   }
 
-  /// Forgets an entry that the log has settled, whether it was waiting or released.
+  /// Forgets an entry that the log has settled, whether it was waiting or admitted.
   void settled(SlotEntry entry) {
     Lane lane = waiting.remove(entry);
     if (lane != null) {
@@ -208,7 +208,7 @@ final class CatchUpQueue {
     ended(entry);
   }
 
-  /// Frees the permit of a released entry. The call that ended may belong to an earlier epoch, and
+  /// Frees the permit of an admitted entry. The call that ended may belong to an earlier epoch, and
   /// the current epoch may have queued the same entry again. In that case, the entry stays queued.
   void ended(SlotEntry entry) {
     freePermit(entry);
@@ -243,7 +243,7 @@ final class CatchUpQueue {
   void clear() {
     hosts.clear();
     waiting.clear();
-    released.clear();
+    admitted.clear();
     suspended.clear();
     readyHosts.clear();
   }

@@ -170,7 +170,7 @@ final class DispatchEntries {
     }
   }
 
-  /// Blocks an entry until an earlier occurrence of its job has ended.
+  /// Blocks an entry until an earlier execution of its job has ended.
   void block(SlotEntry entry) {
     if (move(entry, EntryState.BLOCKED)) {
       // Free its catch-up permit, if it has one, for another entry.
@@ -259,7 +259,7 @@ final class DispatchEntries {
       slotReader.count(entry.slot(), -1);
       forget(entry);
       catchUp.settled(entry);
-      searches.release(entry);
+      searches.forget(entry);
     }
     return state != null;
   }
@@ -270,7 +270,7 @@ final class DispatchEntries {
     backlog.remove(entry);
   }
 
-  /// Called when the occurrence `over` has ended. Wakes the next blocked entry of the same job.
+  /// Called when the execution `over` has ended. Wakes the next blocked entry of the same job.
   void unblock(SlotEntry over) {
     SlotEntry next = blocked.next(over);
     if (next != null) {
@@ -284,7 +284,7 @@ final class DispatchEntries {
 
   /// Reads the entries that are due soon, and just enough of the backlog to keep it moving.
   ///
-  /// Entries that wait for their start time, or for an earlier occurrence of their job, don't count
+  /// Entries that wait for their start time, or for an earlier execution of their job, don't count
   /// against the read limit. They may be waiting for an entry that hasn't been read yet, such as a
   /// retry, so counting them could deadlock.
   void refill(Instant now) {

@@ -7,13 +7,13 @@ import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.delegation.CallDelegation;
 import io.scheduleddb.scheduler.leader.CommandSender;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.TakeoverDelay;
-import io.scheduleddb.scheduler.sharing.CallSharing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers due occurrences while this node is the leader.
+/// Delivers due executions while this node is the leader.
 ///
 /// One thread calls [#step] whenever the inbox has a message, and no later than the time that the
 /// previous step returned. A step handles messages, requests grants and starts due calls. It never
@@ -37,8 +37,8 @@ public final class Dispatcher {
     /// It waits until earlier leaders can't start calls anymore.
     TAKING_OVER,
     DELIVERING,
-    /// It is shutting down, and has asked the log to release its grants.
-    RELEASING
+    /// It is shutting down, and has asked the log to relinquish its grants.
+    RELINQUISHING
   }
 
   /// How far this node's shutdown has progressed. It outlasts a change of the role.
@@ -46,7 +46,7 @@ public final class Dispatcher {
     NONE,
     /// No call starts, and the grants are kept until all calls are settled.
     DRAINING,
-    /// No call starts, and the grants are released even if calls are in flight.
+    /// No call starts, and the grants are relinquished even if calls are in flight.
     HANDING_OVER
   }
 
@@ -59,7 +59,7 @@ public final class Dispatcher {
   private final List<LeaderTask> tasks;
   private final DeliveryPauseWatch deliveryPause;
   private final FailureReporter failures;
-  private final CallSharing sharing;
+  private final CallDelegation delegation;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private Role role = Role.FOLLOWER;
   private Shutdown shutdown = Shutdown.NONE;
@@ -76,7 +76,7 @@ public final class Dispatcher {
       List<LeaderTask> tasks,
       DeliveryPauseWatch deliveryPause,
       FailureReporter failures,
-      CallSharing sharing) {
+      CallDelegation delegation) {
     this.context = context;
     this.commandSender = context.commandSender();
     this.calls = context.jobLocks().calls();
@@ -86,7 +86,7 @@ public final class Dispatcher {
     this.tasks = tasks;
     this.deliveryPause = deliveryPause;
     this.failures = failures;
-    this.sharing = sharing;
+    this.delegation = delegation;
     this.vitals = currentVitals();
   }
 
@@ -107,7 +107,7 @@ public final class Dispatcher {
     if (isLeading() && shutdown == Shutdown.NONE) {
       wake = earlier(wake, deliver(now));
     }
-    wake = earlier(wake, sharing.step(now));
+    wake = earlier(wake, delegation.step(now));
     failures.step(now);
     finishStop();
     settled = calls.isEmpty();
@@ -123,7 +123,7 @@ public final class Dispatcher {
         processor.buffered(),
         granter.slots(),
         oldestDue(),
-        sharing.forLeader(),
+        delegation.forLeader(),
         context.searches().size(),
         null);
   }
@@ -186,7 +186,7 @@ public final class Dispatcher {
       case Inbox.Message.Leading leads -> lead(leads, now);
       case Inbox.Message.Following _ -> becomeFollower();
       case Inbox.Message.Granted(Grant grant) -> granter.granted(grant);
-      case Inbox.Message.AbortCall(var entry, String reason) -> calls.replace(entry, reason);
+      case Inbox.Message.AbortCall(var entry, String reason) -> calls.abort(entry, reason);
       case Inbox.Message.PausedFor(JobId job, String reason) -> paused(job, reason, now);
       case Inbox.Message.LeaseFailed(var job, var entry, var attempt, var verdict) -> {
         if (isLeading()) {
@@ -198,7 +198,7 @@ public final class Dispatcher {
       case Inbox.Message.Broken(var command, Throwable failure) ->
           throw new IllegalStateException(
               "cannot append the command to the log: " + command, failure);
-      case Inbox.Message.GrantsReleased _ -> stopped.complete(null);
+      case Inbox.Message.GrantsRelinquished _ -> stopped.complete(null);
       case Inbox.Message.Stop _ -> stop();
       case Inbox.Message.GiveBack _ -> {
         stop();
@@ -211,11 +211,11 @@ public final class Dispatcher {
     becomeFollower();
     role = Role.TAKING_OVER;
     commandSender.begin(leads.term());
-    sharing.lead(leads.term());
+    delegation.lead(leads.term());
     granter.lead(leads.term());
     tasks.forEach(task -> task.lead(leads, now));
     deliveryPause.lead(now);
-    takeover.begin(leads.term(), granter.grants(), sharing.stillStarting(), now);
+    takeover.begin(leads.term(), granter.grants(), delegation.stillStarting(), now);
   }
 
   private void deliveryStateChanged(Instant now) {
@@ -226,7 +226,7 @@ public final class Dispatcher {
 
   private void becomeFollower() {
     role = Role.FOLLOWER;
-    sharing.becomeFollower();
+    delegation.becomeFollower();
     commandSender.forget();
     granter.becomeFollower();
     processor.clear();
@@ -268,25 +268,25 @@ public final class Dispatcher {
   private void stop() {
     if (shutdown == Shutdown.NONE) {
       shutdown = Shutdown.DRAINING;
-      sharing.stop();
+      delegation.stop();
       commandSender.stopGranting();
     }
   }
 
-  /// Releases the grants once the last call is settled or the grace period has ended, so that the
-  /// next leader has to treat as few entries as possible as uncertain. A follower has no grants,
-  /// but waits until it has reported its delegated calls to the leader.
+  /// Relinquishes the grants once the last call is settled or the grace period has ended, so that
+  /// the next leader has to treat as few entries as possible as uncertain. A follower has no
+  /// grants, but waits until it has reported its delegated calls to the leader.
   private void finishStop() {
-    if (shutdown == Shutdown.NONE || role == Role.RELEASING) {
+    if (shutdown == Shutdown.NONE || role == Role.RELINQUISHING) {
       return;
     }
     if (!isLeading()) {
-      if (sharing.isDone()) {
+      if (delegation.isDone()) {
         stopped.complete(null);
       }
-    } else if ((shutdown == Shutdown.HANDING_OVER && !sharing.isStarting()) || calls.isEmpty()) {
-      role = Role.RELEASING;
-      commandSender.send(new SlotCommand.ReleaseGrants(granter.epoch(), calls.bySlot()));
+    } else if ((shutdown == Shutdown.HANDING_OVER && !delegation.isStarting()) || calls.isEmpty()) {
+      role = Role.RELINQUISHING;
+      commandSender.send(new SlotCommand.RelinquishGrants(granter.epoch(), calls.bySlot()));
     }
   }
 

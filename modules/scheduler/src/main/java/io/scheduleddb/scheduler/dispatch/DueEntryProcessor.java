@@ -6,7 +6,7 @@ import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
@@ -15,7 +15,7 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.dispatch.CallLimit.Admission;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
-import io.scheduleddb.scheduler.leader.QueueReleaser;
+import io.scheduleddb.scheduler.leader.QueueAdmitter;
 import io.scheduleddb.scheduler.leader.SlotReader;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
@@ -106,7 +106,7 @@ public final class DueEntryProcessor implements LeaderTask {
   /// results are ignored.
   void clear() {
     epoch = NO_EPOCH;
-    claims.clear(flight -> callLimiter.release(flight, _ -> {}));
+    claims.clear(flight -> callLimiter.free(flight, _ -> {}));
     entries.clear();
     spilled.clear();
     context.jobLocks().clear();
@@ -167,7 +167,7 @@ public final class DueEntryProcessor implements LeaderTask {
   /// Processes an entry that has waited for its claim. Its permits are offered to other entries
   /// only after it has had the chance to take them again.
   private void resume(InFlightAttempt held, Instant now) {
-    callLimiter.release(held, _ -> {});
+    callLimiter.free(held, _ -> {});
     if (!process(entries.resume(held.entry()), now)) {
       claims.leave(held.entry());
     }
@@ -227,7 +227,7 @@ public final class DueEntryProcessor implements LeaderTask {
             cleared.rate(),
             CallClaims.applyTo(job, grant));
     Admission admission =
-        starter.courier().canDeliver(job)
+        starter.callSender().canDeliver(job)
             ? callLimiter.admit(flight, now)
             : new Admission.NotBefore(now.plus(KEY_MISSING));
     switch (admission) {
@@ -248,7 +248,7 @@ public final class DueEntryProcessor implements LeaderTask {
     return null;
   }
 
-  /// Starts an admitted call. If the job is locked or its schedule search is deferred, releases the
+  /// Starts an admitted call. If the job is locked or its schedule search is deferred, frees the
   /// call's permits instead.
   private boolean start(InFlightAttempt flight, Grant grant, Instant now) {
     SlotEntry entry = flight.entry();
@@ -261,7 +261,7 @@ public final class DueEntryProcessor implements LeaderTask {
       allowed = context.jobLocks().start(job.id(), job.spec().placement().queue(), entry);
     } finally {
       if (!allowed) {
-        callLimiter.release(flight, _ -> {});
+        callLimiter.free(flight, _ -> {});
       }
     }
     if (!allowed) {
@@ -294,7 +294,7 @@ public final class DueEntryProcessor implements LeaderTask {
         spilled.changed(entry);
       }
       case Inbox.Message.Settled(var command) -> {
-        context.jobLocks().release(command);
+        context.jobLocks().unlock(command);
         entries.unlock();
       }
       case Inbox.Message.NamespacesChanged _ -> {
@@ -311,11 +311,11 @@ public final class DueEntryProcessor implements LeaderTask {
     }
   }
 
-  /// Releases the permits of a call that has ended, and returns whether it belongs to this epoch.
+  /// Frees the permits of a call that has ended, and returns whether it belongs to this epoch.
   /// Other hosts get an offer too, because a host's share grows with the number of free permits.
-  private boolean release(InFlightAttempt flight) {
+  private boolean free(InFlightAttempt flight) {
     entries.catchUp().ended(flight.entry());
-    callLimiter.release(flight, entries::offerPermit);
+    callLimiter.free(flight, entries::offerPermit);
     entries.offerPermit(callLimiter.next());
     entries.offerPermit(callLimiter.nextNamespace());
     if (flight.epoch() != epoch) {
@@ -327,7 +327,7 @@ public final class DueEntryProcessor implements LeaderTask {
 
   /// Requeues an entry whose call was never sent. That is safe even for an at-most-once job.
   private void withheld(InFlightAttempt flight) {
-    if (release(flight)) {
+    if (free(flight)) {
       fastHosts.abandoned(flight.entry());
       if (calls.withheld(flight.entry())) {
         entries.schedule(flight.entry());
@@ -337,7 +337,7 @@ public final class DueEntryProcessor implements LeaderTask {
 
   /// Requeues an entry whose delegate was lost. The entry is now uncertain.
   private void lost(InFlightAttempt flight, Instant now) {
-    if (release(flight)) {
+    if (free(flight)) {
       fastHosts.abandoned(flight.entry());
       if (calls.lost(flight.entry(), now)) {
         tokens.lost(flight);
@@ -350,8 +350,8 @@ public final class DueEntryProcessor implements LeaderTask {
   private void ended(Inbox.Message.Ended call, Instant now) {
     SlotEntry entry = call.flight().entry();
     Attempt attempt = evaluator.attempt(call);
-    if (release(call.flight())) {
-      OccurrenceCommand.RecordAttempt record = evaluator.evaluate(call, attempt, now);
+    if (free(call.flight())) {
+      ExecutionCommand.RecordAttempt record = evaluator.evaluate(call, attempt, now);
       fastHosts.completed(entry, call.result().responseTime());
       if (calls.isStarted(entry)) {
         calls.handle(entry, null);
@@ -373,7 +373,7 @@ public final class DueEntryProcessor implements LeaderTask {
     }
     InFlightAttempt held = claims.settled(entry);
     if (held != null) {
-      var _ = release(held);
+      var _ = free(held);
     }
     entries.unblock(entry);
     calls.settled(entry);
@@ -386,9 +386,9 @@ public final class DueEntryProcessor implements LeaderTask {
     return callLimiter.inFlight() - claims.size();
   }
 
-  /// Returns whether so many on-time entries are due that queues should release no more.
+  /// Returns whether so many on-time entries are due that queues should admit no more.
   public boolean isCrowded(Instant now) {
-    return entries.hasDue(QueueReleaser.MAX_WAITING, now);
+    return entries.hasDue(QueueAdmitter.MAX_WAITING, now);
   }
 
   /// Returns the number of entries in memory that haven't started.

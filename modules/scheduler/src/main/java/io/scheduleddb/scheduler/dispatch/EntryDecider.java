@@ -10,7 +10,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
@@ -99,11 +99,11 @@ final class EntryDecider {
       applyDecision(decision, entry, job, grant, index);
     } else if (job.spec().target() instanceof Target.Worker) {
       enqueue(entry, job, grant, index);
-    } else if (standing != null && !QueueGate.isItsTurn(standing, job, now)) {
+    } else if (standing != null && !QueueGate.isNextInQueue(standing, job, now)) {
       enqueue(entry, job, grant, index);
     } else if (job.spec().target() instanceof Target.None) {
       complete(entry, job, grant, index);
-    } else if (isLate && !entries.catchUp().isReleased(entry)) {
+    } else if (isLate && !entries.catchUp().isAdmitted(entry)) {
       applyDecision(decision, entry, job, grant, index);
     } else {
       Duration waited = ticket == null ? Duration.ZERO : ticket.waited(entry.at());
@@ -121,14 +121,14 @@ final class EntryDecider {
       return;
     }
     Instant next = rules.next(job, entry);
-    send(entry, job, index, new QueueCommand.LineUp(entry, grant.fence(), next), next);
+    send(entry, job, index, new QueueCommand.Enqueue(entry, grant.fence(), next), next);
   }
 
-  /// Completes the occurrence of a job without a URL, which makes no call.
+  /// Completes the execution of a job without a URL, which makes no call.
   private void complete(SlotEntry entry, Job job, Grant grant, long index) {
     Instant next = rules.next(job, entry);
     Command end =
-        new OccurrenceCommand.SkipOccurrences(
+        new ExecutionCommand.SkipExecutions(
             entry, grant.fence(), List.of(), Outcome.COMPLETED, null, next);
     send(entry, job, index, end, next);
   }
@@ -143,11 +143,11 @@ final class EntryDecider {
     switch (decision) {
       case DispatchDecision.Skip(var others, var outcome, var reason, var next) -> {
         Command skip =
-            new OccurrenceCommand.SkipOccurrences(entry, fence, others, outcome, reason, next);
+            new ExecutionCommand.SkipExecutions(entry, fence, others, outcome, reason, next);
         send(entry, job, index, skip, next);
       }
       case DispatchDecision.Defer(var reason, var next) -> {
-        Command defer = new OccurrenceCommand.DeferOccurrence(entry, fence, reason, next);
+        Command defer = new ExecutionCommand.DeferExecution(entry, fence, reason, next);
         send(entry, job, index, defer, next);
       }
       case DispatchDecision.Replace(var reason) -> {
@@ -181,15 +181,15 @@ final class EntryDecider {
     }
   }
 
-  /// Ends the job's earlier occurrences. If an occurrence has a call in flight, the call is
-  /// aborted, and recording its result ends the occurrence, so the attempt appears in the ledger.
-  /// The other occurrences are ended by a command.
+  /// Ends the job's earlier executions. If an execution has a call in flight, the call is aborted,
+  /// and recording its result ends the execution, so the attempt appears in the history. The other
+  /// executions are ended by a command.
   private void endEarlier(SlotEntry entry, Job job, long fence, String reason) {
     List<SlotEntry> earlier = rules.replacedBy(entry, job);
-    earlier.forEach(each -> jobLocks.calls().replace(each, reason));
+    earlier.forEach(each -> jobLocks.calls().abort(each, reason));
     if (!earlier.stream().allMatch(jobLocks.calls()::isStarted)) {
       commandSender.send(
-          new OccurrenceCommand.ReplaceOccurrences(job.id(), entry, fence, List.of(), reason));
+          new ExecutionCommand.ReplaceExecutions(job.id(), entry, fence, List.of(), reason));
     }
   }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 /// | `BACKLOG` | a moment when no on-time entry is due |
 /// | `CATCHING_UP` | its turn in the [CatchUpQueue] |
 /// | `DELAYED` | a later time, for example because of a rate limit |
-/// | `BLOCKED` | the end of an earlier occurrence of its job |
+/// | `BLOCKED` | the end of an earlier execution of its job |
 /// | `HOST_BUSY` | a permit of its host or namespace |
 /// | `LOCKED` | the log to apply a pending command on its job |
 /// | `SEARCHING` | a background search in the schedule of its job |

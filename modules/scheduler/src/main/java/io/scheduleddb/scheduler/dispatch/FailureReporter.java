@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -10,14 +10,14 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
-import io.scheduleddb.scheduler.notice.NoticeJobFactory;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
+import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Logs occurrences that failed permanently or keep failing, and jobs that the server pauses
-/// because their receiver is gone or their time zone is unknown.
+/// Logs executions that failed permanently or keep failing, and jobs that the server pauses because
+/// their receiver is gone or their time zone is unknown.
 ///
 /// A receiver that is down causes thousands of these events. For each kind, the first few in a time
 /// window are logged individually, and the rest as a count. The jobs' histories still record every
@@ -51,12 +51,12 @@ public final class FailureReporter {
       }
       // Failed notifications have their own log limit, because the job failures that they report
       // would use up the shared limit.
-      if (job.id().isNotice()
+      if (job.id().isNotification()
           && job.spec().target() instanceof Target.Http http
           && notifications.tryAcquire(now)) {
         about("notification-failed", job, entry, attempt, outcome)
-            .with("notice_of", job.spec().labels().get(NoticeJobFactory.LABEL))
-            .with("url", NoticeMask.url(http.url()))
+            .with("notice_of", job.spec().labels().get(NotificationJobFactory.LABEL))
+            .with("url", NotificationMask.url(http.url()))
             .warn("a notification could not be delivered");
       }
     }
@@ -69,7 +69,7 @@ public final class FailureReporter {
     }
   }
 
-  /// Returns whether an outcome is a failure. An occurrence that was replaced didn't fail.
+  /// Returns whether an outcome is a failure. An execution that was replaced didn't fail.
   private static boolean isFailure(Outcome outcome) {
     return outcome != Outcome.COMPLETED && outcome != Outcome.CANCELLED;
   }
@@ -77,8 +77,8 @@ public final class FailureReporter {
   /// Returns whether this is the last of the first few attempts, after which a job with the default
   /// retry policy continues with long delays.
   private static boolean isLastQuickAttempt(Job job, SlotEntry entry) {
-    return job.spec().retry().isLongRunning()
-        && entry.attempt() - entry.cause().before() == RetryPolicy.DEFAULT.maxAttempts();
+    return job.spec().retry().isDefault()
+        && entry.attempt() - entry.cause().before() == RetryPolicy.SHORT.maxAttempts();
   }
 
   private static Event about(

@@ -118,8 +118,8 @@ final class FastHosts {
     }
   }
 
-  /// Sets the current time, and counts the calls that completed since the last step as having
-  /// released their permits now.
+  /// Sets the current time, and counts the calls that completed since the last step as having freed
+  /// their permits now.
   void step(Instant now) {
     this.now = now;
     for (Call call : ended) {

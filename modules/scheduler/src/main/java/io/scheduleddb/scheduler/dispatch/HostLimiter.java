@@ -98,7 +98,7 @@ final class HostLimiter {
     waiting++;
   }
 
-  /// Releases a permit.
+  /// Frees a permit.
   void leave(String host) {
     Host at = hosts.get(host);
     if (at != null) {

@@ -163,7 +163,7 @@ final class NamespaceLimiter implements CallLimit {
   }
 
   @Override
-  public @Nullable String release(InFlightAttempt flight) {
+  public @Nullable String free(InFlightAttempt flight) {
     rates.ended(flight.entry());
     String scope = inFlight.remove(new Call(flight));
     if (scope != null) {

@@ -18,8 +18,8 @@ final class QueueGate implements CallLimit {
   /// The epoch of the calls that `rates` tracks.
   private long epoch;
 
-  /// Returns whether it is the occurrence's turn.
-  static boolean isItsTurn(Standing standing, Job job, Instant now) {
+  /// Returns whether it is the execution's turn.
+  static boolean isNextInQueue(Standing standing, Job job, Instant now) {
     if (standing.isHeld(now)) {
       return false;
     }
@@ -28,7 +28,7 @@ final class QueueGate implements CallLimit {
     boolean isFree = placement.key() == null && !standing.queue().isLimited();
     return isFree
         || (ticket != null
-            && ticket.stage() == QueueTicket.Stage.UP
+            && ticket.stage() == QueueTicket.Stage.ADMITTED
             && ticket.isIn(placement)
             && !standing.queue().paused()
             && !standing.crowded());
@@ -54,7 +54,7 @@ final class QueueGate implements CallLimit {
   }
 
   @Override
-  public @Nullable String release(InFlightAttempt flight) {
+  public @Nullable String free(InFlightAttempt flight) {
     if (flight.rate() != null && flight.epoch() == epoch) {
       rates.ended(flight.entry());
     }

@@ -77,7 +77,7 @@ record DependencyExplainer(JobStore.Reader reader) {
       return true;
     }
     return reader.openExecutions().entry(root.number(), at) != null
-        || reader.dependencies().firstRun(root.number(), at, DependentRun.State.RELEASED) != null;
+        || reader.dependencies().firstRun(root.number(), at, DependentRun.State.UNBLOCKED) != null;
   }
 
   private static Reason waiting(String subject, List<String> names) {

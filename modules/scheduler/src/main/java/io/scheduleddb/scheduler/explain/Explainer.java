@@ -20,21 +20,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Explains why a job did, didn't, will or won't run at an instant. [DueTimes] determines whether
-/// the instant is scheduled; the ledger, the slot entries and the job's state show what happened to
-/// the occurrence.
+/// the instant is scheduled; the history, the slot entries and the job's state show what happened
+/// to the execution.
 ///
-/// Only the job's current definition is known. For a past instant that the ledger has no record of,
-/// the verdict is unknown.
+/// Only the job's current definition is known. For a past instant that the history has no record
+/// of, the verdict is unknown.
 public final class Explainer {
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
-  private final OccurrenceExplainer occurrenceExplainer;
+  private final ExecutionExplainer executionExplainer;
 
   public Explainer(
-      JobStore.Reader reader, DueTimes dueTimes, OccurrenceExplainer occurrenceExplainer) {
+      JobStore.Reader reader, DueTimes dueTimes, ExecutionExplainer executionExplainer) {
     this.reader = reader;
     this.dueTimes = dueTimes;
-    this.occurrenceExplainer = occurrenceExplainer;
+    this.executionExplainer = executionExplainer;
   }
 
   /// Whether an instant is due, and why.
@@ -43,7 +43,7 @@ public final class Explainer {
   private record DueStatus(@Nullable Boolean due, List<Reason> reasons) {}
 
   public Explanation explain(Job job, Instant at, Instant now) {
-    // Read the entry before the ledger. If the entry is removed in between, the ledger has its
+    // Read the entry before the history. If the entry is removed in between, the history has its
     // outcome.
     SlotEntry entry = entry(job, at);
     Execution execution = reader.execution(job.number(), at);
@@ -72,15 +72,15 @@ public final class Explainer {
     }
     Verdict verdict;
     if (execution != null && execution.outcome() != null) {
-      verdict = occurrenceExplainer.settled(job, execution, execution.outcome(), now, reasons);
+      verdict = executionExplainer.settled(job, execution, execution.outcome(), now, reasons);
     } else if (entry != null) {
-      verdict = occurrenceExplainer.open(job, entry, execution, now, reasons);
+      verdict = executionExplainer.open(job, entry, execution, now, reasons);
     } else if (due) {
-      verdict = occurrenceExplainer.withoutRecord(job, at, now, reasons);
+      verdict = executionExplainer.withoutRecord(job, at, now, reasons);
     } else {
       verdict =
           dueStatus.due == null
-              ? occurrenceExplainer.unknownSchedule(job, at, now, reasons)
+              ? executionExplainer.unknownSchedule(job, at, now, reasons)
               : Verdict.NOT_DUE;
     }
     Instant before = Boolean.FALSE.equals(dueStatus.due) ? before(job, at) : null;
@@ -101,7 +101,7 @@ public final class Explainer {
         : execution == null ? Origin.SCHEDULED : execution.origin();
   }
 
-  /// Explains an occurrence that the current schedule doesn't produce.
+  /// Explains an execution that the current schedule doesn't produce.
   private static Reason unscheduled(Origin origin) {
     return origin == Origin.SCHEDULED
         ? Reason.of(

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
@@ -158,13 +158,13 @@ public final class GraphReader {
 
   private Step open(SlotEntry entry) {
     return switch (entry.state()) {
-      case OccurrenceState.Timed(Instant at) when at.isAfter(now) ->
+      case ExecutionState.Timed(Instant at) when at.isAfter(now) ->
           open(entry, entry.isFirst() ? Phase.SCHEDULED : Phase.RETRYING, null);
-      case OccurrenceState.Timed _ -> open(entry, Phase.RUNNING, null);
-      case OccurrenceState.Untimed.LEASED -> open(entry, Phase.RUNNING, null);
-      case OccurrenceState.Untimed.QUEUED ->
+      case ExecutionState.Timed _ -> open(entry, Phase.RUNNING, null);
+      case ExecutionState.Untimed.LEASED -> open(entry, Phase.RUNNING, null);
+      case ExecutionState.Untimed.QUEUED ->
           open(entry, Phase.WAITING, "it is waiting in its queue");
-      case OccurrenceState.Untimed.PARKED ->
+      case ExecutionState.Untimed.PARKED ->
           open(
               entry,
               Phase.WAITING,

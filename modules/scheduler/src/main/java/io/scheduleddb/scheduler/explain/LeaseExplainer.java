@@ -40,7 +40,7 @@ final class LeaseExplainer {
         .with("stop", stopText);
   }
 
-  /// Explains an occurrence that waits for a worker.
+  /// Explains an execution that waits for a worker.
   static Reason waiting(QueueTicket ticket, QueueTicket.Work work) {
     String queue = ticket.placement().queue();
     String text =

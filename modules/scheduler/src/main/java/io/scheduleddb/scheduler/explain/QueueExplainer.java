@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Explains the delays that a job's queue or concurrency key causes.
 record QueueExplainer(QueueStore.Reader queues) {
 
-  /// Explains what a queued occurrence is waiting for.
+  /// Explains what a queued execution is waiting for.
   void inLine(Job job, SlotEntry entry, Instant now, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     Standing standing = queues.standing(placement, entry.job(), entry.due());
@@ -50,7 +50,7 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
   }
 
-  /// Describes the limit that currently blocks an occurrence.
+  /// Describes the limit that currently blocks an execution.
   private String limit(QueuePlacement placement, Standing standing, Instant now) {
     Queue queue = standing.queue();
     if (placement.queue() == null) {
@@ -73,7 +73,7 @@ record QueueExplainer(QueueStore.Reader queues) {
         : "%s, which has a rate limit of %d per %s".formatted(name, rate.starts(), rate.period());
   }
 
-  /// Adds a reason if a future occurrence would have to wait because its queue is paused.
+  /// Adds a reason if a future execution would have to wait because its queue is paused.
   void ahead(Job job, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     Queue queue = placement.queue() == null ? null : queues.queue(placement.queue());
@@ -83,12 +83,12 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
   }
 
-  /// Adds a reason that reports how long an attempt waited, if its queue has released it.
+  /// Adds a reason that reports how long an attempt waited, if its queue has admitted it.
   void addPastWait(Job job, SlotEntry entry, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     QueueTicket ticket =
         placement.waits() ? queues.standing(placement, entry.job(), entry.due()).ticket() : null;
-    if (ticket != null && ticket.stage() == QueueTicket.Stage.UP) {
+    if (ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED) {
       waited(placement, entry.attempt(), ticket.waited(entry.at()), reasons);
     }
   }
@@ -103,7 +103,7 @@ record QueueExplainer(QueueStore.Reader queues) {
   }
 
   /// Adds a reason for a past wait. It names both the queue and the key if the job has both,
-  /// because the ledger doesn't record which of them caused the wait.
+  /// because the history doesn't record which of them caused the wait.
   private static void waited(
       QueuePlacement placement, int attempt, Duration waited, List<Reason> reasons) {
     if (waited.isZero()) {

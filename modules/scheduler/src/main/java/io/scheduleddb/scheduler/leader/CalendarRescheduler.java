@@ -220,7 +220,7 @@ public final class CalendarRescheduler implements LeaderTask {
       searches.defer(check, deferred, () -> ready.add(check));
       return;
     }
-    searches.release(check);
+    searches.forget(check);
     if (job != null && (check.page == null || !Objects.equals(next, job.nextDue()))) {
       Command move = dueTimes.move(index, job, next);
       sent.computeIfAbsent(move, _ -> new ArrayList<>(1)).add(check);
@@ -245,7 +245,7 @@ public final class CalendarRescheduler implements LeaderTask {
     Instant pending = job.nextDue();
     boolean over = job.status().isFinal() && job.status() != JobStatus.COMPLETED;
     long max = job.spec().bounds().maxOccurrences();
-    boolean used = pending == null && max > 0 && job.occurrences() >= max;
+    boolean used = pending == null && max > 0 && job.executions() >= max;
     boolean alreadyDue = pending != null && !pending.isAfter(now);
     boolean isFixedDelay = job.spec().schedule() instanceof Schedule.FixedDelay;
     if (over || used || alreadyDue || isFixedDelay || !job.spec().schedule().recurring()) {

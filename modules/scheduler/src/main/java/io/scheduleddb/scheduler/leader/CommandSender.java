@@ -7,13 +7,13 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
-import io.scheduleddb.api.log.NoticeCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.QueueCommand;
@@ -49,7 +49,8 @@ public final class CommandSender {
   private final Replicator replicator;
   private final Inbox inbox;
   private final List<Command> unsent = new ArrayList<>();
-  private final Queue<NoticeCommand.SendNotices> refusedNotices = new ConcurrentLinkedQueue<>();
+  private final Queue<NotificationCommand.SendNotifications> refusedNotifications =
+      new ConcurrentLinkedQueue<>();
   private final AtomicInteger inFlight = new AtomicInteger();
   private @Nullable Instant sendAgainAt;
   private long term;
@@ -97,10 +98,10 @@ public final class CommandSender {
             });
   }
 
-  /// Returns the next `SendNotices` command that was refused because of a quota, or null if there
-  /// is none.
-  NoticeCommand.@Nullable SendNotices pollRefusedNotices() {
-    return refusedNotices.poll();
+  /// Returns the next `SendNotifications` command that was refused because of a quota, or null if
+  /// there is none.
+  NotificationCommand.@Nullable SendNotifications pollRefusedNotifications() {
+    return refusedNotifications.poll();
   }
 
   /// Sends a command without resending it on failure. Use this for commands that are optional or
@@ -115,34 +116,34 @@ public final class CommandSender {
           inbox.put(new Inbox.Message.Purged(rows, rows >= purge.limit()));
       case CalendarCommand.RescheduleJob _, CalendarCommand.FollowCalendar _ ->
           inbox.put(new Inbox.Message.Rescheduled(command, reply));
-      case OccurrenceCommand.SkipOccurrences skip ->
+      case ExecutionCommand.SkipExecutions skip ->
           inbox.put(new Inbox.Message.Decided(skip.entry()));
-      case OccurrenceCommand.DeferOccurrence defer ->
+      case ExecutionCommand.DeferExecution defer ->
           inbox.put(new Inbox.Message.Decided(defer.entry()));
       case SlotCommand.ClaimCall claim -> inbox.put(new Inbox.Message.Decided(claim.entry()));
-      case QueueCommand.LineUp lineUp -> inbox.put(new Inbox.Message.Decided(lineUp.entry()));
-      case OccurrenceCommand.AdvanceJob advance ->
+      case QueueCommand.Enqueue enqueue -> inbox.put(new Inbox.Message.Decided(enqueue.entry()));
+      case ExecutionCommand.AdvanceJob advance ->
           inbox.put(new Inbox.Message.Advanced(advance.job(), advance.due()));
       case PauseCommand.PauseJob pause when reply instanceof Reply.Changed ->
           inbox.put(new Inbox.Message.PausedFor(pause.id(), pause.reason()));
-      case NoticeCommand.SendNotices send when reply instanceof Reply.Refused -> {
-        refusedNotices.add(send);
-        inbox.put(new Inbox.Message.NoticesWait());
+      case NotificationCommand.SendNotifications send when reply instanceof Reply.Refused -> {
+        refusedNotifications.add(send);
+        inbox.put(new Inbox.Message.NotificationsPending());
       }
       case DependencyCommand _ -> inbox.put(new Inbox.Message.SignalsPassed());
-      case SlotCommand.ReleaseGrants _ -> inbox.put(new Inbox.Message.GrantsReleased());
+      case SlotCommand.RelinquishGrants _ -> inbox.put(new Inbox.Message.GrantsRelinquished());
       // The dispatcher learns the effects of the other commands from the state machine.
       case JobCommand _,
           PauseCommand _,
           ManualRunCommand _,
           SlotCommand _,
-          OccurrenceCommand _,
+          ExecutionCommand _,
           QueueCommand _,
           LeaseCommand _,
           CalendarCommand _,
           NamespaceCommand _,
           CredentialCommand _,
-          NoticeCommand _,
+          NotificationCommand _,
           HistoryCommand _,
           Envelope _ -> {}
     }
@@ -194,7 +195,7 @@ public final class CommandSender {
   }
 
   /// Stops resending grants because this node is shutting down. A grant that was logged after
-  /// `ReleaseGrants` would never be released.
+  /// `RelinquishGrants` would never be relinquished.
   public void stopGranting() {
     granting = false;
     unsent.removeIf(SlotCommand.GrantSlot.class::isInstance);

@@ -2,11 +2,11 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.ZoneData;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
-import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
@@ -43,9 +43,9 @@ public final class Housekeeper implements LeaderTask {
   /// refuses these commands until all nodes support them, so they are sent periodically.
   private void replicateSettings() {
     context.commandSender().sendOnce(new CalendarCommand.NoteZoneData(ZoneData.VERSION));
-    JobNotices defaults = context.options().defaults().notices().defaults();
-    if (!context.reader().notices().defaults().equals(defaults)) {
-      context.commandSender().sendOnce(new NoticeCommand.SetDefaultNotices(defaults));
+    JobNotifications defaults = context.options().defaults().notifications().defaults();
+    if (!context.reader().notifications().defaults().equals(defaults)) {
+      context.commandSender().sendOnce(new NotificationCommand.SetDefaultNotifications(defaults));
     }
   }
 

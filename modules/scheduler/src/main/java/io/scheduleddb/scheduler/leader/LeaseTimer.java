@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Expires leases, and the occurrences that have waited too long for a worker.
+/// Expires leases, and the executions that have waited too long for a worker.
 ///
 /// The deadlines are kept only in the store. This class remembers the earliest one, and reads the
 /// store again at that time.

@@ -19,10 +19,10 @@ import java.util.List;
 /// mark entries that are due in the near future as uncertain, but that would drop at-most-once
 /// calls that were never made.
 ///
-/// Released grants need no delay. Neither do grants that this node held alone: either the process
-/// that held them is dead, or it is this process, and [DeliveryFence] blocks the calls of its
-/// earlier epochs. If this process delegated calls, it knows how long the delegates may still start
-/// them. After a restart that is unknown, and the full delay applies.
+/// Relinquished grants need no delay. Neither do grants that this node held alone: either the
+/// process that held them is dead, or it is this process, and [DeliveryFence] blocks the calls of
+/// its earlier epochs. If this process delegated calls, it knows how long the delegates may still
+/// start them. After a restart that is unknown, and the full delay applies.
 ///
 /// # A clock that was set back
 ///
@@ -56,9 +56,9 @@ public final class TakeoverDelay {
   /// Starts the delay for the epoch `next`.
   ///
   /// @param grants the grants in the store
-  /// @param delegateLease how long delegates may still start calls that this process gave them
-  public void begin(long next, List<Grant> grants, Duration delegateLease, Instant now) {
-    left = grants.stream().anyMatch(this::isOthers) ? wait : delegateLease;
+  /// @param delegatePermit how long delegates may still start calls that this process gave them
+  public void begin(long next, List<Grant> grants, Duration delegatePermit, Instant now) {
+    left = grants.stream().anyMatch(this::isOthers) ? wait : delegatePermit;
     leftForClock = DeliveryFence.CLOCKS_APART;
     counted = now;
     epoch = next;

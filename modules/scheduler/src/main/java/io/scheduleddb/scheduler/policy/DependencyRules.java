@@ -118,7 +118,7 @@ public final class DependencyRules {
       }
       // The history of a notification may contain credentials.
       GraphNode node =
-          id.isNotice() ? null : planned.containsKey(id) ? planned.get(id) : store.node(id);
+          id.isNotification() ? null : planned.containsKey(id) ? planned.get(id) : store.node(id);
       if (node != null) {
         found.put(name, node);
       } else if (!before.contains(name)) {

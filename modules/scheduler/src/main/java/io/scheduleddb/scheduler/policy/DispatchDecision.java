@@ -21,24 +21,24 @@ public sealed interface DispatchDecision {
     }
   }
 
-  /// Make the call after the previous occurrence has ended. The job's next occurrence isn't
-  /// scheduled until then.
+  /// Make the call after the previous execution has ended. The job's next execution isn't scheduled
+  /// until then.
   record Wait() implements DispatchDecision {}
 
   /// Evaluate the entry again at `at`, for example when a call of an earlier leader has timed out.
   record Later(Instant at) implements DispatchDecision {}
 
-  /// Park the entry in the log until the earlier occurrence ends. If a recurring job already has a
-  /// parked occurrence, record this one as skipped with `reason`. The job continues at `nextDue`.
+  /// Park the entry in the log until the earlier execution ends. If a recurring job already has a
+  /// parked execution, record this one as skipped with `reason`. The job continues at `nextDue`.
   record Defer(String reason, @Nullable Instant nextDue) implements DispatchDecision {}
 
-  /// End the earlier occurrences with `reason`, then make the call.
+  /// End the earlier executions with `reason`, then make the call.
   record Replace(String reason) implements DispatchDecision {}
 
-  /// Record `outcome` for this occurrence and for `others`. The job continues at `nextDue`.
+  /// Record `outcome` for this execution and for `others`. The job continues at `nextDue`.
   record Skip(List<Instant> others, Outcome outcome, String reason, @Nullable Instant nextDue)
       implements DispatchDecision {
-    /// Returns a decision that affects only the entry's own occurrence.
+    /// Returns a decision that affects only the entry's own execution.
     static Skip one(Outcome outcome, @Nullable String reason, @Nullable Instant nextDue) {
       return new Skip(List.of(), outcome, reason == null ? "" : reason, nextDue);
     }

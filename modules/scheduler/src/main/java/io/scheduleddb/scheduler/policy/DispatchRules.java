@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.policy;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -81,7 +81,7 @@ public final class DispatchRules {
 
   /// Returns the decision for a due entry.
   ///
-  /// @param ticket the occurrence's queue ticket, or null if it has none
+  /// @param ticket the execution's queue ticket, or null if it has none
   public DispatchDecision evaluate(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     DispatchDecision decision = decide(entry, job, grant, ticket, now);
@@ -90,10 +90,10 @@ public final class DispatchRules {
     }
     if (decision instanceof DispatchDecision.Wait
         && ticket != null
-        && ticket.stage() == QueueTicket.Stage.UP
+        && ticket.stage() == QueueTicket.Stage.ADMITTED
         && !calls.hasOtherInFlight(job.id(), entry.due())
         && reader.entries(entry.job()).stream().noneMatch(other -> other.state() == LEASED)) {
-      // This occurrence holds queue capacity that earlier occurrences may be waiting for. To avoid
+      // This execution holds queue capacity that earlier executions may be waiting for. To avoid
       // a deadlock, it waits only if another call of the job is in flight.
       return new DispatchDecision.Deliver();
     }
@@ -102,20 +102,20 @@ public final class DispatchRules {
         : decision;
   }
 
-  /// Returns whether an occurrence is late for a reason other than a burst: it was already a
-  /// misfire when this epoch began making calls, it was due while its job was paused, or it is a
-  /// backfill or redelivery.
+  /// Returns whether an execution is late for a reason other than a burst: it was already a misfire
+  /// when this epoch began making calls, it was due while its job was paused, or it is a backfill
+  /// or redelivery.
   private boolean isBacklog(SlotEntry entry, Job job) {
     return entry.at().isBefore(begun.minus(MisfireRules.GRACE))
-        || entry.cause().origin().isRepair()
+        || entry.cause().origin().isRedeliveryOrBackfill()
         || job.missedAt(entry.due()) != null;
   }
 
   private DispatchDecision decide(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
-    boolean isAdmitted = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
+    boolean isAdmitted = ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED;
     boolean uncertain = isUncertain(entry, job, grant);
-    // A job without a URL makes no call, so its occurrence is normally safe to repeat.
+    // A job without a URL makes no call, so its execution is normally safe to repeat.
     if (uncertain && (job.spec().target() instanceof Target.Http || mayBeCalledTwice(job))) {
       boolean hasKey = isAdmitted && job.spec().placement().key() != null;
       Instant over = hasKey ? callDeadline(entry, job) : now;
@@ -156,23 +156,23 @@ public final class DispatchRules {
             || job.spec().schedule() instanceof Schedule.After)
         && decision instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
-      // An earlier leader may already have delivered this triggered occurrence. The overlap can
-      // have arisen afterward, if the job was resumed and opened an occurrence with an earlier due
-      // time. A dependent job can be released out of order, too. So wait instead of skipping.
+      // An earlier leader may already have delivered this triggered execution. The overlap can
+      // have arisen afterward, if the job was resumed and opened an execution with an earlier due
+      // time. A dependent job can be unblocked out of order, too. So wait instead of skipping.
       return oneTimeOverlaps.applyTo(job)
           ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
           : new DispatchDecision.Wait();
     }
     boolean behind =
         MisfireRules.isBacklog(Duration.between(entry.at(), now))
-            || (entry.isFirst() && entry.cause().origin().isRepair());
+            || (entry.isFirst() && entry.cause().origin().isRedeliveryOrBackfill());
     return decision instanceof DispatchDecision.Deliver && behind
         ? new DispatchDecision.CatchUp()
         : decision;
   }
 
-  /// Returns false if the job's newest occurrence was triggered with an overlap policy other than
-  /// `replace`. Under `skip`, the two occurrences would otherwise each end because of the other.
+  /// Returns false if the job's newest execution was triggered with an overlap policy other than
+  /// `replace`. Under `skip`, the two executions would otherwise each end because of the other.
   private boolean newestMayReplace(Job job) {
     return reader.entries(job.number()).stream()
         .filter(open -> open.due().equals(job.nextDue()))
@@ -180,9 +180,9 @@ public final class DispatchRules {
             open -> open.cause().overlapOr(Policies.Overlap.REPLACE) == Policies.Overlap.REPLACE);
   }
 
-  /// Returns whether an uncertain occurrence must end as unknown even though its job currently has
+  /// Returns whether an uncertain execution must end as unknown even though its job currently has
   /// no URL. The job may have had a URL when an earlier leader called it, and may get one again
-  /// while the occurrence is queued. The log doesn't record that a queued occurrence was uncertain,
+  /// while the execution is queued. The log doesn't record that a queued execution was uncertain,
   /// so the receiver would then be called a second time.
   private static boolean mayBeCalledTwice(Job job) {
     Policies policies = job.spec().policies();
@@ -198,20 +198,20 @@ public final class DispatchRules {
     return ticket != null && ticket.tried();
   }
 
-  /// Returns a description of what excludes a scheduled occurrence, or null if nothing does. A
-  /// scheduled occurrence can be excluded if a calendar has changed and the job wasn't rescheduled
+  /// Returns a description of what excludes a scheduled execution, or null if nothing does. A
+  /// scheduled execution can be excluded if a calendar has changed and the job wasn't rescheduled
   /// in time.
   private @Nullable String exclusion(SlotEntry entry, Job job) {
     boolean planned = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
     if (!planned || job.spec().exclude().isNothing()) {
       return null;
     }
-    // If this node doesn't know the time zone, trust the node that scheduled the occurrence.
+    // If this node doesn't know the time zone, trust the node that scheduled the execution.
     return UnknownZones.known(() -> dueTimes.exclusion(job.spec(), entry.due()));
   }
 
   /// Returns the time by which any earlier call for this entry must have timed out. The entry's
-  /// concurrency key must not pass to another occurrence before then.
+  /// concurrency key must not pass to another execution before then.
   private Instant callDeadline(SlotEntry entry, Job job) {
     return Objects.requireNonNullElse(calls.lostAt(entry), begun)
         .plus(job.spec().target().timeout())
@@ -221,14 +221,14 @@ public final class DispatchRules {
   /// Decides on an entry whose turn in its queue has come. The policies were applied when it was
   /// queued, but a late entry still yields to on-time entries.
   private DispatchDecision waited(SlotEntry entry, Job job, Instant now) {
-    if (entry.cause().origin().isRepair()) {
+    if (entry.cause().origin().isRedeliveryOrBackfill()) {
       return overlap(entry, job, now);
     }
     if (entry.cause().origin() == Origin.TRIGGERED
         && !oneTimeOverlaps.applyTo(job)
         && !(overlaps.evaluate(entry, job, now) instanceof DispatchDecision.Deliver)) {
-      // While this triggered occurrence was queued, the job was resumed and now has an open
-      // occurrence with an earlier due time.
+      // While this triggered execution was queued, the job was resumed and now has an open
+      // execution with an earlier due time.
       return new DispatchDecision.Wait();
     }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
@@ -270,7 +270,7 @@ public final class DispatchRules {
         : overlaps.evaluate(entry, job, now);
   }
 
-  /// Returns the open occurrences that must end if the decision for `entry` is
+  /// Returns the open executions that must end if the decision for `entry` is
   /// [DispatchDecision.Replace].
   public List<SlotEntry> replacedBy(SlotEntry entry, Job job) {
     if (oneTimeOverlaps.applyTo(job)) {
@@ -278,18 +278,18 @@ public final class DispatchRules {
     }
     return reader.entries(entry.job()).stream()
         .filter(each -> each.due().isBefore(entry.due()))
-        .filter(each -> !each.cause().origin().isRepair())
+        .filter(each -> !each.cause().origin().isRedeliveryOrBackfill())
         .toList();
   }
 
-  /// Returns the recorded outcome of an occurrence, or null if it has none. A due entry can already
-  /// have an outcome: if an occurrence was cancelled before it was due, a replacement of the job
-  /// can schedule the same instant again.
+  /// Returns the recorded outcome of an execution, or null if it has none. A due entry can already
+  /// have an outcome: if an execution was cancelled before it was due, a replacement of the job can
+  /// schedule the same instant again.
   private @Nullable Outcome outcome(SlotEntry entry, Job job) {
     return job.spec().schedule().recurring() ? reader.outcome(job.number(), entry.due()) : null;
   }
 
-  /// Returns the due instant that follows an entry's occurrence, or null if there is none.
+  /// Returns the due instant that follows an entry's execution, or null if there is none.
   public @Nullable Instant next(Job job, SlotEntry entry) {
     return job.spec().schedule().recurring() ? dueTimes.after(job, entry.due(), 0) : null;
   }

@@ -36,7 +36,7 @@ public final class DueTimes {
     this.source = source;
   }
 
-  /// The maximum number of missed occurrences in one log entry. A longer outage takes several.
+  /// The maximum number of missed executions in one log entry. A longer outage takes several.
   public static final int MAX_AT_ONCE = 1_000;
 
   /// Returns the first due instant after `after`, or null if there is none.
@@ -60,7 +60,7 @@ public final class DueTimes {
     return all;
   }
 
-  /// Returns whether the job has an occurrence at this instant.
+  /// Returns whether the job has an execution at this instant.
   public boolean isDue(JobSpec spec, Instant at) {
     return matchesSchedule(spec, at) && exclusion(spec, at) == null;
   }
@@ -104,7 +104,7 @@ public final class DueTimes {
         : Envelope.calendarChecked(index, command);
   }
 
-  /// Returns the command that moves a job's pending occurrence to `next`. The command applies only
+  /// Returns the command that moves a job's pending execution to `next`. The command applies only
   /// to the job revision that `next` was computed from. Comparing the pending instant wouldn't be
   /// enough, because a new schedule could have the same pending instant but a different successor.
   ///
@@ -117,7 +117,7 @@ public final class DueTimes {
   }
 
   /// Returns the next due instant for a job that is being rescheduled: the first one after `after`
-  /// that isn't already used by another occurrence, such as a cancelled or triggered one.
+  /// that isn't already used by another execution, such as a cancelled or triggered one.
   public @Nullable Instant nextUntaken(Job job, Instant after, JobStore.Reader reader) {
     DueSource.Search search = source.search(job.spec(), after);
     Instant next = search.next(after);
@@ -156,14 +156,14 @@ public final class DueTimes {
     return reasons;
   }
 
-  /// Returns the due instant after `due`, or null if the job has no further occurrence. Returns
+  /// Returns the due instant after `due`, or null if the job has no further execution. Returns
   /// `due` itself if this node doesn't know the job's time zone ([UnknownZones]).
   ///
-  /// @param passed the number of elapsed occurrences that `job.occurrences()` does not count yet
+  /// @param passed the number of elapsed executions that `job.executions()` does not count yet
   public @Nullable Instant after(Job job, Instant due, int passed) {
     boolean recurring = job.spec().schedule().recurring();
     long max = job.spec().bounds().maxOccurrences();
-    boolean used = max > 0 && job.occurrences() + passed >= max;
+    boolean used = max > 0 && job.executions() + passed >= max;
     return !recurring || used ? null : UnknownZones.nextOr(due, () -> next(job.spec(), due));
   }
 
@@ -182,7 +182,7 @@ public final class DueTimes {
   }
 
   /// Returns the due instants from `first` up to `until`, at most [#MAX_AT_ONCE], and the due
-  /// instant that follows them. It ignores `max_occurrences`, because occurrences that are due
+  /// instant that follows them. It ignores `max_occurrences`, because executions that are due
   /// during a pause don't count.
   public Span span(JobSpec spec, Instant first, Instant until) {
     List<Instant> all = new ArrayList<>();

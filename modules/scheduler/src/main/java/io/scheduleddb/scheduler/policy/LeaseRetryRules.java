@@ -7,12 +7,12 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.lease.LeaseReport;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether an occurrence is retried after its lease has failed or expired.
+/// Decides whether an execution is retried after its lease has failed or expired.
 public record LeaseRetryRules(RetryRules retries) {
   /// Returns the verdict on a failure that the holder reports at `now`.
   public Verdict failed(JobSpec spec, SlotEntry entry, LeaseReport.Fail fail, Instant now) {

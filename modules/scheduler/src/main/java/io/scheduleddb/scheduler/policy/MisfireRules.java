@@ -15,10 +15,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the misfire policy to occurrences that are overdue after an outage or a pause.
+/// Applies the misfire policy to executions that are overdue after an outage or a pause.
 public record MisfireRules(DueTimes dueTimes) {
-  /// An occurrence that is overdue by more than this is a misfire. The value exceeds the duration
-  /// of a failover, so a failover only delays calls.
+  /// An execution that is overdue by more than this is a misfire. The value exceeds the duration of
+  /// a failover, so a failover only delays calls.
   public static final Duration GRACE = Duration.ofSeconds(10);
 
   public static final String OUTAGE_REASON = "it was due during an outage";
@@ -27,20 +27,20 @@ public record MisfireRules(DueTimes dueTimes) {
     return late.compareTo(GRACE) > 0;
   }
 
-  /// Returns whether an occurrence exceeds `misfire_max_age`, so that no policy delivers it.
+  /// Returns whether an execution exceeds `misfire_max_age`, so that no policy delivers it.
   public static boolean isTooOld(Policies policies, Duration late) {
     Duration max = policies.misfireMaxAge();
     return max != null && isBacklog(late) && late.compareTo(max) > 0;
   }
 
-  /// Decides on the first attempt of a misfired occurrence.
+  /// Decides on the first attempt of a misfired execution.
   ///
   /// @param now the current time minus the job's offset
   DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     boolean recurring = job.spec().schedule().recurring();
     if (recurring && !entry.due().equals(job.nextDue())) {
-      // The job has already advanced past this occurrence, so it isn't a misfire: it had started
-      // before the outage, or it was waiting for an earlier occurrence.
+      // The job has already advanced past this execution, so it isn't a misfire: it had started
+      // before the outage, or it was waiting for an earlier execution.
       return new DispatchDecision.Deliver();
     }
     if (isTooOld(job.spec().policies(), Duration.between(entry.due(), now))) {
@@ -49,16 +49,16 @@ public record MisfireRules(DueTimes dueTimes) {
     return recurring ? recurring(entry, job, now) : once(job);
   }
 
-  /// Decides, after a pause has ended, on the first occurrence that was due during the pause.
+  /// Decides, after a pause has ended, on the first execution that was due during the pause.
   ///
-  /// @param misfire the policy that the user chose for the occurrences of this pause
+  /// @param misfire the policy that the user chose for the executions of this pause
   DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
     return misfire == Misfire.FIRE_ALL || !entry.due().equals(job.nextDue())
         ? new DispatchDecision.CatchUp()
         : missed(entry, job, misfire, Objects.requireNonNull(job.pause()).until(), Pause.REASON);
   }
 
-  /// Records all occurrences that exceed `misfire_max_age` as missed, in one decision. The misfire
+  /// Records all executions that exceed `misfire_max_age` as missed, in one decision. The misfire
   /// policy is applied to the remaining ones later.
   private DispatchDecision tooOld(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
@@ -85,8 +85,8 @@ public record MisfireRules(DueTimes dueTimes) {
         : missed(entry, job, policy, now, OUTAGE_REASON);
   }
 
-  /// Drops the occurrences up to `until`: all of them, or all but the last. It ignores
-  /// `max_occurrences`, because missed occurrences don't count.
+  /// Drops the executions up to `until`: all of them, or all but the last. It ignores
+  /// `max_occurrences`, because missed executions don't count.
   private DispatchDecision missed(
       SlotEntry entry, Job job, Misfire policy, Instant until, String reason) {
     DueTimes.Span span = dueTimes.span(job.spec(), entry.due(), until);
@@ -100,7 +100,7 @@ public record MisfireRules(DueTimes dueTimes) {
             others.subList(0, others.size() - 1), Outcome.MISSED, reason, others.getLast());
   }
 
-  /// The overdue occurrences of a job whose schedule is about to be replaced.
+  /// The overdue executions of a job whose schedule is about to be replaced.
   ///
   /// @param due the instants to deliver
   /// @param missed the instants that the misfire policy drops
@@ -108,7 +108,7 @@ public record MisfireRules(DueTimes dueTimes) {
     public static final Overdue NOTHING = new Overdue(List.of(), List.of());
   }
 
-  /// Returns the occurrences that a recurring job must catch up on before its schedule is replaced,
+  /// Returns the executions that a recurring job must catch up on before its schedule is replaced,
   /// by the rules of [#afterPause] and [#evaluate]. Returns null if they don't fit into one log
   /// entry.
   public @Nullable Overdue overdue(Job job, Instant now) {
@@ -139,10 +139,10 @@ public record MisfireRules(DueTimes dueTimes) {
     return new Overdue(due.subList(0, left(job, due.size())), missed);
   }
 
-  /// Returns how many of `wanted` occurrences `max_occurrences` allows, including the pending one.
+  /// Returns how many of `wanted` executions `max_occurrences` allows, including the pending one.
   private static int left(Job job, int wanted) {
     long max = job.spec().bounds().maxOccurrences();
-    return max == 0 ? wanted : Math.clamp(max - job.occurrences() + 1, 0, wanted);
+    return max == 0 ? wanted : Math.clamp(max - job.executions() + 1, 0, wanted);
   }
 
   /// If deliveries are behind, returns the due instants up to `now` that the job hasn't advanced to
@@ -158,7 +158,7 @@ public record MisfireRules(DueTimes dueTimes) {
             .toList();
   }
 
-  /// Returns how many of `overdue` occurrences the policy drops.
+  /// Returns how many of `overdue` executions the policy drops.
   private static int dropped(Misfire misfire, int overdue) {
     return switch (misfire) {
       case SKIP -> overdue;

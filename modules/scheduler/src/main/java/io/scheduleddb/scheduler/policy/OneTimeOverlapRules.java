@@ -1,8 +1,8 @@
 package io.scheduleddb.scheduler.policy;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -44,7 +44,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
   /// replaces all others, whatever their scheduled times. Redeliveries are never replaced.
   public static boolean replaces(Job job, SlotEntry entry, SlotEntry other) {
     boolean current = entry.due().equals(job.nextDue());
-    return !other.cause().origin().isRepair()
+    return !other.cause().origin().isRedeliveryOrBackfill()
         && (other.due().isBefore(entry.due()) || (current && other.due().isAfter(entry.due())));
   }
 
@@ -58,7 +58,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
   DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     Overlap overlap = entry.cause().overlapOr(job.spec().policies().overlap());
     if (overlap == Overlap.ALLOW
-        || entry.cause().origin().isRepair()
+        || entry.cause().origin().isRedeliveryOrBackfill()
         || calls.isInFlight(job.id(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
@@ -70,7 +70,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
             .filter(other -> !other.due().equals(entry.due()) && blocks(other, entry, job, now))
             .toList();
     if (overlap == Overlap.SKIP
-        && blocking.stream().anyMatch(other -> !other.cause().origin().isRepair())) {
+        && blocking.stream().anyMatch(other -> !other.cause().origin().isRedeliveryOrBackfill())) {
       return DispatchDecision.Skip.one(Outcome.SKIPPED, OverlapRules.STILL_OPEN, null);
     }
     return blocking.isEmpty()
@@ -100,7 +100,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
     if (other.state() == LEASED || calls.isInFlight(job.id(), other.due())) {
       return true;
     }
-    if (other.cause().origin().isRepair()) {
+    if (other.cause().origin().isRedeliveryOrBackfill()) {
       return false;
     }
     boolean earlier = other.due().isBefore(entry.due());

@@ -1,10 +1,10 @@
 package io.scheduleddb.scheduler.policy;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -20,40 +20,40 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Applies the overlap policy to an occurrence that is due while an earlier one of its job is open.
-/// An occurrence is open while it has an entry: before its call, during it, or between attempts.
+/// Applies the overlap policy to an execution that is due while an earlier one of its job is open.
+/// An execution is open while it has an entry: before its call, during it, or between attempts.
 ///
 /// # Backfills and redeliveries
 ///
-/// Unless overlap is allowed, backfills and redeliveries wait for every due occurrence of their
-/// job, and run oldest first. Scheduled occurrences ignore them, so a backfill never causes a
-/// scheduled occurrence to be skipped.
+/// Unless overlap is allowed, backfills and redeliveries wait for every due execution of their job,
+/// and run oldest first. Scheduled executions ignore them, so a backfill never causes a scheduled
+/// execution to be skipped.
 ///
 /// # Long-running retries
 ///
-/// Under a long-running retry policy ([RetryPolicy#isLongRunning]), an occurrence that has used its
-/// first few attempts and is waiting for a retry doesn't block other occurrences. It ends when
-/// another occurrence is due, whether scheduled or triggered.
+/// Under a long-running retry policy ([RetryPolicy#isDefault]), an execution that has used its
+/// first few attempts and is waiting for a retry doesn't block other executions. It ends when
+/// another execution is due, whether scheduled or triggered.
 ///
 /// # Backlog
 ///
-/// After an outage, many occurrences are due at once. Under `fire_all`, each waits for the previous
-/// one instead of being skipped, queued or replaced. Which occurrences count as backlog depends on
+/// After an outage, many executions are due at once. Under `fire_all`, each waits for the previous
+/// one instead of being skipped, queued or replaced. Which executions count as backlog depends on
 /// the overlap policy. Under `replace`, only misfires count, so a call that hangs across a failover
-/// is still replaced. Under the other overlap policies, an occurrence counts as backlog if the
-/// scheduler evaluates it more than a second late. Occurrences that were due during a pause wait in
+/// is still replaced. Under the other overlap policies, an execution counts as backlog if the
+/// scheduler evaluates it more than a second late. Executions that were due during a pause wait in
 /// the same way.
 public final class OverlapRules {
   public static final String STILL_OPEN = "an earlier execution was still open";
 
-  /// The maximum number of a job's open occurrences, not counting redeliveries and backfills. It is
+  /// The maximum number of a job's open executions, not counting redeliveries and backfills. It is
   /// limited because a pause, replacement or cancel handles all of them in one transaction.
   public static final int MAX_OPEN = 10_000;
 
   public static final String TOO_MANY_OPEN = "the job already had " + MAX_OPEN + " open executions";
 
-  /// If an occurrence is evaluated more than this long after its due time, the scheduler is behind,
-  /// and the occurrence counts as backlog instead of as an overlap.
+  /// If an execution is evaluated more than this long after its due time, the scheduler is behind,
+  /// and the execution counts as backlog instead of as an overlap.
   private static final Duration ON_TIME_TOLERANCE = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
@@ -66,7 +66,7 @@ public final class OverlapRules {
     this.calls = calls;
   }
 
-  /// Decides on the first attempt of an occurrence that is due.
+  /// Decides on the first attempt of an execution that is due.
   DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
     Overlap wanted = entry.cause().requestedOverlap();
@@ -75,15 +75,15 @@ public final class OverlapRules {
     if (once || overlap == Overlap.ALLOW) {
       return withinLimit(entry, job);
     }
-    if (entry.cause().origin().isRepair()) {
+    if (entry.cause().origin().isRedeliveryOrBackfill()) {
       return reader.hasPrecedence(job.number(), entry.due(), now)
           ? new DispatchDecision.Wait()
           : new DispatchDecision.Deliver();
     }
     if (job.spec().schedule() instanceof Schedule.After after) {
       if (calls.isInFlight(job.id(), entry.due())) {
-        // This attempt repeats a call whose delegate was lost. Earlier occurrences that were
-        // released in the meantime wait for that call, so waiting for them would be a deadlock.
+        // This attempt repeats a call whose delegate was lost. Earlier executions that were
+        // unparked in the meantime wait for that call, so waiting for them would be a deadlock.
         return new DispatchDecision.Deliver();
       }
       DispatchDecision decision =
@@ -95,15 +95,15 @@ public final class OverlapRules {
     return overlapping(entry, job, overlap, Duration.between(entry.due(), nominal), now);
   }
 
-  /// Decides on an occurrence that may overlap others. Only a schedule is limited here; the state
-  /// machine limits triggers, replacements and dependent jobs. An occurrence that must be delivered
+  /// Decides on an execution that may overlap others. Only a schedule is limited here; the state
+  /// machine limits triggers, replacements and dependent jobs. An execution that must be delivered
   /// however late it is waits, which keeps its job from advancing.
   private DispatchDecision withinLimit(SlotEntry entry, Job job) {
     Schedule schedule = job.spec().schedule();
     if (!schedule.recurring()
         || !schedule.hasInstants()
         || entry.cause().origin() != Origin.SCHEDULED
-        || !reader.hasOpenOccurrencesBefore(job.number(), entry.due(), MAX_OPEN)) {
+        || !reader.hasOpenExecutionsBefore(job.number(), entry.due(), MAX_OPEN)) {
       return new DispatchDecision.Deliver();
     }
     return job.spec().policies().misfire() == Misfire.FIRE_ALL || job.missedAt(entry.due()) != null
@@ -112,11 +112,11 @@ public final class OverlapRules {
             Outcome.SKIPPED, TOO_MANY_OPEN, dueTimes.after(job, entry.due(), 0));
   }
 
-  /// Makes a dependent job wait while an occurrence with a later scheduled time is running. That
+  /// Makes a dependent job wait while an execution with a later scheduled time is running. That
   /// happens if the job was triggered, or if its predecessors ended out of order.
   private DispatchDecision afterLater(SlotEntry entry, Job job, Instant now) {
     for (SlotEntry open : reader.entries(entry.job())) {
-      if (open.due().isAfter(entry.due()) && !open.cause().origin().isRepair()) {
+      if (open.due().isAfter(entry.due()) && !open.cause().origin().isRedeliveryOrBackfill()) {
         if (open.state() == LEASED) {
           return new DispatchDecision.Wait();
         }
@@ -129,7 +129,7 @@ public final class OverlapRules {
   }
 
   /// Returns how late a dependent job is, not counting the time that its predecessors took. It is
-  /// also late if it was due before an earlier occurrence was released, because its predecessors
+  /// also late if it was due before an earlier execution was unblocked, because its predecessors
   /// are then working through a backlog.
   private Duration lateness(SlotEntry entry, Job job, Schedule.After after, Instant now) {
     Instant planned = job.spec().startOf(entry.due()).plus(after.delay());
@@ -137,7 +137,7 @@ public final class OverlapRules {
         .filter(open ->
             open.due().isBefore(entry.due())
                 && open.isFirst()
-                && open.state() instanceof OccurrenceState.Timed)
+                && open.state() instanceof ExecutionState.Timed)
         .map(open -> Duration.between(planned, open.at()))
         .reduce(
             Duration.between(entry.at(), now),
@@ -146,10 +146,10 @@ public final class OverlapRules {
 
   private DispatchDecision overlapping(
       SlotEntry entry, Job job, Overlap overlap, Duration late, Instant now) {
-    if (!reader.hasOpenOccurrenceBefore(job.number(), entry.due())) {
+    if (!reader.hasOpenExecutionBefore(job.number(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
-    if (job.spec().retry().isLongRunning() && areInLongBackoff(entry, job, now)) {
+    if (job.spec().retry().isDefault() && areInLongBackoff(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
     // A trigger that requests `queue` waits in memory instead of being parked, because its waiting
@@ -175,12 +175,12 @@ public final class OverlapRules {
     };
   }
 
-  /// Returns whether every earlier open occurrence is only waiting for a later retry, possibly
-  /// hours away. During its first few quick attempts, an occurrence still counts as running.
+  /// Returns whether every earlier open execution is only waiting for a later retry, possibly hours
+  /// away. During its first few quick attempts, an execution still counts as running.
   private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
     return reader.entries(entry.job()).stream()
         .filter(open -> open.due().isBefore(entry.due()))
-        .filter(open -> !open.cause().origin().isRepair())
+        .filter(open -> !open.cause().origin().isRedeliveryOrBackfill())
         .allMatch(open -> isInLongBackoff(open, now) && !calls.isInFlight(job.id(), open.due()));
   }
 
@@ -192,9 +192,9 @@ public final class OverlapRules {
         && (hasUsedQuickAttempts(open) || !soon);
   }
 
-  /// Returns whether the occurrence has used up its first few attempts, which have short delays.
+  /// Returns whether the execution has used up its first few attempts, which have short delays.
   private static boolean hasUsedQuickAttempts(SlotEntry entry) {
-    return entry.attempt() - entry.cause().before() > RetryPolicy.DEFAULT.maxAttempts();
+    return entry.attempt() - entry.cause().before() > RetryPolicy.SHORT.maxAttempts();
   }
 
   private String describeEarlier(SlotEntry entry, Job job) {
@@ -213,7 +213,7 @@ public final class OverlapRules {
         : late.compareTo(ON_TIME_TOLERANCE) > 0;
   }
 
-  /// Returns whether the job's newest occurrence is due and replaces this earlier one, which then
+  /// Returns whether the job's newest execution is due and replaces this earlier one, which then
   /// makes no further attempt.
   static boolean isReplaced(SlotEntry entry, Job job, Instant now) {
     Instant newest = job.nextDue();
@@ -223,8 +223,8 @@ public final class OverlapRules {
         overlap == Overlap.ALLOW
             || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
     boolean inLongBackoff =
-        job.spec().retry().isLongRunning() && !keepsRetrying && hasUsedQuickAttempts(entry);
-    return !entry.cause().origin().isRepair()
+        job.spec().retry().isDefault() && !keepsRetrying && hasUsedQuickAttempts(entry);
+    return !entry.cause().origin().isRedeliveryOrBackfill()
         && (overlap == Overlap.REPLACE || inLongBackoff)
         && job.status() != JobStatus.PAUSED
         && newest != null

@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules the retries of recurring jobs under a long-running policy
-/// ([RetryPolicy#isLongRunning]). Retries can continue for hours or days, but are timed to end
-/// before the next occurrence starts, so that the next occurrence isn't skipped.
+/// Schedules the retries of recurring jobs under a long-running policy ([RetryPolicy#isDefault]).
+/// Retries can continue for hours or days, but are timed to end before the next execution starts,
+/// so that the next execution isn't skipped.
 ///
 /// The policy is recognized by its field values, so it needs no new log format. A leader of an
 /// older release treats it as an ordinary policy.
-record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
+record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   /// The decision after a failed attempt.
   ///
   /// @param at when the next attempt starts, or null if there is none
@@ -26,7 +26,7 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
   /// Returns the decision after an attempt, given the number of `failures` so far.
   Next next(JobSpec spec, SlotEntry entry, int failures, Attempt.Result result) {
     Instant now = result.endedAt();
-    if (entry.cause().origin().isRepair() || followers.areWaiting(entry, now)) {
+    if (entry.cause().origin().isRedeliveryOrBackfill() || followers.areWaiting(entry, now)) {
       return quickRetry(entry, result);
     }
     Instant following;
@@ -34,7 +34,7 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
       following = followers.start(entry, now);
     } catch (SearchDeferredException e) {
       // The next due time isn't known without an expensive search, and the job hasn't advanced past
-      // the present yet. Assume that the next occurrence may be due at any moment.
+      // the present yet. Assume that the next execution may be due at any moment.
       return quickRetry(entry, result);
     }
     Instant at = backoff.next(spec.retry(), failures, result);
@@ -47,13 +47,13 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
   }
 
   /// Applies the short default policy of five attempts, counting every attempt, even a throttled
-  /// one. This bounds how long other occurrences wait for this one.
+  /// one. This bounds how long other executions wait for this one.
   private Next quickRetry(SlotEntry entry, Attempt.Result result) {
     int made = entry.attempt() - entry.cause().before();
-    return new Next(backoff.next(RetryPolicy.DEFAULT, made, result), null);
+    return new Next(backoff.next(RetryPolicy.SHORT, made, result), null);
   }
 
-  /// Returns a start time that lets the attempt time out before the next occurrence starts: `at` if
+  /// Returns a start time that lets the attempt time out before the next execution starts: `at` if
   /// possible, and otherwise an earlier time. Returns null if there is no such time.
   private @Nullable Instant before(
       Instant following, Instant at, JobSpec spec, Attempt.Result result) {
@@ -73,7 +73,7 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
   /// running then.
   private @Nullable Instant soon(
       Instant following, int failures, JobSpec spec, Attempt.Result result) {
-    Instant at = backoff.next(RetryPolicy.DEFAULT, failures, result);
+    Instant at = backoff.next(RetryPolicy.SHORT, failures, result);
     boolean mayOverlap = spec.policies().overlap() == Overlap.ALLOW;
     return at != null && (mayOverlap || at.isBefore(following)) ? at : null;
   }

@@ -10,12 +10,12 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether an attempt ends its occurrence or is retried.
+/// Decides whether an attempt ends its execution or is retried.
 ///
 /// The job specifies which failures are retried ([RetryOn]); any other failure is final. An
 /// at-most-once job is retried only if no byte of the request was sent.
@@ -29,7 +29,7 @@ public final class RetryRules {
 
   public RetryRules(
       Backoff backoff,
-      FollowingOccurrences followers,
+      FollowingExecutions followers,
       ThrottledReceivers throttling,
       JobStore.Reader store) {
     this.store = store;
@@ -56,7 +56,7 @@ public final class RetryRules {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
-    if (spec.retry().isLongRunning() && spec.schedule().recurring()) {
+    if (spec.retry().isDefault() && spec.schedule().recurring()) {
       RecurringRetryRules.Next next = recurring.next(spec, entry, failures, result);
       return next.at() == null ? end(error, next.reason()) : new Verdict.Retry(next.at());
     }
@@ -87,7 +87,7 @@ public final class RetryRules {
   /// is already long past.
   private static boolean isTooOld(Instant at, RetryPolicy policy, SlotEntry entry) {
     return policy.maxAge() != null
-        && !entry.cause().origin().isRepair()
+        && !entry.cause().origin().isRedeliveryOrBackfill()
         && at.isAfter(entry.due().plus(policy.maxAge()));
   }
 

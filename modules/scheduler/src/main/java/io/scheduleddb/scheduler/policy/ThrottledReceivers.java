@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.util.List;
 
 /// Exempts attempts that got a 429 with `Retry-After` from the attempt limit. They are identified
-/// from the ledger, which stores `Retry-After`.
+/// from the history, which stores `Retry-After`.
 public record ThrottledReceivers(JobStore.Reader reader) {
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /// How long after an occurrence's first attempt the exemption applies.
+  /// How long after an execution's first attempt the exemption applies.
   static final Duration MAX_EXEMPTION = Duration.ofDays(1);
 
   /// Returns whether the receiver responded with 429 and `Retry-After`.
@@ -20,7 +20,7 @@ public record ThrottledReceivers(JobStore.Reader reader) {
     return result.httpStatus() == TOO_MANY_REQUESTS && result.retryAfter() != null;
   }
 
-  /// Returns how many attempts of an occurrence count as failures, including the one with `result`.
+  /// Returns how many attempts of an execution count as failures, including the one with `result`.
   int failures(SlotEntry entry, Attempt.Result result) {
     int before = entry.cause().before();
     int made = entry.attempt() - before;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// node is the last to be upgraded.
 ///
 /// The job's pending due time is known, because another node computed it, but this node can't
-/// compute the due time after it. The occurrence therefore runs normally, and the command that
+/// compute the due time after it. The execution therefore runs normally, and the command that
 /// advances the job sets the next due time to the current one. The state machine recognizes this
 /// marker, and the job is said to *stay*. The job is then paused with a reason, and a user resumes
 /// it once the leader knows the zone. Other jobs aren't affected.

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// The caller, which must not have changed anything yet, passes the exception to [#defer] and sets
 /// its work aside. The search then runs in the background, and the caller is resumed and repeats
 /// its decision, now with the result available. Results accumulate per job until all its callers
-/// have called [#release], so each repetition gets further than the previous one.
+/// have called [#forget], so each repetition gets further than the previous one.
 ///
 /// The budget affects only when a result is available, never its value.
 public final class DeferredSearches implements DueSource {
@@ -83,30 +83,30 @@ public final class DeferredSearches implements DueSource {
 
   /// Queues the search that `cause` asks for. A later [#poll] runs `resume` when it has finished.
   ///
-  /// @param caller identifies the work that waits, for [#release]
+  /// @param caller identifies the work that waits, for [#forget]
   public void defer(Object caller, SearchDeferredException cause, Runnable resume) {
     Shared shared = jobs.computeIfAbsent(cause.job(), _ -> new Shared());
     shared.callers++;
-    release(caller);
+    forget(caller);
     SearchLanes.Task task = new Background(cause.job(), cause.query(), shared, resume);
     callers.put(caller, new Caller(cause.job(), task));
     lanes.add(task);
   }
 
   /// Cancels the search of a caller and gives up its results. Does nothing if it has none.
-  public void release(Object caller) {
-    Caller released = callers.isEmpty() ? null : callers.remove(caller);
-    if (released != null) {
-      lanes.cancel(released.task);
-      if (--Objects.requireNonNull(jobs.get(released.job)).callers == 0) {
-        jobs.remove(released.job);
+  public void forget(Object caller) {
+    Caller forgotten = callers.isEmpty() ? null : callers.remove(caller);
+    if (forgotten != null) {
+      lanes.cancel(forgotten.task);
+      if (--Objects.requireNonNull(jobs.get(forgotten.job)).callers == 0) {
+        jobs.remove(forgotten.job);
       }
     }
   }
 
-  /// Releases all callers.
+  /// Forgets all callers.
   public void clear() {
-    List.copyOf(callers.keySet()).forEach(this::release);
+    List.copyOf(callers.keySet()).forEach(this::forget);
   }
 
   /// Resumes the callers whose searches have finished.

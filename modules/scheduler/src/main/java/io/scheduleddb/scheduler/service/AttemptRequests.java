@@ -3,9 +3,9 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
-import io.scheduleddb.api.delivery.Courier;
-import io.scheduleddb.api.delivery.NoticeMask;
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
@@ -43,7 +43,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
     }
     Instant due = snapshot.execution().due();
     ShownInputs inputs = new ShownInputs(reader, snapshot.job(), used.spec(), due, caller);
-    Courier.Delivery delivery =
+    CallSender.Delivery delivery =
         delivery(used.spec(), target, inputs.inputs(), due, attempt.number(), attempt.fence());
     CallPreview call = CallPreview.of(delivery, attempt.result().startedAt());
     boolean certain = used.certain() && inputs.isUnchangedSince(attempt.result().startedAt());
@@ -56,7 +56,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
       return null;
     }
     Instant start =
-        entry.state() instanceof OccurrenceState.Timed(Instant at) ? at : clock.instant();
+        entry.state() instanceof ExecutionState.Timed(Instant at) ? at : clock.instant();
     ExecutionInputs inputs =
         new ShownInputs(reader, job.number(), job.spec(), entry.due(), caller).inputs();
     CallPreview call =
@@ -67,17 +67,17 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
 
   /// Returns the target without the credentials of a notification.
   private static Target shown(JobSpec spec) {
-    return NoticeMask.of(spec).target();
+    return NotificationMask.of(spec).target();
   }
 
-  static Courier.Delivery delivery(
+  static CallSender.Delivery delivery(
       JobSpec spec,
       Target.Http target,
       ExecutionInputs inputs,
       Instant due,
       int attempt,
       long fence) {
-    return new Courier.Delivery(
+    return new CallSender.Delivery(
         spec.id(),
         spec.schedule().recurring(),
         inputs.applyTo(target),
@@ -90,7 +90,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
         List.of(),
         List.of(),
         false,
-        target.lease() == null ? null : new Courier.Callback(Target.Header.MASK, null),
+        target.lease() == null ? null : new CallSender.Callback(Target.Header.MASK, null),
         inputs.after());
   }
 }

@@ -16,15 +16,15 @@ record ExclusionsValidator(String pointer, int limit) {
   /// The limit for a calendar.
   static final int MAX_PER_CALENDAR = 10_000;
 
-  /// The limit for a job's own exclusions, which are read for each of its occurrences.
+  /// The limit for a job's own exclusions, which are read for each of its executions.
   static final int MAX_PER_JOB = 100;
 
   /// The maximum total number of `except` dates in a job's rules. They are parsed whenever the job
   /// is read.
   private static final int MAX_EXCEPTIONS_PER_JOB = 1_000;
 
-  /// The maximum number of rules. Each rule is evaluated for every occurrence of every job that
-  /// uses it.
+  /// The maximum number of rules. Each rule is evaluated for every execution of every job that uses
+  /// it.
   private static final int MAX_RULES = 200;
 
   /// Returns the normalized exclusions.

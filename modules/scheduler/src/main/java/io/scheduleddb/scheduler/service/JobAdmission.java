@@ -2,9 +2,9 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Target;
@@ -29,26 +29,26 @@ import org.jspecify.annotations.Nullable;
 /// Validates a client's draft and fills in the missing values to create a job. Errors name the
 /// offending field.
 public final class JobAdmission {
-  /// The number of gaps between occurrences that a jitter is checked against.
+  /// The number of gaps between executions that a jitter is checked against.
   private static final int GAPS = 100;
 
   private final JobDefaults defaults;
   private final JobIdGenerator ids;
   private final DueTimes dueTimes;
   private final CommandClient commandClient;
-  private final Courier courier;
+  private final CallSender callSender;
 
   /// Creates an instance.
   ///
-  /// @param courier decides which receivers may be called
+  /// @param callSender decides which receivers may be called
   public JobAdmission(
       SchedulerOptions.Defaults defaults,
       JobIdGenerator ids,
       DueTimes dueTimes,
       CommandClient commandClient,
-      Courier courier) {
+      CallSender callSender) {
     this.commandClient = commandClient;
-    this.courier = courier;
+    this.callSender = callSender;
     this.dueTimes = dueTimes;
     this.defaults = new JobDefaults(defaults);
     this.ids = ids;
@@ -101,26 +101,26 @@ public final class JobAdmission {
 
   private void checkReceiver(JobSpec spec) {
     String rejectionReason =
-        spec.target() instanceof Target.Http http ? courier.rejectionReason(http.url()) : null;
+        spec.target() instanceof Target.Http http ? callSender.rejectionReason(http.url()) : null;
     if (rejectionReason != null) {
       throw bad("/webhook_url", rejectionReason);
     }
-    checkTokenUrl(spec.target().proof().oauth(), courier);
-    checkNotice(spec.notices().onFailure(), JobSchema.ON_FAILURE);
-    checkNotice(spec.notices().onSuccess(), JobSchema.ON_SUCCESS);
+    checkTokenUrl(spec.target().proof().oauth(), callSender);
+    checkNotification(spec.notifications().onFailure(), JobSchema.ON_FAILURE);
+    checkNotification(spec.notifications().onSuccess(), JobSchema.ON_SUCCESS);
   }
 
   /// Throws if the egress rules don't allow the token endpoint of a job or queue.
-  static void checkTokenUrl(@Nullable OAuthClient oauth, Courier courier) {
-    String rejectionReason = oauth == null ? null : courier.rejectionReason(oauth.tokenUrl());
+  static void checkTokenUrl(@Nullable OAuthClient oauth, CallSender callSender) {
+    String rejectionReason = oauth == null ? null : callSender.rejectionReason(oauth.tokenUrl());
     if (rejectionReason != null) {
       throw bad("/oauth2/token_url", rejectionReason);
     }
   }
 
-  private void checkNotice(@Nullable NoticeRule rule, JobField<?> field) {
+  private void checkNotification(@Nullable NotificationRule rule, JobField<?> field) {
     String url = rule == null || !rule.isCalled() ? null : rule.url();
-    String rejectionReason = url == null ? null : courier.rejectionReason(url);
+    String rejectionReason = url == null ? null : callSender.rejectionReason(url);
     if (rejectionReason != null) {
       throw bad("/" + field + "/url", rejectionReason);
     }
@@ -152,7 +152,7 @@ public final class JobAdmission {
     }
   }
 
-  /// Ensures that an occurrence never starts after the next one is due. Checks the next [#GAPS]
+  /// Ensures that an execution never starts after the next one is due. Checks the next [#GAPS]
   /// gaps, which is enough for most schedules.
   private void checkJitter(JobSpec spec, Instant now) {
     Duration jitter = spec.jitter();

@@ -27,7 +27,7 @@ record JobDefaults(SchedulerOptions.Defaults options) {
 
   /// Fills in missing values, and rejects values that conflict.
   ///
-  /// @param dropsMisfires whether a newer occurrence makes an overdue one unnecessary
+  /// @param dropsMisfires whether a newer execution makes an overdue one unnecessary
   void complete(boolean dropsMisfires, JobValues all) {
     all.complete(
         JobSchema.MISFIRE_POLICY, () -> dropsMisfires ? Misfire.FIRE_LAST : Misfire.FIRE_ALL);
@@ -72,10 +72,10 @@ record JobDefaults(SchedulerOptions.Defaults options) {
             && all.get(JobSchema.CONCURRENCY_KEY) == null
             && all.get(JobSchema.FIXED_DELAY) == null;
     if (longRetries && !setsRetryTiming(all)) {
-      all.complete(RetryPolicy.LONG_RUNNING);
+      all.complete(RetryPolicy.DEFAULT);
       return;
     }
-    RetryPolicy standard = RetryPolicy.DEFAULT;
+    RetryPolicy standard = RetryPolicy.SHORT;
     Duration initial = all.get(JobSchema.INITIAL_BACKOFF, standard.initialBackoff());
     all.complete(
         JobSchema.MAX_BACKOFF,

@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -13,8 +13,8 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
@@ -87,17 +87,17 @@ record LeaseReporter(
     return List.of(results);
   }
 
-  /// Returns whether any report concerns an open occurrence. A token stays authentic forever and
+  /// Returns whether any report concerns an open execution. A token stays authentic forever and
   /// needs no API key, so one that has leaked must not be able to fill the log.
   private boolean isWorthLogging(List<LeaseCommand.Report> reports) {
-    if (reports.isEmpty() || concernOpenOccurrence(reports)) {
+    if (reports.isEmpty() || concernOpenExecution(reports)) {
       return !reports.isEmpty();
     }
     commandClient.catchUp(Consistency.LINEARIZABLE);
-    return concernOpenOccurrence(reports);
+    return concernOpenExecution(reports);
   }
 
-  private boolean concernOpenOccurrence(List<LeaseCommand.Report> reports) {
+  private boolean concernOpenExecution(List<LeaseCommand.Report> reports) {
     return reports.stream().anyMatch(report -> entry(report.lease()) != null);
   }
 

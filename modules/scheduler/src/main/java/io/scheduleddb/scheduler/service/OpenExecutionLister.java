@@ -4,7 +4,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.ExecutionProgress.Kind;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
@@ -33,7 +33,7 @@ record OpenExecutionLister(
     JobStore.Reader reader,
     Slots slots,
     ProgressRules rules,
-    LedgerEntry.Filter filter,
+    HistoryEntry.Filter filter,
     Set<Kind> states) {
   private static final SlotEntry BEFORE_ALL = new SlotEntry(0, Instant.EPOCH, 0, Instant.EPOCH, 0);
 

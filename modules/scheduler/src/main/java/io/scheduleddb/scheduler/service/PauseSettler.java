@@ -13,13 +13,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Records the occurrences that a paused job has missed so far, before the job is cancelled or gets
+/// Records the executions that a paused job has missed so far, before the job is cancelled or gets
 /// a new schedule.
 record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
   /// The maximum number of commands per request. Each covers up to 1,000 instants.
   private static final int MAX_COMMANDS = 200;
 
-  /// Records the missed occurrences up to `until`.
+  /// Records the missed executions up to `until`.
   ///
   /// @param expected the precondition of the command that follows
   void settle(JobId id, Precondition expected, Instant until) {
@@ -54,7 +54,7 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
   }
 
   /// Submits a command and returns whether it was applied. Returns false during a rolling upgrade,
-  /// while older nodes don't support the command; the missed occurrences then aren't recorded.
+  /// while older nodes don't support the command; the missed executions then aren't recorded.
   private boolean submit(JobId id, Precondition expected, PauseCommand.PassPause pass) {
     try {
       return commandClient.submit(id, expected, pass) instanceof Reply.Done;

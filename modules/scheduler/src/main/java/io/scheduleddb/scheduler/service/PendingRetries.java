@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;

@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.ExecutionProgress.Obstacle;
 import io.scheduleddb.api.delivery.ExecutionProgress.Waiting;
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
@@ -22,12 +22,12 @@ import java.time.Instant;
 record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLocks jobLocks) {
   ExecutionProgress of(SlotEntry entry, JobId id, JobStatus status) {
     return switch (entry.state()) {
-      case OccurrenceState.Timed(Instant at) when at.isAfter(now) ->
+      case ExecutionState.Timed(Instant at) when at.isAfter(now) ->
           entry.isFirst() ? new ExecutionProgress.NotDue(at) : new ExecutionProgress.Retrying(at);
-      case OccurrenceState.Timed _ -> due(entry, id);
-      case OccurrenceState.Untimed.LEASED -> new ExecutionProgress.Running();
-      case OccurrenceState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
-      case OccurrenceState.Untimed.PARKED ->
+      case ExecutionState.Timed _ -> due(entry, id);
+      case ExecutionState.Untimed.LEASED -> new ExecutionProgress.Running();
+      case ExecutionState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
+      case ExecutionState.Untimed.PARKED ->
           new Waiting(
               status == JobStatus.PAUSED ? Obstacle.JOB_PAUSED : Obstacle.EARLIER_EXECUTION);
     };

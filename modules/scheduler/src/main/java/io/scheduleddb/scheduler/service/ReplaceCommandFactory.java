@@ -135,11 +135,11 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
         : admission.firstDue(spec, from);
   }
 
-  /// Counts the occurrences that have started, plus the overdue ones that will still be delivered.
-  /// The pending occurrence and missed occurrences aren't counted.
+  /// Counts the executions that have started, plus the overdue ones that will still be delivered.
+  /// The pending execution and missed executions aren't counted.
   private static long started(Job job, MisfireRules.Overdue overdue, Instant now) {
     Instant next = job.nextDue();
     boolean pending = next != null && (next.isAfter(now) || job.spec().schedule().recurring());
-    return job.occurrences() - (pending ? 1 : 0) + overdue.due().size();
+    return job.executions() - (pending ? 1 : 0) + overdue.due().size();
   }
 }

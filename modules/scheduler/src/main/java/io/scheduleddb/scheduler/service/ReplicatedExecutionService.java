@@ -8,7 +8,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionProgress;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -43,7 +43,7 @@ public record ReplicatedExecutionService(
     implements ExecutionService {
   @Override
   public OpenPage open(
-      LedgerEntry.Filter filter,
+      HistoryEntry.Filter filter,
       Set<ExecutionProgress.Kind> states,
       @Nullable OpenPlace after,
       int limit,
@@ -106,7 +106,7 @@ public record ReplicatedExecutionService(
     String why = reason == null ? "cancelled on request" : reason;
     var _ =
         commandClient.submit(
-            id, expected, new ManualRunCommand.CancelOccurrence(id, due, why, List.of()));
+            id, expected, new ManualRunCommand.CancelExecution(id, due, why, List.of()));
     Job job = reader().job(id);
     StoredLease lease = job == null ? null : reader().leases().lease(job.number(), due);
     return lease != null && lease.phase() == StoredLease.Phase.CANCELLING;

@@ -230,7 +230,7 @@ public final class ReplicatedJobService implements JobService {
     List<Instant> next =
         job.spec().isDueAs(stored.spec())
             ? upcoming(stored, count)
-            : upcoming(job.spec(), job.firstDue(), stored.occurrences() + (over ? 1 : 0), count);
+            : upcoming(job.spec(), job.firstDue(), stored.executions() + (over ? 1 : 0), count);
     return new Preview(job.spec(), outlook(job.spec(), next));
   }
 
@@ -248,7 +248,7 @@ public final class ReplicatedJobService implements JobService {
         if (replace(draft, key, stored, from, expected) instanceof Reply.Stored reply) {
           return reply;
         }
-        // The command was stale: an occurrence after `from` may already have started, because the
+        // The command was stale: an execution after `from` may already have started, because the
         // clock of the leader or of a deposed leader is ahead of this node's. Retry with a later
         // time.
         from = from.plus(DeliveryFence.CLOCKS_APART);
@@ -316,7 +316,7 @@ public final class ReplicatedJobService implements JobService {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Precondition pinned = expected.pinnedTo(commandClient.job(id));
     pauseSettler.settle(id, pinned, clock.instant());
-    // Read the job again, because recording its missed occurrences may have advanced it.
+    // Read the job again, because recording its missed executions may have advanced it.
     List<Instant> passed =
         new MisfireRules(dueTimes).passed(commandClient.job(id), clock.instant());
     JobCommand.CancelJob cancel = new JobCommand.CancelJob(id, reason, List.of(), passed);
@@ -448,12 +448,12 @@ public final class ReplicatedJobService implements JobService {
     Instant next = job.nextDue();
     return next == null || job.status() == JobStatus.PAUSED
         ? List.of()
-        : upcoming(job.spec(), next, job.occurrences(), count);
+        : upcoming(job.spec(), next, job.executions(), count);
   }
 
-  private List<Instant> upcoming(JobSpec spec, Instant first, long occurrences, int count) {
+  private List<Instant> upcoming(JobSpec spec, Instant first, long executions, int count) {
     long limit = spec.bounds().maxOccurrences();
-    int wanted = limit == 0 ? count : (int) Math.min(count, limit - occurrences + 1);
+    int wanted = limit == 0 ? count : (int) Math.min(count, limit - executions + 1);
     List<Instant> upcoming = new ArrayList<>(wanted);
     upcoming.add(first);
     if (spec.schedule().recurring() && wanted > 1) {

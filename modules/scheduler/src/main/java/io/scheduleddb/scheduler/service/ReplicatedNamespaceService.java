@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 public record ReplicatedNamespaceService(CommandClient commandClient) implements NamespaceService {
 
   @Override
-  public Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotices notices) {
-    return commandClient.submit(new NamespaceCommand.PutNamespace(name, quota, notices));
+  public Reply.NamespaceStored put(
+      NamespaceName name, Quota quota, JobNotifications notifications) {
+    return commandClient.submit(new NamespaceCommand.PutNamespace(name, quota, notifications));
   }
 
   @Override
@@ -46,7 +47,8 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
   private @Nullable Namespace found(NamespaceName name) {
     Namespace namespace = commandClient.reader().namespaces().namespace(name);
     return namespace == null && name.isDefault()
-        ? new Namespace(name, Quota.NONE, false, Instant.EPOCH, Instant.EPOCH, JobNotices.NONE)
+        ? new Namespace(
+            name, Quota.NONE, false, Instant.EPOCH, Instant.EPOCH, JobNotifications.NONE)
         : namespace;
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -21,7 +21,7 @@ public final class ReplicatedQueueService implements QueueService {
   /// The maximum number of queues with metrics. Each adds a few time series per node.
   static final int MAX_MONITORED_QUEUES = 100;
 
-  /// How long the metrics of queues are cached. Counting the waiting occurrences scans their rows,
+  /// How long the metrics of queues are cached. Counting the waiting executions scans their rows,
   /// which takes up to 35 ms for 60,000 of them.
   static final Duration METRICS_INTERVAL = Duration.ofSeconds(5);
 
@@ -29,20 +29,21 @@ public final class ReplicatedQueueService implements QueueService {
   private static final int MAX_SCANNED = 20_000;
 
   private final CommandClient commandClient;
-  private final Courier courier;
+  private final CallSender callSender;
   private final InstantSource clock;
   private final CachedValue<Page<Details>> monitored;
 
-  public ReplicatedQueueService(CommandClient commandClient, Courier courier, InstantSource clock) {
+  public ReplicatedQueueService(
+      CommandClient commandClient, CallSender callSender, InstantSource clock) {
     this.commandClient = commandClient;
-    this.courier = courier;
+    this.callSender = callSender;
     this.clock = clock;
     this.monitored = new CachedValue<>(METRICS_INTERVAL, clock, this::loadMonitored);
   }
 
   @Override
   public void check(Queue queue) {
-    JobAdmission.checkTokenUrl(queue.oauth(), courier);
+    JobAdmission.checkTokenUrl(queue.oauth(), callSender);
   }
 
   @Override

@@ -4,7 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -45,8 +45,8 @@ public record ReplicatedRedeliveryService(
       @Nullable String reason,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    ManualRunCommand.RedeliverOccurrence redeliver =
-        new ManualRunCommand.RedeliverOccurrence(id, due, reason, key);
+    ManualRunCommand.RedeliverExecution redeliver =
+        new ManualRunCommand.RedeliverExecution(id, due, reason, key);
     commandClient.catchUp(Consistency.LINEARIZABLE);
     // Submit the command even if the job is gone, because this may be a repeated request whose
     // idempotency key the state machine knows.
@@ -56,31 +56,31 @@ public record ReplicatedRedeliveryService(
   }
 
   @Override
-  public ResultPage<LedgerEntry, LedgerEntry.Place> settled(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+  public ResultPage<HistoryEntry, HistoryEntry.Place> settled(
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       Consistency consistency) {
-    LedgerEntry.Page found =
+    HistoryEntry.Page found =
         settled(filter, after, limit, PageBuilder.FIRST_READ_BYTES, consistency);
     boolean isComplete = found.page().left().isEmpty();
-    PageBuilder<LedgerEntry, LedgerEntry> pages =
+    PageBuilder<HistoryEntry, HistoryEntry> pages =
         PageBuilder.single(it -> it, it -> reread(it, filter));
     return new ResultPage<>(
         pages.items(found.page().items(), found.page().left()), isComplete, found.next());
   }
 
-  /// Rereads an occurrence; returns null if it no longer matches the filter.
-  private @Nullable LedgerEntry reread(LedgerEntry settled, LedgerEntry.Filter filter) {
+  /// Rereads an execution; returns null if it no longer matches the filter.
+  private @Nullable HistoryEntry reread(HistoryEntry settled, HistoryEntry.Filter filter) {
     Execution now = commandClient.reader().execution(settled.job(), settled.execution().due());
     return now != null && now.outcome() != null && filter.outcomes().contains(now.outcome())
         ? settled.with(now)
         : null;
   }
 
-  private LedgerEntry.Page settled(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+  private HistoryEntry.Page settled(
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       long maxBytes,
       Consistency consistency) {
@@ -94,12 +94,12 @@ public record ReplicatedRedeliveryService(
 
   @Override
   public Redelivered redeliver(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       @Nullable String reason) {
     // Pass a size limit of 0, because the executions' attempts aren't needed here.
-    LedgerEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
+    HistoryEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<HistoryCommand.Recorded> all =
         Stream.concat(found.page().items().stream(), found.page().left().stream())
             .map(ReplicatedRedeliveryService::recorded)
@@ -107,17 +107,16 @@ public record ReplicatedRedeliveryService(
     if (all.isEmpty()) {
       return new Redelivered(0, 0, found.next());
     }
-    int taken =
-        commandClient.submit(new ManualRunCommand.RedeliverOccurrences(all, reason)).count();
+    int taken = commandClient.submit(new ManualRunCommand.RedeliverExecutions(all, reason)).count();
     return new Redelivered(taken, all.size() - taken, found.next());
   }
 
-  private static HistoryCommand.Recorded recorded(LedgerEntry it) {
+  private static HistoryCommand.Recorded recorded(HistoryEntry it) {
     return new HistoryCommand.Recorded(it.job(), it.execution().due(), it.place().recordedAt());
   }
 
   /// Splits the backfill into as many commands as needed. If one fails, the earlier ones remain
-  /// applied, and repeating the request continues from there, because open occurrences are skipped.
+  /// applied, and repeating the request continues from there, because open executions are skipped.
   @Override
   public Backfilled backfill(JobId id, Backfill backfill, Precondition expected) {
     Span span = span(id, backfill);

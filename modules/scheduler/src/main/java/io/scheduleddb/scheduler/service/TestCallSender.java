@@ -5,7 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Queue;
@@ -37,9 +37,9 @@ public final class TestCallSender {
   /// For each namespace, the times at which its recent calls stop counting toward its rate.
   private final Map<NamespaceName, List<Instant>> recent = new HashMap<>();
 
-  public TestCallSender(JobStore.Reader reader, Courier courier, InstantSource clock) {
+  public TestCallSender(JobStore.Reader reader, CallSender callSender, InstantSource clock) {
     this.reader = reader;
-    this.calls = new TestCallLimiter(courier, "test calls");
+    this.calls = new TestCallLimiter(callSender, "test calls");
     this.clock = clock;
   }
 
@@ -64,7 +64,7 @@ public final class TestCallSender {
             http.body(),
             timeout,
             http.proof());
-    Courier.Delivery delivery =
+    CallSender.Delivery delivery =
         AttemptRequests.delivery(
             spec,
             target,

@@ -26,8 +26,8 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// Counts future occurrences. The next occurrence of each job is read from the slots. Later
-/// occurrences are computed, and jobs that share a schedule share the result.
+/// Counts future executions. The next execution of each job is read from the slots. Later
+/// executions are computed, and jobs that share a schedule share the result.
 final class TimelineReader {
   private static final Set<JobStatus> ACTIVE = Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS);
 

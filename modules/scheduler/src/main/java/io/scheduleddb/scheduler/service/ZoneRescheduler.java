@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the next occurrences of jobs against this node's time zone data, and reschedules them on
+/// Checks the next executions of jobs against this node's time zone data, and reschedules them on
 /// request. This is never automatic: while nodes of two versions alternate as leader, jobs would
 /// move back and forth.
 public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, InstantSource clock) {
@@ -66,8 +66,8 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
     return new ZoneImpact(found, reached, more);
   }
 
-  /// Returns how this node's time zone data affects a job. Returns null if the job's next
-  /// occurrence is the same under this data, or is already due.
+  /// Returns how this node's time zone data affects a job. Returns null if the job's next execution
+  /// is the same under this data, or is already due.
   private @Nullable Affected affected(ZonedJob zoned, Instant now) {
     Job job = zoned.job();
     try {

@@ -28,7 +28,7 @@ record ApplyContext(
     LogEntry entry,
     List<Inbox.Message> effects,
     Telemetry.Deliveries telemetry,
-    OccurrenceEvents events,
+    ExecutionEvents events,
     RecentDeliveries deliveries) {
 
   LogPosition position() {
@@ -49,30 +49,30 @@ record ApplyContext(
     return writer.dependencies();
   }
 
-  OccurrenceLifecycle occurrences() {
-    return new OccurrenceLifecycle(this);
+  ExecutionLifecycle executions() {
+    return new ExecutionLifecycle(this);
   }
 
-  /// Returns the entries of a job's open occurrences, oldest first.
+  /// Returns the entries of a job's open executions, oldest first.
   List<SlotEntry> entries(Job job) {
     return writer.entries(job.number());
   }
 
-  /// Returns whether a job has an open occurrence, without reading all of them.
+  /// Returns whether a job has an open execution, without reading all of them.
   boolean hasOpen(long job) {
     return !writer.entries(job, null, 1).isEmpty();
   }
 
-  /// Returns the entry of the job's occurrence at `due`, or null if that isn't open.
+  /// Returns the entry of the job's execution at `due`, or null if that isn't open.
   @Nullable SlotEntry entry(Job job, @Nullable Instant due) {
     return due == null ? null : writer.entry(job.number(), due);
   }
 
   @Nullable QueueTicket ticket(SlotEntry entry) {
-    return writer.queues().turn(entry.job(), entry.due());
+    return writer.queues().ticket(entry.job(), entry.due());
   }
 
-  /// Records that capacity was released, so that a waiting occurrence may be promoted.
+  /// Records that capacity was freed, so that a waiting execution may be promoted.
   void free(QueuePlacement placement) {
     events.freed.add(placement);
     offer(placement.name());

@@ -24,8 +24,8 @@ final class AuditTransitions {
       case Reply.Stored stored
           when !stored.created() && command instanceof JobCommand.CreateJob -> {}
       case Reply.Rescheduled rescheduled when !rescheduled.moved() -> {}
-      case Reply.Repaired(int count) when count == 0 -> {}
-      case Reply.Repaired(int count) -> add(request, command.auditSubject(), count, context);
+      case Reply.ExecutionsAdded(int count) when count == 0 -> {}
+      case Reply.ExecutionsAdded(int count) -> add(request, command.auditSubject(), count, context);
       default -> {
         if (command.isAudited()) {
           add(request, command.auditSubject(), 1, context);

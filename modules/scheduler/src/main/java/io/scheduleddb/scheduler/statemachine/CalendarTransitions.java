@@ -174,7 +174,7 @@ public final class CalendarTransitions {
     };
   }
 
-  /// Returns the jobs whose next occurrence a command may have set.
+  /// Returns the jobs whose next execution a command may have set.
   private static Stream<@Nullable Job> jobs(Envelope envelope, Reply reply, ApplyContext context) {
     Long advanced = envelope.advancedJob();
     return switch (reply) {

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -10,12 +10,12 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 
-/// Cancels a single occurrence. The job keeps its schedule; a one-time job ends with its last
-/// occurrence.
+/// Cancels a single execution. The job keeps its schedule; a one-time job ends with its last
+/// execution.
 final class CancellationTransitions {
   private CancellationTransitions() {}
 
-  static Reply cancel(ManualRunCommand.CancelOccurrence cancel, ApplyContext context) {
+  static Reply cancel(ManualRunCommand.CancelExecution cancel, ApplyContext context) {
     Job job = context.writer().job(cancel.id());
     if (job == null) {
       return JobTransitions.notFound(cancel.id());
@@ -45,13 +45,13 @@ final class CancellationTransitions {
           cancel,
           "may have been started by the previous leader; nothing was changed");
     }
-    context.occurrences().remove(entry);
-    OccurrenceTransitions.end(job, entry, Outcome.CANCELLED, cancel.reason(), context);
+    context.executions().remove(entry);
+    ExecutionTransitions.end(job, entry, Outcome.CANCELLED, cancel.reason(), context);
     return new Reply.Done();
   }
 
-  /// Returns whether the occurrence isn't due, or its recurring job hasn't advanced past it. Ending
-  /// the latter would leave the job without a next occurrence.
+  /// Returns whether the execution isn't due, or its recurring job hasn't advanced past it. Ending
+  /// the latter would leave the job without a next execution.
   private static boolean isUpcoming(Job job, SlotEntry entry, ApplyContext context) {
     return (entry.isFirst()
             && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
@@ -60,7 +60,7 @@ final class CancellationTransitions {
   }
 
   private static Reply refused(
-      Problem.Kind kind, ManualRunCommand.CancelOccurrence cancel, String why) {
+      Problem.Kind kind, ManualRunCommand.CancelExecution cancel, String why) {
     return JobTransitions.refused(
         kind, "the execution of job \"%s\" at %s %s".formatted(cancel.id(), cancel.due(), why));
   }

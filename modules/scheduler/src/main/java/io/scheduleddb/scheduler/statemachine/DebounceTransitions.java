@@ -12,8 +12,8 @@ import java.time.Instant;
 
 /// Decides when a debounced job is due after another request.
 ///
-/// A round lasts from the request that creates a pending occurrence until that occurrence starts.
-/// Later requests of the round postpone the occurrence, up to `max_delay`. Once it is due, it is no
+/// A round lasts from the request that creates a pending execution until that execution starts.
+/// Later requests of the round postpone the execution, up to `max_delay`. Once it is due, it is no
 /// longer postponed, and requests only update what it will send. The decision is made here and not
 /// by the proposer, so that it holds for concurrent requests to different nodes.
 final class DebounceTransitions {
@@ -43,7 +43,7 @@ final class DebounceTransitions {
   }
 
   /// Returns whether a debounced request must leave an entry alone, because its round has ended. A
-  /// failover can end a round before its occurrence is due, and `max_delay` still applies to it.
+  /// failover can end a round before its execution is due, and `max_delay` still applies to it.
   static boolean isOfEarlierRound(
       SlotEntry entry, JobCommand.ReplaceJob request, ApplyContext context) {
     Job job = context.writer().job(entry.job());
@@ -53,13 +53,13 @@ final class DebounceTransitions {
         && !entry.due().equals(job.nextDue());
   }
 
-  /// Returns whether the job's scheduled occurrence has certainly not started.
+  /// Returns whether the job's scheduled execution has certainly not started.
   private static boolean isPending(
       Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
     if (job.status().isFinal() || !due.equals(job.nextDue())) {
       return false;
     }
-    // A worker that released the occurrence with a checkpoint has done part of its work.
+    // A worker that released the execution with a checkpoint has done part of its work.
     StoredLease released = context.writer().leases().lease(job.number(), due);
     if (released != null && released.progress().checkpoint() != null) {
       return false;
@@ -86,8 +86,8 @@ final class DebounceTransitions {
         new Schedule.Debounce(since, next.maxDelay()));
   }
 
-  /// Returns whether a misfire policy could still drop the due occurrence. A request must not join
-  /// such an occurrence, because the request isn't late itself.
+  /// Returns whether a misfire policy could still drop the due execution. A request must not join
+  /// such an execution, because the request isn't late itself.
   private static boolean canBeMissed(
       Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
     Policies policies = request.job().spec().policies();

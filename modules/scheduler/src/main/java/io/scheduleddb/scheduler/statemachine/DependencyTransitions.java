@@ -25,7 +25,7 @@ final class DependencyTransitions {
   private DependencyTransitions() {}
 
   /// Signals each outcome of a recurring job, and the final outcome of a one-time job.
-  static void ended(OccurrenceEvents.Ended event, ApplyContext context) {
+  static void ended(ExecutionEvents.Ended event, ApplyContext context) {
     DependencyStore.Writer store = context.dependencies();
     Job job = store.mayBeInUse() ? context.writer().job(event.job()) : null;
     if (job == null) {
@@ -97,7 +97,7 @@ final class DependencyTransitions {
       context.dependencies().remove(run);
       due = TriggerTransitions.free(job, context.now(), context);
     }
-    context.occurrences().pass(job.number(), due, Outcome.CANCELLED, reason);
+    context.executions().pass(job.number(), due, Outcome.CANCELLED, reason);
   }
 
   /// Signals the open executions of a job as cancelled. Called before the job is deleted.
@@ -150,7 +150,7 @@ final class DependencyTransitions {
     Job root = Objects.requireNonNullElse(context.writer().job(root(job, context)), job);
     Instant last = store.mark(root.number(), DependencyStore.Mark.LAST_TRIGGER);
     due = last == null || last.isBefore(due) ? due : last.plusMillis(1);
-    // The next occurrence of a paused root has no entry, but its due time isn't free.
+    // The next execution of a paused root has no entry, but its due time isn't free.
     while (due.equals(root.nextDue())
         || !due.equals(TriggerTransitions.free(root, due, context))
         || !due.equals(TriggerTransitions.free(job, due, context))) {

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.delivery.OccurrenceState;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.dependency.DependentRun;
@@ -18,17 +18,17 @@ import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.OverlapRules;
-import io.scheduleddb.scheduler.policy.ReleaseRules;
-import io.scheduleddb.scheduler.policy.ReleaseRules.Decision;
+import io.scheduleddb.scheduler.policy.UnblockRules;
+import io.scheduleddb.scheduler.policy.UnblockRules.Decision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Releases or skips the executions of one dependent job as its predecessors end.
+/// Unblocks or skips the executions of one dependent job as its predecessors end.
 ///
-/// The job has no slot entry while it waits. Once released, a one-time job is like any other whose
-/// timestamp has come, and a recurring job is like one that has advanced past its occurrence.
+/// The job has no slot entry while it waits. Once unblocked, a one-time job is like any other whose
+/// timestamp has come, and a recurring job is like one that has advanced past its execution.
 final class DependentRunTransitions {
   /// A value of [DependentRun#version] that makes the next signal count all predecessors.
   private static final long UNCOUNTED = 0;
@@ -61,14 +61,14 @@ final class DependentRunTransitions {
   void resume() {
     DependentRun run = store.run(job.number(), DependentRun.ONCE);
     if (run != null && run.state() == State.WAITING) {
-      carryOut(ReleaseRules.decide(after, run.tally()), run, Origin.SCHEDULED, null);
+      carryOut(UnblockRules.decide(after, run.tally()), run, Origin.SCHEDULED, null);
     }
   }
 
   /// Decides on a run in which no other predecessor will end.
   void settle(DependentRun waiting) {
     DependentRun run = counted(waiting);
-    carryOut(ReleaseRules.decideWithoutOthers(after, run.tally()), run, Origin.SCHEDULED, null);
+    carryOut(UnblockRules.decideWithoutOthers(after, run.tally()), run, Origin.SCHEDULED, null);
   }
 
   /// Applies the outcome of the predecessor `name`.
@@ -95,7 +95,7 @@ final class DependentRunTransitions {
         run.version() == node.version()
             ? run.counted(run.version(), run.tally().with(was, ending.outcome()))
             : counted(run);
-    Decision decision = ReleaseRules.decide(after, run.tally());
+    Decision decision = UnblockRules.decide(after, run.tally());
     if (run.state() == State.SKIPPED) {
       if (!reopens(decision, run.tally(), was, ending.outcome())) {
         store.put(run);
@@ -113,7 +113,7 @@ final class DependentRunTransitions {
     if (run != null) {
       return switch (run.state()) {
         case WAITING -> run;
-        case RELEASED -> null;
+        case UNBLOCKED -> null;
         // A user may have redelivered the skipped execution.
         case SKIPPED ->
             outcome(Objects.requireNonNull(run.skippedAt())) == Outcome.SKIPPED ? run : null;
@@ -122,12 +122,14 @@ final class DependentRunTransitions {
     if (!after.recurring()
         || outcome(due) != null
         || context.entry(job, due) != null
-        || (origin.isRepair() && EarlyPurgeTransitions.mayHaveRun(job.id(), due, context))) {
+        || (origin.isRedeliveryOrBackfill()
+            && EarlyPurgeTransitions.mayHaveRun(job.id(), due, context))) {
       return null;
     }
     // In a run that began before the job's last change, other predecessors may have ended unseen.
     boolean isOld =
-        after.predecessors().size() > 1 && (origin.isRepair() || !due.isAfter(job.updatedAt()));
+        after.predecessors().size() > 1
+            && (origin.isRedeliveryOrBackfill() || !due.isAfter(job.updatedAt()));
     return newRun(due, signal.graph(), isOld ? UNCOUNTED : node.version());
   }
 
@@ -171,7 +173,7 @@ final class DependentRunTransitions {
     if (decision == Decision.WAIT || (!after.recurring() && job.status() == JobStatus.PAUSED)) {
       store.put(run);
     } else if (decision == Decision.RUN) {
-      release(run, origin);
+      unblock(run, origin);
     } else if (after.outcome() == AfterOutcome.FAILED) {
       List<String> names = after.predecessors();
       skip(
@@ -190,46 +192,47 @@ final class DependentRunTransitions {
     }
   }
 
-  private void release(DependentRun run, Origin signaled) {
+  private void unblock(DependentRun run, Origin signaled) {
     Origin origin =
         run.skippedAt() != null
             ? Origin.REDELIVERED
-            : after.recurring() && signaled.isRepair() ? signaled : Origin.SCHEDULED;
-    if (origin.isRepair() && RedeliveryTransitions.isFull(job, context)) {
+            : after.recurring() && signaled.isRedeliveryOrBackfill() ? signaled : Origin.SCHEDULED;
+    if (origin.isRedeliveryOrBackfill() && RedeliveryTransitions.isFull(job, context)) {
       skip(run, "the job has too many open redeliveries and backfills", false);
       return;
     }
-    if (!origin.isRepair() && OpenOccurrenceLimit.isReached(job, context)) {
+    if (!origin.isRedeliveryOrBackfill() && OpenExecutionLimit.isReached(job, context)) {
       skip(run, OverlapRules.TOO_MANY_OPEN, false);
       return;
     }
     Instant start =
         (run.due().isAfter(context.now()) ? run.due() : context.now()).plus(after.delay());
     Instant due = execution(run, start);
-    boolean uncertain = !origin.isRepair() && mayHaveRunBeforeRestore(due);
+    boolean uncertain = !origin.isRedeliveryOrBackfill() && mayHaveRunBeforeRestore(due);
     if (after.recurring()) {
-      store.put(run.released());
+      store.put(run.unblocked());
     } else {
       store.remove(run);
-      Job released =
-          job.replaced(job.spec(), uncertain ? null : due, job.occurrences() + 1, context.now());
+      Job unblocked =
+          job.replaced(job.spec(), uncertain ? null : due, job.executions() + 1, context.now());
       update(
           uncertain
-              ? released.as(JobStatus.FAILED).because(RESTORED)
-              : released.as(JobStatus.PENDING));
+              ? unblocked.as(JobStatus.FAILED).because(RESTORED)
+              : unblocked.as(JobStatus.PENDING));
     }
     boolean paused = job.status() == JobStatus.PAUSED;
-    Cause cause = origin.isRepair() ? new Cause(origin, null, 0, null) : Cause.SCHEDULE;
+    Cause cause =
+        origin.isRedeliveryOrBackfill() ? new Cause(origin, null, 0, null) : Cause.SCHEDULE;
     if (uncertain) {
-      context.occurrences().pass(job.number(), due, Outcome.UNKNOWN, RESTORED);
-    } else if (origin.isRepair() && (paused || after.delay().isZero())) {
-      context.occurrences().open(job, due, cause, OccurrenceState.Untimed.PARKED);
+      context.executions().pass(job.number(), due, Outcome.UNKNOWN, RESTORED);
+    } else if (origin.isRedeliveryOrBackfill() && (paused || after.delay().isZero())) {
+      context.executions().open(job, due, cause, ExecutionState.Untimed.PARKED);
       RedeliveryTransitions.fill(job, context);
     } else if (paused) {
-      context.occurrences().pass(job.number(), due, Outcome.MISSED, Pause.REASON);
+      context.executions().pass(job.number(), due, Outcome.MISSED, Pause.REASON);
     } else {
-      Instant planned = after.recurring() || origin.isRepair() ? start : due;
-      context.occurrences().open(job, due, cause, new Timed(job.spec().startOf(planned)));
+      Instant planned = after.recurring() || origin.isRedeliveryOrBackfill() ? start : due;
+      context.executions().open(job, due, cause, new Timed(job.spec().startOf(planned)));
     }
   }
 
@@ -244,7 +247,7 @@ final class DependentRunTransitions {
   private void skip(DependentRun run, String reason, boolean abandoned) {
     Instant due = execution(run, context.now());
     store.put(run.skipped(due));
-    context.occurrences().pass(job.number(), due, Outcome.SKIPPED, reason);
+    context.executions().pass(job.number(), due, Outcome.SKIPPED, reason);
     if (!after.recurring()) {
       if (context.hasOpen(job.number())) {
         return; // The job ends with the execution of its earlier schedule.

@@ -8,16 +8,16 @@ import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Schedules the occurrences of jobs with a fixed delay.
+/// Schedules the executions of jobs with a fixed delay.
 ///
-/// Such a job advances to no due time when its occurrence starts, as if its schedule had ended. The
+/// Such a job advances to no due time when its execution starts, as if its schedule had ended. The
 /// transaction that records the outcome then sets the next due time, so a failover can neither lose
-/// nor repeat it. Triggered and redelivered occurrences don't affect the schedule.
+/// nor repeat it. Triggered and redelivered executions don't affect the schedule.
 final class FixedDelayTransitions {
   private FixedDelayTransitions() {}
 
-  /// Gives a job its next due time, if it has a fixed delay and no scheduled occurrence is left.
-  /// Returns the job unchanged otherwise, and when its bounds allow no further occurrence.
+  /// Gives a job its next due time, if it has a fixed delay and no scheduled execution is left.
+  /// Returns the job unchanged otherwise, and when its bounds allow no further execution.
   static Job scheduleNext(Job job, ApplyContext context) {
     if (!(job.spec().schedule() instanceof Schedule.FixedDelay(Duration delay))
         || job.nextDue() != null
@@ -30,19 +30,19 @@ final class FixedDelayTransitions {
     if (bounds.start() != null && bounds.start().isAfter(next)) {
       next = TriggerTransitions.free(job, bounds.start(), context);
     }
-    if ((bounds.maxOccurrences() > 0 && job.occurrences() >= bounds.maxOccurrences())
+    if ((bounds.maxOccurrences() > 0 && job.executions() >= bounds.maxOccurrences())
         || (bounds.last() != null && next.isAfter(bounds.last()))) {
       return job;
     }
     Job after = job.scheduled(next, 0, context.now());
     context.writer().update(job, after);
     if (after.status() != JobStatus.PAUSED) {
-      context.occurrences().schedule(after, next);
+      context.executions().schedule(after, next);
     }
     return after;
   }
 
-  /// Returns whether a job has a fixed delay and an open scheduled occurrence.
+  /// Returns whether a job has a fixed delay and an open scheduled execution.
   static boolean awaitsEnd(Job job, ApplyContext context) {
     return job.spec().schedule() instanceof Schedule.FixedDelay
         && context.entries(job).stream()
@@ -51,7 +51,7 @@ final class FixedDelayTransitions {
 
   /// Removes the due time that a replacement gave to a job for which [#awaitsEnd] holds.
   static Job withdrawNext(Job job, ApplyContext context) {
-    Job after = job.replaced(job.spec(), null, job.occurrences() - 1, context.now());
+    Job after = job.replaced(job.spec(), null, job.executions() - 1, context.now());
     context.writer().update(job, after);
     return after;
   }

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Grants, closes and releases slots.
+/// Grants, closes and relinquishes slots.
 final class GrantTransitions {
   private GrantTransitions() {}
 
@@ -29,7 +29,7 @@ final class GrantTransitions {
       SchedulerOptions.MAX_FENCE_WINDOW.plus(DeliveryFence.CLOCKS_APART);
 
   /// Grants a slot, at most once per epoch. A request from an older epoch is stale, because a grant
-  /// is useless after its term has ended. If the previous holder never released the slot, that
+  /// is useless after its term has ended. If the previous holder never relinquished the slot, that
   /// holder may have started any entry that was due up to now.
   static Reply grant(SlotCommand.GrantSlot command, ApplyContext context) {
     if (command.epoch() < context.position().term()) {
@@ -121,7 +121,7 @@ final class GrantTransitions {
   /// the millisecond before `now`. The current millisecond is excluded because entries can be
   /// stored in the same log entry as the grant, and no leader can start a call and be replaced
   /// within one millisecond. A previous holder whose clock is ahead is handled by `TakeoverDelay`.
-  /// If the holder released the slot, the bound that it reported applies.
+  /// If the holder relinquished the slot, the bound that it reported applies.
   private static @Nullable Instant uncertainUntil(@Nullable Grant earlier, Instant now) {
     if (earlier == null) {
       return null;
@@ -172,16 +172,16 @@ final class GrantTransitions {
     return new Reply.Done();
   }
 
-  /// Releases a holder's grants. A slot with calls in flight keeps a grant without owners, which
-  /// marks those calls as uncertain. The holder never started any other entry.
-  static Reply release(SlotCommand.ReleaseGrants command, ApplyContext context) {
+  /// Relinquishes a holder's grants. A slot with calls in flight keeps a grant without owners,
+  /// which marks those calls as uncertain. The holder never started any other entry.
+  static Reply relinquish(SlotCommand.RelinquishGrants command, ApplyContext context) {
     for (SlotCommand.InFlight inFlight : command.inFlight()) {
       Grant grant = context.writer().grant(inFlight.slot());
       if (grant != null && grant.epoch() == command.epoch()) {
         context.writer().put(uncertain(grant, inFlight.until()));
       }
     }
-    context.writer().releaseGrants(command.epoch());
+    context.writer().relinquishGrants(command.epoch());
     return new Reply.Done();
   }
 }

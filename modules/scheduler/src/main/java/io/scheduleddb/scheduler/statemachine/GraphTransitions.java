@@ -121,15 +121,15 @@ final class GraphTransitions {
         context.dependencies().remove(run);
         SignalTransitions.raise(run.graph(), run.due(), job.number(), null, context);
         if (!isOpen) {
-          context.occurrences().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
+          context.executions().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
         }
-      } else if (run.state() == DependentRun.State.RELEASED && !isOpen) {
-        context.occurrences().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
+      } else if (run.state() == DependentRun.State.UNBLOCKED && !isOpen) {
+        context.executions().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
       }
     }
   }
 
-  /// Notes that the cluster of a backup may have released a job until now.
+  /// Notes that the cluster of a backup may have unblocked a job until now.
   static Reply markRestored(DependencyCommand.MarkRestored command, ApplyContext context) {
     context.dependencies().setMark(command.job(), DependencyStore.Mark.RESTORED, context.now());
     return new Reply.Done();

@@ -53,7 +53,7 @@ final class IdempotencyTransitions {
 
   /// Records what the request with this key did.
   ///
-  /// @param due the affected occurrence, or null for the job as a whole
+  /// @param due the affected execution, or null for the job as a whole
   static void note(
       @Nullable IdempotencyKey key, Job job, @Nullable Instant due, ApplyContext context) {
     if (key != null) {

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -8,11 +8,11 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import java.time.Instant;
 
-/// Applies a change of a job's jitter to its pending occurrence.
+/// Applies a change of a job's jitter to its pending execution.
 final class JitterTransitions {
   private JitterTransitions() {}
 
-  /// Moves the pending occurrence to its new start time if the jitter offset has become shorter.
+  /// Moves the pending execution to its new start time if the jitter offset has become shorter.
   /// Lateness is measured with the new offset, so at its old start time it could be a misfire.
   static void replaced(Job before, Job after, JobCommand.ReplaceJob replace, ApplyContext context) {
     if (!context.has(LogFeature.SHORTER_JITTER)
@@ -31,14 +31,14 @@ final class JitterTransitions {
     if (start.plusMillis(1).isBefore(entry.at())) {
       QueueTicket ticket = context.ticket(entry);
       if (ticket != null) {
-        // The ticket orders the occurrence by its start time, so the new entry needs a new one.
+        // The ticket orders the execution by its start time, so the new entry needs a new one.
         context.writer().queues().remove(ticket);
       }
-      context.occurrences().move(after, entry, new Timed(start));
+      context.executions().move(after, entry, new Timed(start));
     }
   }
 
-  /// Returns whether a scheduled occurrence has never been started, queued or leased.
+  /// Returns whether a scheduled execution has never been started, queued or leased.
   private static boolean awaitsFirstStart(
       SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -60,7 +60,7 @@ final class JobTransitions {
             Streak.NONE);
     context.writer().insert(job, create.fingerprint());
     if (first != null) {
-      context.occurrences().schedule(job, first);
+      context.executions().schedule(job, first);
     }
     if (create.idempotencyKey() != null) {
       IdempotencyTransitions.put(
@@ -111,7 +111,7 @@ final class JobTransitions {
     DependencyTransitions.cancelling(job, cancel.reason(), context);
     boolean open = dropPending(job, cancel.inFlight(), cancel.reason(), context);
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !hasNext(job, open, context)) {
-      context.occurrences().pass(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
+      context.executions().pass(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
     }
     settlePassed(job, cancel, context);
     Job after = job.moved(JobStatus.CANCELLED, null, context.now()).because(cancel.reason());
@@ -119,7 +119,7 @@ final class JobTransitions {
     return new Reply.Cancelled(after, open);
   }
 
-  /// Returns whether the job's next occurrence has an entry, which will record its outcome. In the
+  /// Returns whether the job's next execution has an entry, which will record its outcome. In the
   /// first format, any entry of the job counts.
   private static boolean hasNext(Job job, boolean open, ApplyContext context) {
     return context.has(LogFeature.PAUSE_OUTCOMES)
@@ -127,14 +127,14 @@ final class JobTransitions {
         : open;
   }
 
-  /// Cancels the occurrences that became due during an outage and never got an entry.
+  /// Cancels the executions that became due during an outage and never got an entry.
   private static void settlePassed(Job job, JobCommand.CancelJob cancel, ApplyContext context) {
     Instant newest = job.nextDue();
     if (newest != null && job.status() != JobStatus.PAUSED) {
       cancel.passed().stream()
           .filter(due -> due.isAfter(newest) && !due.isAfter(context.now()))
           .forEach(due ->
-              context.occurrences().pass(job.number(), due, Outcome.CANCELLED, cancel.reason()));
+              context.executions().pass(job.number(), due, Outcome.CANCELLED, cancel.reason()));
     }
   }
 
@@ -145,18 +145,18 @@ final class JobTransitions {
     boolean open = false;
     for (SlotEntry entry : context.entries(job)) {
       // A parked redelivery can't be in flight. If `inFlight` lists its due time, that refers to an
-      // earlier call, which ended before the occurrence was reopened.
+      // earlier call, which ended before the execution was reopened.
       boolean waits =
-          context.has(LogFeature.REOPENED_OCCURRENCES)
+          context.has(LogFeature.REOPENED_EXECUTIONS)
               && entry.state() == PARKED
-              && entry.cause().origin().isRepair();
+              && entry.cause().origin().isRedeliveryOrBackfill();
       boolean isInFlight = inFlight.contains(entry.due()) && !waits && !isReady(job, entry);
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
         LeaseTransitions.cancel(entry, reason, context);
         context.changed(entry);
       } else {
-        context.occurrences().drop(entry, Outcome.CANCELLED, reason);
+        context.executions().drop(entry, Outcome.CANCELLED, reason);
       }
     }
     return open;

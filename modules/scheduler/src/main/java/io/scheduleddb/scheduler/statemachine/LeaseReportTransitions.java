@@ -1,10 +1,10 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -19,9 +19,9 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,15 +87,15 @@ final class LeaseReportTransitions {
         : new ReportResult.Accepted(true, null, retry.at());
   }
 
-  /// Returns an occurrence to its queue with the same attempt number. Its ticket keeps its position
+  /// Returns an execution to its queue with the same attempt number. Its ticket keeps its position
   /// and its key, and tells the dispatcher that the misfire and overlap policies have been applied.
   private static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     LeaseTransitions.free(lease, context);
     if (lease.phase().stop() != null) {
-      context.occurrences().remove(entry);
-      OccurrenceTransitions.end(
+      context.executions().remove(entry);
+      ExecutionTransitions.end(
           job, entry, Outcome.CANCELLED, LeaseTransitions.stopReason(lease), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
@@ -118,7 +118,7 @@ final class LeaseReportTransitions {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
     }
     Job current = Objects.requireNonNull(context.writer().job(lease.job()));
-    context.occurrences().move(current, entry, new Timed(until));
+    context.executions().move(current, entry, new Timed(until));
     return new ReportResult.Accepted(true, null, null);
   }
 
@@ -132,7 +132,7 @@ final class LeaseReportTransitions {
       return UNCHANGED;
     }
     if (!id.isOfWorker() && entry.attempt() == id.attempt() && entry.state() instanceof Timed) {
-      // Ending an occurrence that its job hasn't advanced past would leave the job without a next
+      // Ending an execution that its job hasn't advanced past would leave the job without a next
       // one.
       boolean awaitsAdvance =
           job.spec().schedule().recurring()
@@ -168,9 +168,9 @@ final class LeaseReportTransitions {
         own == null
             ? lateAttempt(id, result, context)
             : LeaseTransitions.attempt(own, result, null, null, null, context);
-    context.occurrences().remove(retry);
-    OccurrenceTransitions.conclude(
-        job, new OccurrenceCommand.RecordAttempt(retry, attempt, SUCCESS, false), context);
+    context.executions().remove(retry);
+    ExecutionTransitions.conclude(
+        job, new ExecutionCommand.RecordAttempt(retry, attempt, SUCCESS, false), context);
     return COMPLETED;
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
@@ -16,9 +16,9 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Opens, stops and ends leases. A lease is an attempt, which is recorded when the lease ends.
 ///
-/// Invariant: an occurrence is `LEASED` exactly if its [StoredLease] is open.
+/// Invariant: an execution is `LEASED` exactly if its [StoredLease] is open.
 final class LeaseTransitions {
   private static final int ACCEPTED = 202;
 
@@ -60,7 +60,7 @@ final class LeaseTransitions {
     return job.status() == JobStatus.CANCELLED ? lease.cancelling(job.reason()) : lease;
   }
 
-  /// Stores the lease of an occurrence that has just become `LEASED`.
+  /// Stores the lease of an execution that has just become `LEASED`.
   static void begin(
       Job job, StoredLease lease, @Nullable QueueTicket ticket, ApplyContext context) {
     context.writer().leases().put(lease);
@@ -73,7 +73,7 @@ final class LeaseTransitions {
     if (ticket != null && !ticket.placement().name().equals(lease.holder().queue())) {
       context.free(ticket.placement()); // The job was moved to another queue during its call.
     }
-    OccurrenceTransitions.markInProgress(job, context);
+    ExecutionTransitions.markInProgress(job, context);
   }
 
   /// Opens the lease of a callback whose receiver has responded with 202. The entry has been
@@ -85,7 +85,7 @@ final class LeaseTransitions {
     Duration lateness = call.lateness().truncatedTo(ChronoUnit.MILLIS);
     StoredLease.Timing timing =
         StoredLease.Timing.starting(context.now(), terms, lateness, call.waited());
-    context.occurrences().restore(job, entry, entry.attempt(), LEASED);
+    context.executions().restore(job, entry, entry.attempt(), LEASED);
     begin(
         job,
         create(job, entry, call.fence(), holder, timing, context),
@@ -103,7 +103,7 @@ final class LeaseTransitions {
     StoredLease.Timing timing =
         StoredLease.Timing.starting(context.now(), terms, Duration.ZERO, Duration.ZERO);
     StoredLease lease = create(job, entry, context.position().index(), holder, timing, context);
-    context.occurrences().move(job, entry, LEASED);
+    context.executions().move(job, entry, LEASED);
     begin(job, lease, context.ticket(entry), context);
     return lease;
   }
@@ -111,7 +111,7 @@ final class LeaseTransitions {
   /// Applies the record of a call whose entry is gone. It counts only if a heartbeat has opened the
   /// lease early. A response other than 202 then ends the attempt as usual. Without a response, the
   /// lease continues, because the heartbeat shows that the work has begun.
-  static Reply answered(OccurrenceCommand.RecordAttempt record, ApplyContext context) {
+  static Reply answered(ExecutionCommand.RecordAttempt record, ApplyContext context) {
     Attempt call = record.attempt();
     StoredLease lease =
         open(new LeaseId(record.entry().job(), record.entry().due(), call.number(), 0), context);
@@ -161,8 +161,8 @@ final class LeaseTransitions {
     return lease != null && lease.phase().isOpen() && lease.id().equals(id) ? lease : null;
   }
 
-  /// Asks the holder of an entry's lease, if it has one, to stop because of a cancel. The
-  /// occurrence stays open until the holder reports or the lease expires.
+  /// Asks the holder of an entry's lease, if it has one, to stop because of a cancel. The execution
+  /// stays open until the holder reports or the lease expires.
   static void cancel(SlotEntry entry, @Nullable String reason, ApplyContext context) {
     StoredLease lease = leaseOf(entry, context);
     if (lease != null && lease.phase() != Phase.CANCELLING) {
@@ -170,7 +170,7 @@ final class LeaseTransitions {
     }
   }
 
-  /// Like [#cancel], because a later occurrence replaces the entry's.
+  /// Like [#cancel], because a later execution replaces the entry's.
   static void replace(SlotEntry entry, ApplyContext context) {
     StoredLease lease = leaseOf(entry, context);
     if (lease != null && lease.phase() == Phase.OPEN) {
@@ -235,9 +235,9 @@ final class LeaseTransitions {
   }
 
   /// Ends an open lease and records its attempt. If the holder was asked to stop, anything but a
-  /// success cancels the occurrence.
+  /// success cancels the execution.
   ///
-  /// @param phase what the lease becomes if the occurrence is retried
+  /// @param phase what the lease becomes if the execution is retried
   static void end(
       StoredLease lease,
       Phase phase,
@@ -253,17 +253,17 @@ final class LeaseTransitions {
     if (effective instanceof Verdict.Retry) {
       context.writer().leases().put(lease.in(phase));
     }
-    context.occurrences().remove(entry);
+    context.executions().remove(entry);
     free(lease, context);
     ErrorType error = attempt.result().errorType();
     if (error != null && error.isOfLease()) {
       context.effects().add(new Inbox.Message.LeaseFailed(job.bare(), entry, attempt, effective));
     }
-    OccurrenceTransitions.conclude(
-        job, new OccurrenceCommand.RecordAttempt(entry, attempt, effective, pauseJob), context);
+    ExecutionTransitions.conclude(
+        job, new ExecutionCommand.RecordAttempt(entry, attempt, effective, pauseJob), context);
   }
 
-  /// Releases the share of its queue's concurrency that a lease has held.
+  /// Frees the share of its queue's concurrency that a lease has held.
   static void free(StoredLease lease, ApplyContext context) {
     if (!lease.holder().queue().isEmpty()) {
       context.free(new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null));

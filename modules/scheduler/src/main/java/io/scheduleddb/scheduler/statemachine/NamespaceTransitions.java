@@ -55,8 +55,8 @@ public final class NamespaceTransitions {
     Namespace after =
         before == null
             ? new Namespace(
-                put.name(), put.quota(), false, context.now(), context.now(), put.notices())
-            : before.with(put.quota(), put.notices(), context.now());
+                put.name(), put.quota(), false, context.now(), context.now(), put.notifications())
+            : before.with(put.quota(), put.notifications(), context.now());
     namespaces.put(after);
     WorkerTransitions.quotaChanged(
         put.name(), before == null ? Quota.NONE : before.quota(), put.quota(), context);
@@ -154,7 +154,7 @@ public final class NamespaceTransitions {
     long jobs = quota.maxJobs() == 0 ? 0 : context.writer().namespaces().jobs(name);
     if (quota.maxJobs() > 0
         && jobs + more > quota.maxJobs()
-        && NoticeOverflow.hasJob(name, context)) {
+        && NotificationOverflow.hasJob(name, context)) {
       jobs--; // The overflow job is in addition to the quota.
     }
     if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {

@@ -1,9 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
-import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -29,7 +29,7 @@ final class OneTimeOverlapTransitions {
   /// Parks `entry`, which has just been removed from its slot.
   static void defer(Job job, SlotEntry entry, ApplyContext context) {
     Cause cause = entry.cause().origin() == Origin.SCHEDULED ? Cause.DEFERRED : entry.cause();
-    context.occurrences().restore(job, entry.with(cause), entry.attempt(), PARKED);
+    context.executions().restore(job, entry.with(cause), entry.attempt(), PARKED);
     startNext(job, context);
   }
 
@@ -46,11 +46,11 @@ final class OneTimeOverlapTransitions {
           .filter(entry ->
               job.status() != JobStatus.PAUSED || entry.cause().origin() == Origin.TRIGGERED)
           .findFirst()
-          .ifPresent(next -> context.occurrences().start(job, next));
+          .ifPresent(next -> context.executions().start(job, next));
     }
   }
 
-  /// Called when `job` is paused. Parks a released execution again, unless it may already have
+  /// Called when `job` is paused. Parks an unparked execution again, unless it may already have
   /// started.
   static void paused(Job job, ApplyContext context) {
     if (!applyTo(job, context)) {
@@ -62,7 +62,7 @@ final class OneTimeOverlapTransitions {
           && entry.state() != PARKED
           && entry.at().isAfter(context.now())
           && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.occurrences().move(job, entry, PARKED);
+        context.executions().move(job, entry, PARKED);
       }
     }
     startNext(job, context);
@@ -77,7 +77,7 @@ final class OneTimeOverlapTransitions {
       case Untimed.PARKED -> false;
       case Timed(Instant at) ->
           !at.isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))
-              || (!entry.isFirst() && !entry.cause().origin().isRepair());
+              || (!entry.isFirst() && !entry.cause().origin().isRedeliveryOrBackfill());
     };
   }
 }

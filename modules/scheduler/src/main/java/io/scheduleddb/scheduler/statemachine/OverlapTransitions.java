@@ -1,51 +1,51 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogFeature;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Handles occurrences that become due while an earlier occurrence of their job is open. A waiting
-/// occurrence is parked, and moves to the current time when the earlier one ends.
+/// Handles executions that become due while an earlier execution of their job is open. A waiting
+/// execution is parked, and moves to the current time when the earlier one ends.
 final class OverlapTransitions {
   private OverlapTransitions() {}
 
-  static Reply defer(OccurrenceCommand.DeferOccurrence defer, ApplyContext context) {
+  static Reply defer(ExecutionCommand.DeferExecution defer, ApplyContext context) {
     SlotEntry entry = defer.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
-        || !OccurrenceTransitions.isUnder(defer.fence(), entry, context)
-        || !context.occurrences().remove(entry)) {
+        || !ExecutionTransitions.isUnder(defer.fence(), entry, context)
+        || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
       OneTimeOverlapTransitions.defer(job, entry, context);
       return new Reply.Done();
     }
-    Job moved = OccurrenceTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
+    Job moved = ExecutionTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     List<SlotEntry> earlier = earlier(entry, context);
     if (earlier.isEmpty() || (context.has(LogFeature.ONE_TIME_OVERLAP) && !queues(job))) {
-      // The earlier occurrence has ended, or the policy has changed, so the dispatcher decides
+      // The earlier execution has ended, or the policy has changed, so the dispatcher decides
       // again. The new entry is later than the old one, so that the two never have the same sort
       // key.
       Instant at = entry.at().plusMillis(1);
-      context.occurrences().restore(moved, entry, entry.attempt(), new Timed(at));
+      context.executions().restore(moved, entry, entry.attempt(), new Timed(at));
     } else if (earlier.stream().anyMatch(each -> each.state() == PARKED)) {
-      OccurrenceTransitions.end(moved, entry, Outcome.SKIPPED, defer.reason(), context);
+      ExecutionTransitions.end(moved, entry, Outcome.SKIPPED, defer.reason(), context);
     } else {
-      context.occurrences().restore(moved, entry, entry.attempt(), PARKED);
+      context.executions().restore(moved, entry, entry.attempt(), PARKED);
     }
     return new Reply.Done();
   }
@@ -53,23 +53,23 @@ final class OverlapTransitions {
   private static List<SlotEntry> earlier(SlotEntry entry, ApplyContext context) {
     return context.writer().entries(entry.job()).stream()
         .filter(each -> each.due().isBefore(entry.due()))
-        .filter(each -> !each.cause().origin().isRepair())
+        .filter(each -> !each.cause().origin().isRedeliveryOrBackfill())
         .toList();
   }
 
-  /// Ends the open occurrences that precede an entry, except those whose calls are being aborted.
-  static Reply replace(OccurrenceCommand.ReplaceOccurrences replace, ApplyContext context) {
+  /// Ends the open executions that precede an entry, except those whose calls are being aborted.
+  static Reply replace(ExecutionCommand.ReplaceExecutions replace, ApplyContext context) {
     SlotEntry entry = replace.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
-        || !OccurrenceTransitions.isUnder(replace.fence(), entry, context)
+        || !ExecutionTransitions.isUnder(replace.fence(), entry, context)
         || !entry.equals(context.writer().entry(entry.job(), entry.due()))) {
       return new Reply.Stale();
     }
     boolean once = job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     for (SlotEntry open : replacedBy(entry, job, context)) {
-      // Leave the job's newest occurrence alone. The job hasn't advanced past it, so ending it here
-      // would leave the job without a next occurrence.
+      // Leave the job's newest execution alone. The job hasn't advanced past it, so ending it here
+      // would leave the job without a next execution.
       boolean newest = open.due().equals(job.nextDue());
       if (open.state() == LEASED) {
         LeaseTransitions.replace(open, context);
@@ -77,7 +77,7 @@ final class OverlapTransitions {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
         QueueTicketTransitions.inherit(open, entry, context);
         context
-            .occurrences()
+            .executions()
             .drop(open, unknown ? Outcome.UNKNOWN : Outcome.CANCELLED, replace.reason());
       }
     }
@@ -93,23 +93,23 @@ final class OverlapTransitions {
         .toList();
   }
 
-  /// Starts the job's parked occurrence if no earlier one is open. Called when an occurrence ends.
+  /// Starts the job's parked execution if no earlier one is open. Called when an execution ends.
   static void startParked(long number, ApplyContext context) {
     Job job = context.writer().job(number);
     SlotEntry first = job == null || !queues(job) ? null : oldest(number, context);
     if (job != null && first != null && first.state() == PARKED) {
-      context.occurrences().start(job, first);
+      context.executions().start(job, first);
     }
   }
 
-  /// Starts the parked occurrences that the job's new policies no longer hold back.
-  static void release(Job job, ApplyContext context) {
+  /// Starts the parked executions that the job's new policies no longer hold back.
+  static void unpark(Job job, ApplyContext context) {
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
       OneTimeOverlapTransitions.startNext(job, context);
     } else if (!queues(job)) {
       for (SlotEntry open : context.entries(job)) {
         if (waits(open)) {
-          context.occurrences().start(job, open);
+          context.executions().start(job, open);
         }
       }
     }
@@ -117,17 +117,17 @@ final class OverlapTransitions {
 
   private static @Nullable SlotEntry oldest(long number, ApplyContext context) {
     return context.writer().entries(number).stream()
-        .filter(each -> !each.cause().origin().isRepair())
+        .filter(each -> !each.cause().origin().isRedeliveryOrBackfill())
         .findFirst()
         .orElse(null);
   }
 
-  /// Skips the parked occurrences of a job that is being paused.
+  /// Skips the parked executions of a job that is being paused.
   static void skipParked(Job job, ApplyContext context) {
     if (queues(job)) {
       for (SlotEntry open : context.entries(job)) {
         if (waits(open)) {
-          context.occurrences().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
+          context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
         }
       }
     }
@@ -135,7 +135,7 @@ final class OverlapTransitions {
 
   /// Returns whether an entry is parked because of overlap, and not as a redelivery or backfill.
   static boolean waits(SlotEntry entry) {
-    return entry.state() == PARKED && !entry.cause().origin().isRepair();
+    return entry.state() == PARKED && !entry.cause().origin().isRedeliveryOrBackfill();
   }
 
   private static boolean queues(Job job) {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Pauses and resumes jobs.
 ///
-/// A paused job keeps its next due time, but that occurrence has no entry. Resuming the job stores
-/// the entry again. The dispatcher then applies `MisfireRules` to that occurrence and to all that
+/// A paused job keeps its next due time, but that execution has no entry. Resuming the job stores
+/// the entry again. The dispatcher then applies `MisfireRules` to that execution and to all that
 /// became due during the pause, as it does after an outage, but with the policy that the user chose
-/// for the pause. Every occurrence thus gets an outcome, up to 1,000 per log entry, and the resume
+/// for the pause. Every execution thus gets an outcome, up to 1,000 per log entry, and the resume
 /// command doesn't have to list them.
 final class PauseTransitions {
   private PauseTransitions() {}
@@ -44,7 +44,7 @@ final class PauseTransitions {
       OverlapTransitions.skipParked(job, context);
       RedeliveryTransitions.hold(job, pause.inFlight(), context);
       QueueTicketTransitions.skipWaiting(job, pause.inFlight(), context);
-      QueueTicketTransitions.skipReleased(job, pause.inFlight(), context);
+      QueueTicketTransitions.skipAdmitted(job, pause.inFlight(), context);
       missUnblocked(job, pause.inFlight(), context);
       dropNext(job, pause.inFlight(), context);
     }
@@ -60,13 +60,13 @@ final class PauseTransitions {
     return new Reply.Changed(after);
   }
 
-  /// Records the unblocked occurrences of a recurring dependent job as missed, unless they may have
-  /// started. They aren't the job's next occurrence, so nothing else would keep them from starting
+  /// Records the unblocked executions of a recurring dependent job as missed, unless they may have
+  /// started. They aren't the job's next execution, so nothing else would keep them from starting
   /// during the pause, for example when their `delay` ends.
   ///
   /// @param inFlight the due times of the calls in flight, or null if they are unknown
   static void missUnblocked(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
-    if (!context.has(LogFeature.PAUSE_SKIPS_RELEASED)
+    if (!context.has(LogFeature.PAUSE_SKIPS_ADMITTED)
         || !(job.spec().schedule() instanceof Schedule.After after && after.recurring())) {
       return;
     }
@@ -76,25 +76,25 @@ final class PauseTransitions {
               ? GrantTransitions.mayHaveBegun(open, context)
               : inFlight.contains(open.due());
       if (!mayBeInFlight && QueueTicketTransitions.isAboutToStart(open, context)) {
-        context.occurrences().drop(open, Outcome.MISSED, Pause.REASON);
+        context.executions().drop(open, Outcome.MISSED, Pause.REASON);
       }
     }
   }
 
-  /// Removes the entry of the next occurrence, unless the current leader or an earlier one may have
+  /// Removes the entry of the next execution, unless the current leader or an earlier one may have
   /// started its call.
   private static void dropNext(Job job, List<Instant> inFlight, ApplyContext context) {
     Instant next = job.nextDue();
     SlotEntry entry = context.entry(job, next);
     if (entry != null
-        && !entry.cause().origin().isRepair()
+        && !entry.cause().origin().isRedeliveryOrBackfill()
         && entry.attempt() == 1
         && !inFlight.contains(next)
-        // On resume, the occurrence would count as scheduled, and lose the payload of its trigger.
+        // On resume, the execution would count as scheduled, and lose the payload of its trigger.
         && !(entry.cause().origin() == SlotEntry.Origin.TRIGGERED
             && context.dependencies().payload(entry.job(), entry.due()) != null)
         && !GrantTransitions.mayHaveStarted(entry, context)) {
-      context.occurrences().remove(entry);
+      context.executions().remove(entry);
     }
   }
 
@@ -108,16 +108,16 @@ final class PauseTransitions {
     if (job.status() != JobStatus.PAUSED || other) {
       return new Reply.Changed(job);
     }
-    // The pause may have skipped the occurrence whose end would have scheduled the next one.
+    // The pause may have skipped the execution whose end would have scheduled the next one.
     job = FixedDelayTransitions.scheduleNext(job, context);
     Instant next = job.nextDue();
     boolean open = context.entry(job, next) != null;
-    // Subtract the job's jitter offset, so that an occurrence whose delayed start is still in the
+    // Subtract the job's jitter offset, so that an execution whose delayed start is still in the
     // future doesn't count as missed.
     Instant until = context.now().minus(job.spec().offset());
     boolean missed = next != null && !open && !next.isAfter(until);
-    // If the job's last occurrence was waiting when the pause began, the pause skipped that
-    // occurrence, so the job is now finished.
+    // If the job's last execution was waiting when the pause began, the pause skipped that
+    // execution, so the job is now finished.
     boolean over =
         next == null && job.spec().schedule().hasInstants() && !context.hasOpen(job.number());
     Job after =
@@ -126,12 +126,12 @@ final class PauseTransitions {
             .with(missed ? new Pause(until, misfire(job, end)) : null);
     context.writer().update(job, after);
     if (next != null && !open) {
-      context.occurrences().resume(after, next);
+      context.executions().resume(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
     // The job's calendars may have changed during the pause, which can move or remove its next
-    // occurrence.
+    // execution.
     CalendarTransitions.markIfUsesCalendars(after, context);
     return new Reply.Changed(after);
   }
@@ -142,7 +142,7 @@ final class PauseTransitions {
     return end.misfire() != null ? end.misfire() : named != null ? named : standard;
   }
 
-  /// Records occurrences as missed while their job is still paused.
+  /// Records executions as missed while their job is still paused.
   static Reply pass(PauseCommand.PassPause pass, ApplyContext context) {
     Job job = context.writer().job(pass.id());
     boolean pausedAtFirst =
@@ -154,8 +154,7 @@ final class PauseTransitions {
       return new Reply.Stale();
     }
     pass.missed()
-        .forEach(
-            due -> context.occurrences().pass(job.number(), due, Outcome.MISSED, Pause.REASON));
+        .forEach(due -> context.executions().pass(job.number(), due, Outcome.MISSED, Pause.REASON));
     context.writer().update(job, job.standing(pass.nextDue()));
     return new Reply.Done();
   }
@@ -179,7 +178,7 @@ final class PauseTransitions {
     Job after = job.moved(status, next, context.now()).because(null).with(null);
     context.writer().update(job, after);
     if (next != null && context.entry(job, next) == null) {
-      context.occurrences().resume(after, next);
+      context.executions().resume(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
@@ -187,9 +186,9 @@ final class PauseTransitions {
   }
 
   /// Returns the due time at which a job resumes: the later of `proposed` and the job's current due
-  /// time, so that a proposer with a slow clock can't move the job back. If the current occurrence
+  /// time, so that a proposer with a slow clock can't move the job back. If the current execution
   /// is still open, returns its due time. Returns null if the job has already reached its last
-  /// occurrence.
+  /// execution.
   private static @Nullable Instant next(Job job, Instant proposed, ApplyContext context) {
     Instant reached = job.nextDue();
     boolean open = context.entry(job, reached) != null;

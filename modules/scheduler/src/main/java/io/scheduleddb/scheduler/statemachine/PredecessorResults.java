@@ -8,7 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.DependencyStore;
-import io.scheduleddb.scheduler.policy.ReleaseRules;
+import io.scheduleddb.scheduler.policy.UnblockRules;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -89,7 +89,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
   }
 
   String reason(String name, long predecessor, @Nullable Outcome outcome) {
-    return ReleaseRules.reason(name, outcome, context.dependencies().node(predecessor) == null);
+    return UnblockRules.reason(name, outcome, context.dependencies().node(predecessor) == null);
   }
 
   private List<Dependency> edges() {

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -21,26 +21,24 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Promotes waiting occurrences as capacity becomes available. An occurrence first waits for its
-/// concurrency key, then for its queue, and is then *released*: it gets a start time.
+/// Promotes waiting executions as capacity becomes available. An execution first waits for its
+/// concurrency key, then for its queue, and is then *admitted*: it gets a start time.
 ///
-/// One command releases a bounded number of occurrences. If more can start, either now or when the
+/// One command admits a bounded number of executions. If more can start, either now or when the
 /// rate limit allows, the dispatcher is notified. It proposes
 /// [io.scheduleddb.api.log.QueueCommand.Proceed] when it has room for them.
 public final class QueuePromoter {
-  /// The maximum number of occurrences that one command releases.
-  public static final int MAX_RELEASED = 256;
+  /// The maximum number of executions that one command admits.
+  public static final int MAX_ADMITTED = 256;
 
   /// How far ahead a rate limit assigns start times, so that an entry reaches its slot in time.
   public static final Duration AHEAD = Duration.ofMillis(500);
 
-  /// The maximum number of earlier occurrences with the same key that [#hasEarlierOccurrence]
-  /// checks.
+  /// The maximum number of earlier executions with the same key that [#hasEarlierExecution] checks.
   private static final int MAX_EARLIER_CHECKED = 16;
 
-  /// The maximum number of keys whose occurrences are promoted when a queue's settings change. For
-  /// the remaining keys, a raised limit takes effect the next time an occurrence with that key
-  /// ends.
+  /// The maximum number of keys whose executions are promoted when a queue's settings change. For
+  /// the remaining keys, a raised limit takes effect the next time an execution with that key ends.
   private static final int MAX_KEYS = 1_000;
 
   /// How long free capacity is left to a worker job that is ahead of the next call. The queue may
@@ -51,9 +49,9 @@ public final class QueuePromoter {
 
   private final ApplyContext context;
   private final QueueStore.Writer queues;
-  private int left = MAX_RELEASED;
+  private int left = MAX_ADMITTED;
 
-  /// The queue that was last found to have nothing to release. A batch of reports frees one queue
+  /// The queue that was last found to have nothing to admit. A batch of reports frees one queue
   /// many times.
   private @Nullable String drained;
 
@@ -62,7 +60,7 @@ public final class QueuePromoter {
     this.queues = context.writer().queues();
   }
 
-  /// Promotes occurrences into the capacity that the current command has released.
+  /// Promotes executions into the capacity that the current command has freed.
   void run() {
     var lines = context.events().freed;
     for (QueuePlacement free = lines.poll(); free != null; free = lines.poll()) {
@@ -74,7 +72,7 @@ public final class QueuePromoter {
     }
   }
 
-  /// Called when a queue's settings change, which may leave room for more occurrences.
+  /// Called when a queue's settings change, which may leave room for more executions.
   static void changed(String queue, ApplyContext context) {
     QueuePromoter promoter = new QueuePromoter(context);
     String key = "";
@@ -88,15 +86,15 @@ public final class QueuePromoter {
     context.effects().add(new Inbox.Message.Waiting(queue, context.now()));
   }
 
-  /// Gives the concurrency key to as many waiting occurrences as the key's limit allows. Returns
-  /// how many received it.
+  /// Gives the concurrency key to as many waiting executions as the key's limit allows. Returns how
+  /// many received it.
   private int promote(String queue, String key) {
     int limit = settings(queue).keyConcurrency();
     int room = limit - holders(queue, key, limit);
     int moved = 0;
     while (moved < room) {
       QueueTicket next = first(queue, key);
-      if (next == null || hasEarlierOccurrence(next, key)) {
+      if (next == null || hasEarlierExecution(next, key)) {
         break;
       }
       queues.put(next.holdingKey());
@@ -118,10 +116,10 @@ public final class QueuePromoter {
     return holders;
   }
 
-  /// Returns whether another job has an occurrence with the same key that was due earlier and isn't
+  /// Returns whether another job has an execution with the same key that was due earlier and isn't
   /// queued yet. That happens after an outage, when on-time entries are processed first. An
-  /// occurrence that waits for an earlier one of its own job is ignored, to avoid a deadlock.
-  private boolean hasEarlierOccurrence(QueueTicket ticket, String key) {
+  /// execution that waits for an earlier one of its own job is ignored, to avoid a deadlock.
+  private boolean hasEarlierExecution(QueueTicket ticket, String key) {
     for (QueueTicket other :
         queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED)) {
       if (!other.since().isBefore(ticket.since())) {
@@ -141,7 +139,7 @@ public final class QueuePromoter {
         && !open.getFirst().at().isAfter(context.now());
   }
 
-  /// Releases up to `limit` occurrences from the front of a queue.
+  /// Admits up to `limit` executions from the front of a queue.
   ///
   /// @param freedAt now if the current command has freed capacity, and the epoch otherwise
   void proceed(String name, int limit, Instant freedAt) {
@@ -169,7 +167,7 @@ public final class QueuePromoter {
         context.effects().add(new Inbox.Message.Waiting(name, allowed));
         return;
       }
-      release(waiting.getFirst(), queue, start);
+      admit(waiting.getFirst(), queue, start);
       done++;
       left--;
     }
@@ -199,7 +197,7 @@ public final class QueuePromoter {
   }
 
   private int running(String queue, int limit) {
-    int admitted = queues.count(queue, Stage.UP, limit);
+    int admitted = queues.count(queue, Stage.ADMITTED, limit);
     return admitted + context.writer().leases().count(queue, limit - admitted);
   }
 
@@ -220,13 +218,13 @@ public final class QueuePromoter {
     return start.truncatedTo(ChronoUnit.MILLIS);
   }
 
-  private void release(QueueTicket ticket, Queue queue, Instant start) {
+  private void admit(QueueTicket ticket, Queue queue, Instant start) {
     Job job = Objects.requireNonNull(context.writer().job(ticket.job()), "a turn without its job");
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
     if (missIfTooOld(job, entry, ticket, context)) {
       return;
     }
-    context.occurrences().remove(entry);
+    context.executions().remove(entry);
     Queue.Rate rate = queue.rate();
     if (rate != null) {
       Duration gap =
@@ -234,20 +232,20 @@ public final class QueuePromoter {
       long micros = Duration.between(Instant.EPOCH, start).plus(gap).toNanos() / MICROS;
       queues.nextStart(queue.name(), micros);
     }
-    queues.put(ticket.at(Stage.UP));
+    queues.put(ticket.at(Stage.ADMITTED));
     Instant at = inMillis(start);
     Instant least = earliest(ticket);
     Timed next = new Timed(at.isBefore(least) ? least : at);
-    context.occurrences().restore(job, entry, entry.attempt(), next);
+    context.executions().restore(job, entry, entry.attempt(), next);
   }
 
-  /// Ends a queued occurrence as missed if it has exceeded `misfire_max_age`; returns whether it
+  /// Ends a queued execution as missed if it has exceeded `misfire_max_age`; returns whether it
   /// did.
   static boolean missIfTooOld(Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
     if (!isTooOld(job, entry, ticket, context)) {
       return false;
     }
-    context.occurrences().remove(entry);
+    context.executions().remove(entry);
     context.writer().queues().remove(ticket);
     context.free(ticket.placement());
     String reason =
@@ -257,22 +255,22 @@ public final class QueuePromoter {
             + ticket.reason();
     Job after =
         context.has(LogFeature.MISSED_NOT_COUNTED)
-            ? OccurrenceTransitions.decrementCount(job, context)
+            ? ExecutionTransitions.decrementCount(job, context)
             : job;
-    OccurrenceTransitions.end(after, entry, Outcome.MISSED, reason, context);
+    ExecutionTransitions.end(after, entry, Outcome.MISSED, reason, context);
     return true;
   }
 
-  /// Returns the earliest start time for a released occurrence. It is later than the start time of
+  /// Returns the earliest start time for an admitted execution. It is later than the start time of
   /// the previous entry, so that the two never have the same sort key. That previous time can be in
-  /// the future if the clock was set back while the occurrence was queued.
+  /// the future if the clock was set back while the execution was queued.
   private Instant earliest(QueueTicket ticket) {
     Instant asked = context.has(LogFeature.UNIQUE_START_TIMES) ? ticket.asked() : Instant.EPOCH;
     return (asked.isAfter(context.now()) ? asked : context.now()).plusMillis(1);
   }
 
-  /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Occurrences that were due
-  /// during a pause are exempt. So is a recurring job's newest occurrence, which has only just been
+  /// Returns whether a queued execution has exceeded `misfire_max_age`. Executions that were due
+  /// during a pause are exempt. So is a recurring job's newest execution, which has only just been
   /// queued.
   private static boolean isTooOld(
       Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {

@@ -1,10 +1,10 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -25,20 +25,21 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Adds occurrences to queues and removes them.
+/// Adds executions to queues and removes them.
 ///
-/// An occurrence that waits for its queue or key is queued and has a [QueueTicket]. When it is
-/// released, it gets a start time.
+/// An execution that waits for its queue or key is queued and has a [QueueTicket]. When it is
+/// admitted, it gets a start time.
 ///
-/// # Releasing tickets
+/// # Removing tickets
 ///
 /// A transition that removes or parks an entry doesn't have to remove its ticket. After each
-/// command, [#releaseTickets] removes such tickets and promotes the occurrences that are waiting.
+/// command, [#removeEndedTickets] removes such tickets and promotes the executions that are
+/// waiting.
 final class QueueTicketTransitions {
   private QueueTicketTransitions() {}
 
   /// Stores a ticket when the entry for a first attempt is stored. Once that entry is due, the
-  /// ticket makes later occurrences with the same concurrency key wait for it.
+  /// ticket makes later executions with the same concurrency key wait for it.
   ///
   /// @param tried see [QueueTicket]; if true, a ticket is stored even without a key
   static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
@@ -54,9 +55,9 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// Discards the ticket of an occurrence that the current command has withdrawn, if `entry` has
-  /// the same due time. [#releaseTickets] would take the ticket for the new occurrence's own, and
-  /// the queue could then release that occurrence while its call is in flight.
+  /// Discards the ticket of an execution that the current command has withdrawn, if `entry` has the
+  /// same due time. [#removeEndedTickets] would take the ticket for the new execution's own, and
+  /// the queue could then admit that execution while its call is in flight.
   static void opened(Job job, SlotEntry entry, ApplyContext context) {
     boolean reusesDue =
         context.has(LogFeature.FRESH_TICKETS)
@@ -70,24 +71,24 @@ final class QueueTicketTransitions {
     }
   }
 
-  static Reply lineUp(QueueCommand.LineUp lineUp, ApplyContext context) {
-    SlotEntry entry = lineUp.entry();
+  static Reply enqueue(QueueCommand.Enqueue enqueue, ApplyContext context) {
+    SlotEntry entry = enqueue.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
-        || !OccurrenceTransitions.isUnder(lineUp.fence(), entry, context)
-        || !context.occurrences().remove(entry)) {
+        || !ExecutionTransitions.isUnder(enqueue.fence(), entry, context)
+        || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
     if (job.status() == JobStatus.CANCELLED && job.spec().target() instanceof Target.Worker) {
-      // The dispatcher never sees a worker's occurrence again, so it couldn't cancel it later.
-      OccurrenceTransitions.end(job, entry, Outcome.CANCELLED, job.reason(), context);
+      // The dispatcher never sees a worker's execution again, so it couldn't cancel it later.
+      ExecutionTransitions.end(job, entry, Outcome.CANCELLED, job.reason(), context);
       return new Reply.Done();
     }
     if (job.spec().target() instanceof Target.Worker && context.now().isBefore(entry.at())) {
       // The clock was set back after the dispatcher's decision. A worker could lease the queued
-      // occurrence before it is due, so the dispatcher decides again.
+      // execution before it is due, so the dispatcher decides again.
       Timed later = new Timed(entry.at().plusMillis(1));
-      context.occurrences().restore(job, entry, entry.attempt(), later);
+      context.executions().restore(job, entry, entry.attempt(), later);
       return new Reply.Done();
     }
     QueueTicket before = context.ticket(entry);
@@ -96,41 +97,41 @@ final class QueueTicketTransitions {
     QueueTicket ticket =
         ticketFor(job, entry, before, tried).with(WorkerTransitions.work(job, entry, context));
     context.writer().queues().put(ticket.stage() == Stage.KEY ? ticket : ticket.holdingKey());
-    context.occurrences().restore(job, entry, entry.attempt(), QUEUED);
+    context.executions().restore(job, entry, entry.attempt(), QUEUED);
     if (before != null && !before.isIn(ticket.placement())) {
       context.free(before.placement());
     }
     context.free(ticket.placement());
-    releaseTickets(context);
+    removeEndedTickets(context);
     SlotEntry after = context.writer().entry(entry.job(), entry.due());
     if (after != null && after.state() == QUEUED) {
-      // Read the job again, because releasing tickets may have ended another of its occurrences as
+      // Read the job again, because removing tickets may have ended another of its executions as
       // too old.
       Job current =
           context.has(LogFeature.MISSED_NOT_COUNTED) ? context.writer().job(entry.job()) : job;
-      OccurrenceTransitions.advance(
-          Objects.requireNonNull(current), entry.due(), 0, lineUp.nextDue(), context);
+      ExecutionTransitions.advance(
+          Objects.requireNonNull(current), entry.due(), 0, enqueue.nextDue(), context);
     }
     return new Reply.Done();
   }
 
-  /// Returns whether an attempt was free to start: it had been released, or its queue had no limits
+  /// Returns whether an attempt was free to start: it had been admitted, or its queue had no limits
   /// yet.
   private static boolean wasFreeToStart(
       Job job, @Nullable QueueTicket before, ApplyContext context) {
     return before == null
         ? context.has(LogFeature.PAUSE_OUTCOMES) && job.spec().placement().key() == null
-        : before.stage() == Stage.UP;
+        : before.stage() == Stage.ADMITTED;
   }
 
-  /// Returns the ticket for an attempt. The position in the queue depends on when the occurrence
-  /// was first due, so a retry doesn't go to the back.
+  /// Returns the ticket for an attempt. The position in the queue depends on when the execution was
+  /// first due, so a retry doesn't go to the back.
   private static QueueTicket ticketFor(
       Job job, SlotEntry entry, @Nullable QueueTicket before, boolean tried) {
     QueuePlacement placement = job.spec().placement();
     Stage stage = before != null && before.isIn(placement) ? before.stage() : Stage.AHEAD;
     boolean hasKey = placement.key() == null || stage.hasKey();
-    Instant asked = before != null && stage == Stage.UP ? before.asked() : entry.at();
+    Instant asked = before != null && stage == Stage.ADMITTED ? before.asked() : entry.at();
     return new QueueTicket(
         entry.job(),
         entry.due(),
@@ -141,8 +142,8 @@ final class QueueTicketTransitions {
         tried || (before != null && before.tried()));
   }
 
-  /// Called between attempts. The occurrence keeps its concurrency key, so that later occurrences
-  /// with that key can't overtake it, but releases its share of the queue's concurrency.
+  /// Called between attempts. The execution keeps its concurrency key, so that later executions
+  /// with that key can't overtake it, but frees its share of the queue's concurrency.
   static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
@@ -155,8 +156,8 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// Passes the queue position of a replaced occurrence to its replacement. Otherwise, a job whose
-  /// occurrences keep replacing each other would never reach the front.
+  /// Passes the queue position of a replaced execution to its replacement. Otherwise, a job whose
+  /// executions keep replacing each other would never reach the front.
   static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {
     QueueTicket ticket = from.state() == QUEUED ? context.ticket(from) : null;
     if (ticket != null) {
@@ -167,10 +168,10 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// Skips the queued occurrences of a job that is being paused, unless they have started.
+  /// Skips the queued executions of a job that is being paused, unless they have started.
   ///
   /// @param inFlight the due times of the calls in flight, or null if they are unknown, in which
-  ///   case every occurrence that may have started is kept
+  ///   case every execution that may have started is kept
   static void skipWaiting(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
     if (!job.spec().placement().waits() || !job.spec().schedule().recurring()) {
       return;
@@ -190,21 +191,21 @@ final class QueueTicketTransitions {
           && open.cause().origin() == Origin.SCHEDULED
           && !open.due().equals(job.nextDue())) {
         context
-            .occurrences()
+            .executions()
             .drop(
                 open, Outcome.SKIPPED, "the job was paused while it waited for " + ticket.reason());
       }
     }
   }
 
-  /// Skips the occurrences of a job that is being paused if they are past their wait for an earlier
-  /// occurrence, but have neither started nor joined their queue. The job has advanced past them,
-  /// so nothing else would keep them from starting during the pause.
-  static void skipReleased(Job job, List<Instant> inFlight, ApplyContext context) {
+  /// Skips the executions of a job that is being paused if they are past their wait for an earlier
+  /// execution, but have neither started nor joined their queue. The job has advanced past them, so
+  /// nothing else would keep them from starting during the pause.
+  static void skipAdmitted(Job job, List<Instant> inFlight, ApplyContext context) {
     JobSpec spec = job.spec();
     boolean mayWait =
         spec.policies().overlap() == Overlap.QUEUE || spec.target() instanceof Target.Worker;
-    if (!context.has(LogFeature.PAUSE_SKIPS_RELEASED)
+    if (!context.has(LogFeature.PAUSE_SKIPS_ADMITTED)
         || !mayWait
         || !spec.schedule().recurring()
         || !spec.schedule().hasInstants()) {
@@ -214,12 +215,12 @@ final class QueueTicketTransitions {
       if (isAboutToStart(open, context)
           && !open.due().equals(job.nextDue())
           && !inFlight.contains(open.due())) {
-        context.occurrences().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
+        context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
       }
     }
   }
 
-  /// Returns whether a scheduled occurrence waits only for its start time, hasn't joined its queue,
+  /// Returns whether a scheduled execution waits only for its start time, hasn't joined its queue,
   /// and can't have been started by an earlier leader.
   static boolean isAboutToStart(SlotEntry open, ApplyContext context) {
     if (!(open.state() instanceof Timed)
@@ -232,7 +233,7 @@ final class QueueTicketTransitions {
         && !GrantTransitions.mayHaveStarted(open, context);
   }
 
-  /// Requeues the waiting occurrences of a job whose queue or key has changed. An attempt in flight
+  /// Requeues the waiting executions of a job whose queue or key has changed. An attempt in flight
   /// finishes in its old queue.
   static void move(Job before, Job after, ApplyContext context) {
     if (!before.spec().placement().equals(after.spec().placement())) {
@@ -249,7 +250,7 @@ final class QueueTicketTransitions {
       context.writer().queues().put(ticket.in(after.spec().placement()));
       return;
     }
-    if (ticket != null && ticket.stage() != Stage.UP) {
+    if (ticket != null && ticket.stage() != Stage.ADMITTED) {
       context.writer().queues().remove(ticket);
       context.free(ticket.placement());
     }
@@ -260,9 +261,9 @@ final class QueueTicketTransitions {
       SlotEntry moved =
           context.slots().entry(at, open.job(), open.due(), open.attempt(), open.cause());
       expect(after, moved, tried, context);
-      context.occurrences().start(after, open);
+      context.executions().start(after, open);
     } else {
-      // The occurrence wasn't queued before, so its call may already be in flight.
+      // The execution wasn't queued before, so its call may already be in flight.
       boolean begun =
           context.has(LogFeature.PAUSE_KEEPS_PROGRESS)
               && GrantTransitions.mayHaveBegun(open, context);
@@ -270,7 +271,7 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// Releases the capacity of an entry whose job is being deleted.
+  /// Frees the capacity of an entry whose job is being deleted.
   static void leave(SlotEntry entry, ApplyContext context) {
     StoredLease lease = context.writer().leases().lease(entry.job(), entry.due());
     if (lease != null) {
@@ -283,14 +284,14 @@ final class QueueTicketTransitions {
   }
 
   static Reply proceed(QueueCommand.Proceed proceed, ApplyContext context) {
-    new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_RELEASED, Instant.EPOCH);
+    new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_ADMITTED, Instant.EPOCH);
     context.offer(proceed.queue());
     return new Reply.Done();
   }
 
   /// Removes the tickets of the entries that the last command removed or parked, and promotes
-  /// waiting occurrences.
-  static void releaseTickets(ApplyContext context) {
+  /// waiting executions.
+  static void removeEndedTickets(ApplyContext context) {
     var gone = context.events().removed;
     for (SlotEntry entry = gone.poll(); entry != null; entry = gone.poll()) {
       QueueTicket ticket = context.ticket(entry);

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Applies commands to the settings of queues. The dispatcher releases any occurrences that a
-/// change unblocks, a few at a time ([QueueCommand.Proceed]).
+/// Applies commands to the settings of queues. The dispatcher admits any executions that a change
+/// unblocks, a few at a time ([QueueCommand.Proceed]).
 final class QueueTransitions {
   /// The limit per cluster, without [LogFeature#STORAGE_QUOTAS].
   static final int MAX_PER_CLUSTER = 10_000;

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -18,14 +18,14 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Applies redeliveries, which reopen finished occurrences, and backfills, which create occurrences
+/// Applies redeliveries, which reopen finished executions, and backfills, which create executions
 /// for past scheduled times.
 ///
 /// # Pacing
 ///
-/// A job may have thousands of these occurrences, and the dispatcher keeps due entries in memory.
-/// So only a few start at a time: one, unless they may overlap. The others are parked, as in
-/// [OverlapTransitions]. Every transition that ends such an occurrence or resumes the job calls
+/// A job may have thousands of these executions, and the dispatcher keeps due entries in memory. So
+/// only a few start at a time: one, unless they may overlap. The others are parked, as in
+/// [OverlapTransitions]. Every transition that ends such an execution or resumes the job calls
 /// [#fill]. No redelivery or backfill starts while the job is paused.
 public final class RedeliveryTransitions {
   /// The maximum number of open redeliveries and backfills per job. It is limited because
@@ -37,7 +37,7 @@ public final class RedeliveryTransitions {
 
   private RedeliveryTransitions() {}
 
-  static Reply redeliver(ManualRunCommand.RedeliverOccurrence wanted, ApplyContext context) {
+  static Reply redeliver(ManualRunCommand.RedeliverExecution wanted, ApplyContext context) {
     Instant due = wanted.due();
     Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
@@ -61,9 +61,9 @@ public final class RedeliveryTransitions {
     return new Reply.Placed(after, due, Origin.REDELIVERED);
   }
 
-  static Reply redeliver(ManualRunCommand.RedeliverOccurrences wanted, ApplyContext context) {
+  static Reply redeliver(ManualRunCommand.RedeliverExecutions wanted, ApplyContext context) {
     int taken = 0;
-    for (HistoryCommand.Recorded each : wanted.occurrences()) {
+    for (HistoryCommand.Recorded each : wanted.executions()) {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
@@ -78,10 +78,10 @@ public final class RedeliveryTransitions {
         taken++;
       }
     }
-    return new Reply.Repaired(taken);
+    return new Reply.ExecutionsAdded(taken);
   }
 
-  /// Returns why an occurrence can't be redelivered, or null if it can.
+  /// Returns why an execution can't be redelivered, or null if it can.
   private static @Nullable Problem rejectionReason(Job job, Instant due, ApplyContext context) {
     String which = "the execution of job \"" + job.id() + "\" at " + due;
     if (job.status() == JobStatus.CANCELLED) {
@@ -134,27 +134,27 @@ public final class RedeliveryTransitions {
       }
     }
     fill(job, context);
-    return new Reply.Repaired(taken);
+    return new Reply.ExecutionsAdded(taken);
   }
 
   /// Returns whether a backfill should run `due`. The caller must ensure that `due` has no open
-  /// occurrence. Returns false for instants that the job hasn't advanced past, including those
+  /// execution. Returns false for instants that the job hasn't advanced past, including those
   /// during a pause that hasn't ended.
   public static boolean isMissing(Job job, Instant due, @Nullable Outcome outcome, boolean again) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return (next == null || due.isBefore(next)) && (again || outcome != Outcome.COMPLETED);
   }
 
-  /// Opens an occurrence that has neither an entry nor an outcome. Attempt numbers continue from
-  /// any earlier attempts.
+  /// Opens an execution that has neither an entry nor an outcome. Attempt numbers continue from any
+  /// earlier attempts.
   private static Job open(Job job, Instant due, Cause cause, ApplyContext context) {
     Job after = revived(job, due, context);
-    context.occurrences().open(after, due, cause, PARKED);
+    context.executions().open(after, due, cause, PARKED);
     return after;
   }
 
   /// Makes a finished one-time job pending again. A finished recurring job keeps its status, but
-  /// gets a new update time so that it isn't purged before the occurrence ends.
+  /// gets a new update time so that it isn't purged before the execution ends.
   private static Job revived(Job job, Instant due, ApplyContext context) {
     if (!job.status().isFinal() || job.updatedAt().equals(context.now())) {
       return job;
@@ -167,16 +167,17 @@ public final class RedeliveryTransitions {
     return after;
   }
 
-  /// Starts the next waiting occurrence if the one that ended was a redelivery or backfill.
-  static void ended(OccurrenceEvents.Ended event, ApplyContext context) {
-    boolean repair = event.concluded() && event.cause().origin().isRepair();
-    Job job = repair ? context.writer().job(event.job()) : null;
+  /// Starts the next waiting execution if the one that ended was a redelivery or backfill.
+  static void ended(ExecutionEvents.Ended event, ApplyContext context) {
+    boolean redeliveryOrBackfill =
+        event.concluded() && event.cause().origin().isRedeliveryOrBackfill();
+    Job job = redeliveryOrBackfill ? context.writer().job(event.job()) : null;
     if (job != null) {
       fill(job, context);
     }
   }
 
-  /// Starts waiting occurrences up to the concurrency limit.
+  /// Starts waiting executions up to the concurrency limit.
   static void fill(Job job, ApplyContext context) {
     if (job.status() == JobStatus.PAUSED) {
       return;
@@ -184,7 +185,7 @@ public final class RedeliveryTransitions {
     int started = context.writer().redeliveries().started(job.number()).size();
     SlotEntry next = context.writer().redeliveries().waiting(job.number());
     while (next != null && started < concurrency(job, next)) {
-      context.occurrences().start(job, next);
+      context.executions().start(job, next);
       started++;
       next = context.writer().redeliveries().waiting(job.number());
     }
@@ -196,13 +197,13 @@ public final class RedeliveryTransitions {
     return overlap == Overlap.ALLOW ? MAX_CONCURRENT : 1;
   }
 
-  /// Parks the occurrences of a job that is being paused, unless they have been attempted.
+  /// Parks the executions of a job that is being paused, unless they have been attempted.
   static void hold(Job job, List<Instant> inFlight, ApplyContext context) {
     for (SlotEntry entry : context.writer().redeliveries().started(job.number())) {
       if (entry.isFirst()
           && !inFlight.contains(entry.due())
           && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.occurrences().move(job, entry, PARKED);
+        context.executions().move(job, entry, PARKED);
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
-import io.scheduleddb.api.delivery.OccurrenceState.Untimed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 /// # Switching schedules
 ///
 /// The old schedule applies up to the proposer's time (`from`) and the new one after it, so each
-/// instant belongs to exactly one schedule. An old occurrence keeps its entry if it is due by
-/// `from` or may have started, and is then delivered according to the new spec. The same applies to
-/// retries, triggers, redeliveries and backfills. All other old occurrences are removed.
+/// instant belongs to exactly one schedule. An old execution keeps its entry if it is due by `from`
+/// or may have started, and is then delivered according to the new spec. The same applies to
+/// retries, triggers, redeliveries and backfills. All other old executions are removed.
 ///
-/// An old occurrence that is due after `from` may already have started, under a deposed leader or
+/// An old execution that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
-/// such occurrence, or it could produce the same instant again. A command that violates this rule
-/// is stale, and the proposer recomputes it with a later `from`.
+/// such execution, or it could produce the same instant again. A command that violates this rule is
+/// stale, and the proposer recomputes it with a later `from`.
 final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
@@ -109,7 +109,7 @@ final class ReplacementTransitions {
   private static Reply replaceKeepingSchedule(
       Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     JobCommand.CreateJob create = replace.job();
-    Job after = job.replaced(create.spec(), job.nextDue(), job.occurrences(), context.now());
+    Job after = job.replaced(create.spec(), job.nextDue(), job.executions(), context.now());
     boolean marked =
         context.has(LogFeature.MARKS_FOLLOW_SCHEDULE)
             && context.writer().calendars().needsRescheduling(job.number());
@@ -119,14 +119,14 @@ final class ReplacementTransitions {
     }
     context.entries(job).forEach(context::changed);
     QueueTicketTransitions.move(job, after, context);
-    OverlapTransitions.release(after, context);
+    OverlapTransitions.unpark(after, context);
     JitterTransitions.replaced(job, after, replace, context);
     return new Reply.Stored(after, false);
   }
 
   private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     if (exceedsOpenLimit(job, replace, context)) {
-      return OpenOccurrenceLimit.refusal(job);
+      return OpenExecutionLimit.refusal(job);
     }
     if (!replace.job().spec().schedule().hasInstants()) {
       return new Reply.Stored(switchSchedule(job, replace, null, context), false);
@@ -153,25 +153,25 @@ final class ReplacementTransitions {
     }
     if (after.status() != JobStatus.PAUSED && !open) {
       Timed start = new Timed(startOf(after.spec().startOf(first), same, context));
-      context.occurrences().open(after, first, SlotEntry.Cause.SCHEDULE, start);
+      context.executions().open(after, first, SlotEntry.Cause.SCHEDULE, start);
     }
     JitterTransitions.replaced(job, after, replace, context);
     return new Reply.Stored(after, false);
   }
 
-  /// Returns whether a new schedule would add an occurrence to a job that has too many.
+  /// Returns whether a new schedule would add an execution to a job that has too many.
   private static boolean exceedsOpenLimit(
       Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Schedule schedule = replace.job().spec().schedule();
-    if (!schedule.hasInstants() || !OpenOccurrenceLimit.isReached(job, context)) {
+    if (!schedule.hasInstants() || !OpenExecutionLimit.isReached(job, context)) {
       return false;
     }
     SlotEntry pending = context.entry(job, job.nextDue());
     boolean adds = pending == null || isKept(pending, replace, context);
-    return adds && (!schedule.recurring() || OpenOccurrenceLimit.isFarExceeded(job, context));
+    return adds && (!schedule.recurring() || OpenExecutionLimit.isFarExceeded(job, context));
   }
 
-  /// Stores the new spec, and settles the occurrences of the old schedule.
+  /// Stores the new spec, and settles the executions of the old schedule.
   ///
   /// @param first the new schedule's first instant, or null if it has none
   private static Job switchSchedule(
@@ -187,7 +187,7 @@ final class ReplacementTransitions {
         job.replaced(
             replace.job().spec(),
             first,
-            job.occurrences() - removed + passed + (first == null ? 0 : 1),
+            job.executions() - removed + passed + (first == null ? 0 : 1),
             context.now());
     after =
         job.status() == JobStatus.PAUSED
@@ -196,7 +196,7 @@ final class ReplacementTransitions {
     CalendarTransitions.unmark(job, context);
     context.writer().replace(job, after, replace.job().fingerprint());
     QueueTicketTransitions.move(job, after, context);
-    OverlapTransitions.release(after, context);
+    OverlapTransitions.unpark(after, context);
     if (isRunning(job)) {
       settleOverdue(job, after, replace, context);
     } else if (job.status() == JobStatus.PAUSED && context.has(LogFeature.PAUSE_OUTCOMES)) {
@@ -250,14 +250,14 @@ final class ReplacementTransitions {
       if (isKept(entry, replace, context)) {
         context.changed(entry);
       } else {
-        context.occurrences().remove(entry);
+        context.executions().remove(entry);
         removed++;
       }
     }
     return removed;
   }
 
-  /// Returns 1 if the job's newest occurrence no longer counts, because it is missed or is dropped
+  /// Returns 1 if the job's newest execution no longer counts, because it is missed or is dropped
   /// without ever having had an entry. Otherwise, returns 0.
   private static int uncounted(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
@@ -269,9 +269,9 @@ final class ReplacementTransitions {
     return missed ? 1 : 0;
   }
 
-  /// Returns whether the replacement records an open occurrence as missed. The proposer lists
+  /// Returns whether the replacement records an open execution as missed. The proposer lists
   /// instants of the schedule, and may have read the job long ago. A listed instant can therefore
-  /// belong to a redelivery, or to an occurrence that is queued or waiting for a retry.
+  /// belong to a redelivery, or to an execution that is queued or waiting for a retry.
   private static boolean isMissed(
       SlotEntry entry, Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     boolean next = entry.due().equals(job.nextDue()) && entry.cause().origin() == Origin.SCHEDULED;
@@ -304,7 +304,7 @@ final class ReplacementTransitions {
   private static void settlePaused(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
     if (next != null && !next.isAfter(replace.from()) && context.entry(job, next) == null) {
-      context.occurrences().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
+      context.executions().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
     }
   }
 
@@ -320,18 +320,18 @@ final class ReplacementTransitions {
       SlotEntry entry = context.entry(job, missed);
       boolean dropped = entry != null && isMissed(entry, job, replace, context);
       if (entry != null && dropped) {
-        context.occurrences().remove(entry);
+        context.executions().remove(entry);
       }
       if (dropped || isAhead(job, missed, replace)) {
         String reason = job.missedAt(missed) == null ? outage : Pause.REASON;
-        context.occurrences().pass(job.number(), missed, Outcome.MISSED, reason);
+        context.executions().pass(job.number(), missed, Outcome.MISSED, reason);
       }
     }
     replace.due().stream()
         .filter(due -> isAhead(job, due, replace))
-        // Skip an instant that already has an entry. That happens if its occurrence was cancelled
+        // Skip an instant that already has an entry. That happens if its execution was cancelled
         // before it was due and is now being redelivered.
         .filter(due -> context.entry(job, due) == null)
-        .forEach(due -> context.occurrences().schedule(after, due));
+        .forEach(due -> context.executions().schedule(after, due));
   }
 }

@@ -12,11 +12,11 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Moves a job's next occurrence after its due instant was recomputed.
+/// Moves a job's next execution after its due instant was recomputed.
 ///
-/// The occurrence is moved, not ended: it gets no outcome, and counts only once toward
+/// The execution is moved, not ended: it gets no outcome, and counts only once toward
 /// `max_occurrences`. Both its old and its new instant must be safely in the future by the log's
-/// time. A new instant in the past might already have had an occurrence, and an old entry that is
+/// time. A new instant in the past might already have had an execution, and an old entry that is
 /// due might be starting. In either case the command is stale, and the job is marked so that the
 /// leader computes its due time again.
 ///
@@ -44,7 +44,7 @@ final class ReschedulingTransitions {
   }
 
   /// Returns whether a job in its current state can be moved. A paused job isn't moved if its due
-  /// time is in the past, if its next occurrence may have started, or if there is no new due time.
+  /// time is in the past, if its next execution may have started, or if there is no new due time.
   /// In those cases, the due time is recomputed when the job resumes.
   private static boolean canMove(Job job, @Nullable Instant next, ApplyContext context) {
     return switch (job.status()) {
@@ -58,7 +58,7 @@ final class ReschedulingTransitions {
   private static boolean canMoveWhilePaused(Job job, ApplyContext context) {
     Instant due = job.nextDue();
     // A paused job without a due time must be given the new due time, because the job would
-    // otherwise complete as soon as it has no open occurrence.
+    // otherwise complete as soon as it has no open execution.
     return due == null
         ? context.has(LogFeature.FOLLOW_CALENDAR_CHANGES) && job.spec().schedule().recurring()
         : due.isAfter(context.now()) && context.entry(job, due) == null;
@@ -78,7 +78,7 @@ final class ReschedulingTransitions {
         && !GrantTransitions.mayHaveStarted(pending, context);
   }
 
-  /// Returns whether the job has no other occurrence at that instant, such as a triggered one.
+  /// Returns whether the job has no other execution at that instant, such as a triggered one.
   private static boolean isFree(Job job, @Nullable Instant next, ApplyContext context) {
     return next == null
         || (next.isAfter(context.now())
@@ -106,10 +106,10 @@ final class ReschedulingTransitions {
     Instant before = job.nextDue();
     SlotEntry pending = context.entry(job, before);
     if (pending != null) {
-      context.occurrences().remove(pending);
+      context.executions().remove(pending);
     }
-    long occurrences = job.occurrences() + (next == null ? 0 : 1) - (before == null ? 0 : 1);
-    Job after = job.replaced(job.spec(), next, occurrences, context.now());
+    long executions = job.executions() + (next == null ? 0 : 1) - (before == null ? 0 : 1);
+    Job after = job.replaced(job.spec(), next, executions, context.now());
     if (next == null && !context.hasOpen(job.number())) {
       after = after.as(JobStatus.COMPLETED);
     } else if (job.status() == JobStatus.COMPLETED) {
@@ -117,7 +117,7 @@ final class ReschedulingTransitions {
     }
     context.writer().update(job, after);
     if (next != null && after.status() != JobStatus.PAUSED) {
-      context.occurrences().schedule(after, next);
+      context.executions().schedule(after, next);
     }
   }
 }

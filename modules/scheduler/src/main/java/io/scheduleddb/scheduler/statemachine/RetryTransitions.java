@@ -1,9 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -51,7 +51,7 @@ final class RetryTransitions {
               .formatted(job.id()));
     }
     for (SlotEntry entry : movable) {
-      context.occurrences().move(job, entry, moved(entry, context).state());
+      context.executions().move(job, entry, moved(entry, context).state());
     }
     IdempotencyTransitions.note(retry.key(), job, null, context);
     return new Reply.Changed(job);
@@ -73,7 +73,7 @@ final class RetryTransitions {
   /// already due, if it is waiting for its queue, or if a deposed leader may be starting it.
   private static boolean isInBackoff(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
-    boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
+    boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED;
     return entry.state() instanceof Timed
         && !pacedByQueue
         && entry.at().isAfter(moved(entry, context).at())

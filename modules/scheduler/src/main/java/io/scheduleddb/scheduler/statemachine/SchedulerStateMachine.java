@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
@@ -17,8 +18,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
-import io.scheduleddb.api.log.NoticeCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
@@ -41,7 +41,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Applies the log's commands to the jobs, slot entries, grants and ledger in the store.
+/// Applies the log's commands to the jobs, slot entries, grants and history in the store.
 ///
 /// It is deterministic: the result depends only on the log entry and the store, so all replicas
 /// that applied the same entries have the same content. Messages for this node's dispatcher are
@@ -157,7 +157,7 @@ public final class SchedulerStateMachine implements StateMachine {
     for (LogEntry entry : entries) {
       ApplyContext context =
           new ApplyContext(
-              writer, slots, entry, effects, telemetry, new OccurrenceEvents(), deliveries);
+              writer, slots, entry, effects, telemetry, new ExecutionEvents(), deliveries);
       if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
       }
@@ -214,14 +214,14 @@ public final class SchedulerStateMachine implements StateMachine {
       case PauseCommand.PassPause pass -> PauseTransitions.pass(pass, context);
       case JobCommand.ReplaceJob replace -> ReplacementTransitions.replace(replace, context);
       case ManualRunCommand.TriggerJob trigger -> TriggerTransitions.trigger(trigger, context);
-      case ManualRunCommand.CancelOccurrence cancel ->
+      case ManualRunCommand.CancelExecution cancel ->
           CancellationTransitions.cancel(cancel, context);
       case ManualRunCommand.RetryJob retry -> RetryTransitions.retryNow(retry, context);
       case PauseCommand.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
       case PauseCommand.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);
-      case ManualRunCommand.RedeliverOccurrence redeliver ->
+      case ManualRunCommand.RedeliverExecution redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);
-      case ManualRunCommand.RedeliverOccurrences redeliver ->
+      case ManualRunCommand.RedeliverExecutions redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);
       case ManualRunCommand.BackfillJob backfill ->
           RedeliveryTransitions.backfill(backfill, context);
@@ -229,8 +229,8 @@ public final class SchedulerStateMachine implements StateMachine {
       case SlotCommand.GrantSlot grant -> grant(grant, context);
       case SlotCommand.ClaimCall claim -> GrantTransitions.claim(claim, context);
       case SlotCommand.CloseSlot close -> GrantTransitions.close(close, context);
-      case SlotCommand.ReleaseGrants release -> GrantTransitions.release(release, context);
-      case OccurrenceCommand.AdvanceJob advance -> OccurrenceTransitions.advance(advance, context);
+      case SlotCommand.RelinquishGrants release -> GrantTransitions.relinquish(release, context);
+      case ExecutionCommand.AdvanceJob advance -> ExecutionTransitions.advance(advance, context);
       case CalendarCommand.RescheduleJob reschedule ->
           ReschedulingTransitions.reschedule(reschedule, context);
       case CalendarCommand.PutCalendar put -> CalendarTransitions.put(put, context);
@@ -238,11 +238,10 @@ public final class SchedulerStateMachine implements StateMachine {
       case CalendarCommand.FollowCalendar follow ->
           CalendarTransitions.recordProgress(follow, context);
 
-      case OccurrenceCommand.RecordAttempt attempt ->
-          OccurrenceTransitions.attempt(attempt, context);
-      case OccurrenceCommand.SkipOccurrences skip -> OccurrenceTransitions.skip(skip, context);
-      case OccurrenceCommand.DeferOccurrence defer -> OverlapTransitions.defer(defer, context);
-      case OccurrenceCommand.ReplaceOccurrences replace ->
+      case ExecutionCommand.RecordAttempt attempt -> ExecutionTransitions.attempt(attempt, context);
+      case ExecutionCommand.SkipExecutions skip -> ExecutionTransitions.skip(skip, context);
+      case ExecutionCommand.DeferExecution defer -> OverlapTransitions.defer(defer, context);
+      case ExecutionCommand.ReplaceExecutions replace ->
           OverlapTransitions.replace(replace, context);
       case LeaseCommand.SetLeaseKey set -> LeaseTransitions.setKey(set, context);
       case LeaseCommand.TakeLeases take ->
@@ -251,13 +250,13 @@ public final class SchedulerStateMachine implements StateMachine {
       case LeaseCommand.ExpireLease expire -> LeaseTransitions.expire(expire, context);
       case LeaseCommand.ExtendLease extend -> LeaseTransitions.extend(extend, context);
       case LeaseCommand.ExpireWaiting _ -> WorkerTransitions.expireWaiting(context);
-      case DependencyCommand.ReleaseDependents _ -> SignalTransitions.release(context);
+      case DependencyCommand.UnblockDependents _ -> SignalTransitions.unblock(context);
       case DependencyCommand.MarkRestored mark -> GraphTransitions.markRestored(mark, context);
       case QueueCommand.PutQueue put -> QueueTransitions.put(put, context);
       case QueueCommand.DeleteQueue delete -> QueueTransitions.delete(delete, context);
       case QueueCommand.PauseQueue pause -> QueueTransitions.pause(pause, context);
       case QueueCommand.HoldQueue hold -> QueueTransitions.hold(hold, context);
-      case QueueCommand.LineUp lineUp -> QueueTicketTransitions.lineUp(lineUp, context);
+      case QueueCommand.Enqueue enqueue -> QueueTicketTransitions.enqueue(enqueue, context);
       case QueueCommand.Proceed proceed -> QueueTicketTransitions.proceed(proceed, context);
       case NamespaceCommand.PutNamespace put -> NamespaceTransitions.put(put, context);
       case NamespaceCommand.DeleteNamespace delete -> NamespaceTransitions.delete(delete, context);
@@ -269,8 +268,10 @@ public final class SchedulerStateMachine implements StateMachine {
 
       case CredentialCommand.PutSecret put -> SecretTransitions.put(put, context);
       case CredentialCommand.DeleteSecret delete -> SecretTransitions.delete(delete, context);
-      case NoticeCommand.SendNotices send -> NoticeTransitions.send(send, context);
-      case NoticeCommand.SetDefaultNotices set -> NoticeTransitions.defaults(set, context);
+      case NotificationCommand.SendNotifications send ->
+          NotificationTransitions.send(send, context);
+      case NotificationCommand.SetDefaultNotifications set ->
+          NotificationTransitions.defaults(set, context);
       case HistoryCommand.CheckContent _ -> new Reply.Done();
       case CalendarCommand.NoteZoneData(String version) -> {
         context.writer().setZoneData(version);

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Passes [OutcomeSignal]s to dependent jobs, a bounded number in each log entry.
 ///
 /// A signal is stored in the transaction of its outcome, and its cursor advances in the
-/// transactions that release its dependents. So every dependent receives it exactly once, whichever
+/// transactions that unblock its dependents. So every dependent receives it exactly once, whichever
 /// node leads. A command passes on its own signals as far as the limit allows, and the leader sends
-/// [DependencyCommand.ReleaseDependents] for the rest.
+/// [DependencyCommand.UnblockDependents] for the rest.
 final class SignalTransitions {
   /// The work that the commands of one log entry share. A step is about one dependent job.
   static final int STEPS_PER_ENTRY = 128;
@@ -68,7 +68,7 @@ final class SignalTransitions {
   }
 
   /// Passes on the oldest signals.
-  static Reply release(ApplyContext context) {
+  static Reply unblock(ApplyContext context) {
     OutcomeSignal signal = context.dependencies().firstSignal();
     while (signal != null && context.events().steps > 0) {
       var _ = advance(signal, context);
@@ -128,7 +128,7 @@ final class SignalTransitions {
     DependentRun waiting = store.firstRun(graph, due, DependentRun.State.WAITING);
     if (waiting != null
         && !store.hasSignals(graph, due)
-        && store.firstRun(graph, due, DependentRun.State.RELEASED) == null) {
+        && store.firstRun(graph, due, DependentRun.State.UNBLOCKED) == null) {
       Job job = job(waiting.job(), context);
       new DependentRunTransitions(job, context).settle(waiting);
       var _ = DependencyTransitions.refreshStatus(job, context);

@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -17,11 +17,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// Starts an extra occurrence of a job now.
+/// Starts an extra execution of a job now.
 ///
-/// The schedule is unaffected, with one exception: the trigger replaces the pending occurrence of a
-/// one-time job, so that the job is still delivered once. If that occurrence may have started, or
-/// if the job is paused, the occurrence is kept and the trigger adds another one.
+/// The schedule is unaffected, with one exception: the trigger replaces the pending execution of a
+/// one-time job, so that the job is still delivered once. If that execution may have started, or if
+/// the job is paused, the execution is kept and the trigger adds another one.
 final class TriggerTransitions {
   private TriggerTransitions() {}
 
@@ -59,7 +59,7 @@ final class TriggerTransitions {
                   + job.id()
                   + "\" is already due, and its execution can't get another payload");
         }
-        // The pending occurrence is already due and will start as soon as it can, so leave it as it
+        // The pending execution is already due and will start as soon as it can, so leave it as it
         // is.
         IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
         return new Reply.Placed(job, pending.due(), pending.cause().origin());
@@ -67,9 +67,9 @@ final class TriggerTransitions {
       if (isSkipped(pending, trigger, context)) {
         return skip(job, trigger, context);
       }
-      context.occurrences().remove(pending);
-    } else if (OpenOccurrenceLimit.isReached(job, context)) {
-      return OpenOccurrenceLimit.refusal(job);
+      context.executions().remove(pending);
+    } else if (OpenExecutionLimit.isReached(job, context)) {
+      return OpenExecutionLimit.refusal(job);
     }
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
     DependencyTransitions.triggered(job, context);
@@ -82,12 +82,12 @@ final class TriggerTransitions {
       context.writer().update(job, after);
     }
     Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
-    context.occurrences().open(after, due, cause, new Timed(due));
+    context.executions().open(after, due, cause, new Timed(due));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
   }
 
-  /// Returns the due time of a triggered occurrence. The next occurrence of a paused job has no
+  /// Returns the due time of a triggered execution. The next execution of a paused job has no
   /// entry, but its due time isn't free: a trigger at that time would run in its place.
   private static Instant reserve(Job job, Instant at, ApplyContext context) {
     Instant due = DependencyTransitions.reserve(job, at, context);
@@ -128,19 +128,20 @@ final class TriggerTransitions {
 
   private static boolean isAnotherOpen(SlotEntry pending, ApplyContext context) {
     return context.writer().entries(pending.job()).stream()
-        .anyMatch(other -> !other.equals(pending) && !other.cause().origin().isRepair());
+        .anyMatch(
+            other -> !other.equals(pending) && !other.cause().origin().isRedeliveryOrBackfill());
   }
 
   private static Reply skip(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     Instant due = free(job, trigger.at(), context);
     Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
     SlotEntry entry = context.slots().entry(due, job.number(), due, 1, cause);
-    context.occurrences().end(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN, false);
+    context.executions().end(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN, false);
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(job, due, Origin.TRIGGERED);
   }
 
-  /// Returns the entry of a one-time job's occurrence if no attempt is recorded yet, or null.
+  /// Returns the entry of a one-time job's execution if no attempt is recorded yet, or null.
   private static @Nullable SlotEntry pending(Job job, ApplyContext context) {
     Instant next = job.spec().schedule().recurring() ? null : job.nextDue();
     SlotEntry entry = context.entry(job, next);
@@ -153,8 +154,8 @@ final class TriggerTransitions {
         && !GrantTransitions.mayHaveStarted(entry, context);
   }
 
-  /// Returns the first instant from `at` that is after every occurrence that may have started.
-  /// Otherwise the trigger would count as the earlier occurrence, and an occurrence that a deposed
+  /// Returns the first instant from `at` that is after every execution that may have started.
+  /// Otherwise the trigger would count as the earlier execution, and an execution that a deposed
   /// leader has delivered would be recorded as skipped.
   private static Instant afterStarted(Job job, Instant at, ApplyContext context) {
     return context.writer().entries(job.number(), at, Integer.MAX_VALUE).stream()
@@ -166,7 +167,7 @@ final class TriggerTransitions {
         .orElse(at);
   }
 
-  /// Returns the first millisecond at or after `at` at which the job has no occurrence.
+  /// Returns the first millisecond at or after `at` at which the job has no execution.
   static Instant free(Job job, Instant at, ApplyContext context) {
     Instant due = at;
     while (context.entry(job, due) != null || context.writer().outcome(job.number(), due) != null) {

@@ -1,6 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Leases queued occurrences to workers.
+/// Leases queued executions to workers.
 ///
-/// A worker's occurrence is queued like any other, but is never admitted: its ticket stays `READY`
+/// A worker's execution is queued like any other, but is never admitted: its ticket stays `READY`
 /// until a worker asks. The limits of the queue and its namespace apply at that moment.
 public final class WorkerTransitions {
   /// One response holds payloads, results and checkpoints of at most this many characters, or a
@@ -70,7 +70,7 @@ public final class WorkerTransitions {
             : leases.ready(request.queue(), request.handlers(), allowed)) {
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       SlotEntry entry = context.entry(job, ticket.due());
-      // Missing an earlier occurrence of this batch may have ended or moved this one.
+      // Missing an earlier execution of this batch may have ended or moved this one.
       if (entry == null || entry.state() != QUEUED) {
         continue;
       }
@@ -90,7 +90,7 @@ public final class WorkerTransitions {
     return new Reply.LeasesTaken(taken);
   }
 
-  /// Leases an occurrence. Returns null if it can no longer be leased.
+  /// Leases an execution. Returns null if it can no longer be leased.
   private static @Nullable StoredLease lease(
       Job job,
       SlotEntry entry,
@@ -115,7 +115,7 @@ public final class WorkerTransitions {
             context.now(), target.lease(), Duration.ZERO, ticket.waited(context.now()));
     StoredLease lease =
         LeaseTransitions.create(job, entry, context.position().index(), holder, timing, context);
-    context.occurrences().handOver(job, entry);
+    context.executions().handOver(job, entry);
     LeaseTransitions.begin(job, lease, ticket, context);
     return lease;
   }
@@ -132,8 +132,7 @@ public final class WorkerTransitions {
     }
   }
 
-  /// Returns what the ticket of a queued occurrence needs for a worker, or null if its job has
-  /// none.
+  /// Returns what the ticket of a queued execution needs for a worker, or null if its job has none.
   static QueueTicket.@Nullable Work work(Job job, SlotEntry entry, ApplyContext context) {
     if (!(job.spec().target() instanceof Target.Worker worker)) {
       return null;
@@ -152,7 +151,7 @@ public final class WorkerTransitions {
     return new QueueTicket.Work(worker.handler(), deadline);
   }
 
-  /// Updates the queued occurrences of a replaced job, which may have gained, lost or changed its
+  /// Updates the queued executions of a replaced job, which may have gained, lost or changed its
   /// handler.
   static void retarget(Job before, Job after, ApplyContext context) {
     if (!(before.spec().target() instanceof Target.Worker)
@@ -174,7 +173,7 @@ public final class WorkerTransitions {
 
   static Reply expireWaiting(ApplyContext context) {
     for (QueueTicket ticket :
-        context.writer().leases().ticketDeadlines(QueuePromoter.MAX_RELEASED)) {
+        context.writer().leases().ticketDeadlines(QueuePromoter.MAX_ADMITTED)) {
       QueueTicket.Work work = Objects.requireNonNull(ticket.work());
       if (Objects.requireNonNull(work.deadline()).isAfter(context.now())) {
         break;

@@ -32,7 +32,7 @@ class JobLocksTest {
     Command cancel = prepared();
     assertEquals(new JobCommand.CancelJob(JOB, null, List.of(DUE)), cancel);
     assertFalse(jobLocks.start(JOB, null, entry(DUE.plusSeconds(1))));
-    jobLocks.release(cancel);
+    jobLocks.unlock(cancel);
     assertTrue(jobLocks.start(JOB, null, entry(DUE.plusSeconds(1))));
   }
 
@@ -40,10 +40,10 @@ class JobLocksTest {
   void releasesOnlyItsOwnLock() {
     Command givenUp = prepared();
     Command other = prepared();
-    jobLocks.release(givenUp);
-    jobLocks.release(givenUp);
+    jobLocks.unlock(givenUp);
+    jobLocks.unlock(givenUp);
     assertFalse(jobLocks.start(JOB, null, entry(DUE)), "the other still holds the job");
-    jobLocks.release(other);
+    jobLocks.unlock(other);
     assertTrue(jobLocks.start(JOB, null, entry(DUE)));
   }
 

@@ -112,8 +112,8 @@ class CatchUpQueueTest {
     catchUp.settled(entry(3));
     catchUp.settled(entry(1));
     assertEquals(0, catchUp.waiting());
-    assertFalse(catchUp.isReleased(entry(1)));
-    assertTrue(catchUp.isReleased(entry(2)));
+    assertFalse(catchUp.isAdmitted(entry(1)));
+    assertTrue(catchUp.isAdmitted(entry(2)));
     park("a", 6);
     assertEquals(List.of(6L), polled(T.plusSeconds(2), Duration.ofSeconds(1), false));
   }

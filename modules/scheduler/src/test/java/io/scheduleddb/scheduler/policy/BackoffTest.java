@@ -34,16 +34,16 @@ class BackoffTest {
   @Test
   void theLongRunningPolicyAlwaysLastsMoreThanADay() {
     Duration day = Duration.ofDays(1);
-    assertTrue(span(RetryPolicy.LONG_RUNNING, LEAST).compareTo(day) > 0);
+    assertTrue(span(RetryPolicy.DEFAULT, LEAST).compareTo(day) > 0);
     for (long seed = 0; seed < 10_000; seed++) {
-      Duration span = span(RetryPolicy.LONG_RUNNING, new Random(seed));
+      Duration span = span(RetryPolicy.DEFAULT, new Random(seed));
       assertTrue(span.compareTo(day) > 0 && span.compareTo(day.multipliedBy(4)) < 0, "" + seed);
     }
   }
 
   @Test
   void otherPoliciesUseFullJitter() {
-    assertEquals(Duration.ZERO, span(RetryPolicy.DEFAULT, LEAST));
+    assertEquals(Duration.ZERO, span(RetryPolicy.SHORT, LEAST));
     RetryPolicy almost =
         new RetryPolicy(13, Duration.ofSeconds(1), 3, Duration.ofDays(1), true, null);
     assertEquals(Duration.ZERO, span(almost, LEAST));
@@ -53,7 +53,7 @@ class BackoffTest {
   void retryAfterIsCappedAtAnHourOrTheMaxBackoff() {
     Backoff backoff = new Backoff(LEAST);
     Attempt.Result later = refused(Duration.ofDays(9));
-    assertEquals(Duration.ofHours(1), backoff.after(RetryPolicy.DEFAULT, 1, later));
-    assertEquals(Duration.ofDays(1), backoff.after(RetryPolicy.LONG_RUNNING, 1, later));
+    assertEquals(Duration.ofHours(1), backoff.after(RetryPolicy.SHORT, 1, later));
+    assertEquals(Duration.ofDays(1), backoff.after(RetryPolicy.DEFAULT, 1, later));
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.Courier;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.service.QueueService;
@@ -21,9 +21,9 @@ class QueueEgressCheckTest {
   private static final String BLOCKED = "http://blocked.test/token";
 
   private final QueueService queues =
-      new ReplicatedQueueService(null, new BlockingCourier(), InstantSource.system());
+      new ReplicatedQueueService(null, new BlockingCallSender(), InstantSource.system());
 
-  private record BlockingCourier() implements Courier {
+  private record BlockingCallSender() implements CallSender {
     @Override
     public String rejectionReason(String url) {
       return url.equals(BLOCKED) ? "can't be called" : null;
@@ -52,7 +52,7 @@ class QueueEgressCheckTest {
             "",
             "",
             "http://a.test");
-    return new Queue("q", null, 0, 1, false, null, null, JobNotices.NONE, client);
+    return new Queue("q", null, 0, 1, false, null, null, JobNotifications.NONE, client);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.tracing.TracingOptions;
 import io.scheduleddb.web.WebOptions;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tls the TLS settings, or null for plaintext connections
 /// @param egress which receivers jobs may call, and how
 /// @param secrets the keys for secrets and signatures
-/// @param notices the default notification rules, which a job or queue can override
+/// @param notifications the default notification rules, which a job or queue can override
 /// @param tracing the tracing options, or null if tracing is off
 /// @param warnings messages for the operator about ignored settings
 public record Configuration(
@@ -48,7 +48,7 @@ public record Configuration(
     Limits limits,
     EgressSettings egress,
     SecretSettings secrets,
-    JobNotices notices,
+    JobNotifications notifications,
     @Nullable TracingOptions tracing,
     Logging logging,
     List<String> warnings) {
@@ -159,7 +159,7 @@ public record Configuration(
         limits(settings),
         egress,
         SecretSettings.read(settings),
-        NoticeSettings.read(settings),
+        NotificationSettings.read(settings),
         tracing.options(),
         new Logging(
             settings.choice(Setting.LOG_LEVEL, Level.INFO, Level.class),

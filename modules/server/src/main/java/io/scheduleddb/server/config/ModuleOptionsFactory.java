@@ -10,7 +10,7 @@ import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.NodeIdentity;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import io.scheduleddb.delivery.CourierOptions;
+import io.scheduleddb.delivery.CallSenderOptions;
 import io.scheduleddb.delivery.SigningKey;
 import io.scheduleddb.delivery.SigningOptions;
 import io.scheduleddb.identity.IdentityOptions;
@@ -37,7 +37,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     return new FileDescriptorBudget(
         WebOptions.Limits.DEFAULT.connections(),
         configuration.limits().inFlight(),
-        CourierOptions.MAX_IDLE_CONNECTIONS);
+        CallSenderOptions.MAX_IDLE_CONNECTIONS);
   }
 
   /// Returns the file descriptors that are available within the process's limit.
@@ -113,11 +113,11 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
         : OtlpTracing.start(options.of(configuration.node(), version));
   }
 
-  public CourierOptions courier(InstantSource clock) {
-    CourierOptions standard =
-        CourierOptions.defaults(version, clock).withMaxIdle(files().idleCalls());
+  public CallSenderOptions callSender(InstantSource clock) {
+    CallSenderOptions standard =
+        CallSenderOptions.defaults(version, clock).withMaxIdle(files().idleCalls());
     EgressSettings egress = configuration.egress();
-    CourierOptions.Network network =
+    CallSenderOptions.Network network =
         standard.network().ruledBy(egress.rules()).by(egress.proxies());
     return standard
         .over(egress.tls() == null ? network : network.trusting(egress.tls()))
@@ -129,7 +129,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
   /// Returns the settings that are used to validate requests for jobs and secrets.
   public CallSettings calls() {
     SecretSettings secrets = configuration.secrets();
-    return new CallSettings(secrets.audiences(), secrets.signing(), configuration.notices());
+    return new CallSettings(secrets.audiences(), secrets.signing(), configuration.notifications());
   }
 
   private List<SigningKey> signingKeys() {
@@ -254,7 +254,8 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
             limits.attempts(),
             limits.attemptTimeout(),
             configuration.secrets().signing(),
-            new SchedulerOptions.Notices(configuration.notices(), configuration.publicUrl())),
+            new SchedulerOptions.Notifications(
+                configuration.notifications(), configuration.publicUrl())),
         limits.earlyPurge(),
         apiUrl);
   }

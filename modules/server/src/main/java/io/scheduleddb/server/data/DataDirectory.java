@@ -116,7 +116,7 @@ public final class DataDirectory implements AutoCloseable {
       delete(path.resolve("copies"));
       Files.deleteIfExists(path.resolve("incoming.db"));
     }
-    new DiskReserve(path).releaseIfFull(Path.of(database(path) + "-wal").toFile().length());
+    new DiskReserve(path).freeIfFull(Path.of(database(path) + "-wal").toFile().length());
   }
 
   /// Creates the directory with access for its owner only, since jobs can contain passwords. An

@@ -56,7 +56,7 @@ public final class DiskReserve {
   ///
   /// @param walBytes the size of the write-ahead log; the database can grow by that much during
   ///   startup
-  void releaseIfFull(long walBytes) {
+  void freeIfFull(long walBytes) {
     long missing = START_BYTES + walBytes - directory.getUsableSpace();
     long held = bytes();
     if (missing <= 0 || held == 0) {

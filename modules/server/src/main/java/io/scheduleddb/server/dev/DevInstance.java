@@ -7,7 +7,7 @@ import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.delivery.HttpCourier;
+import io.scheduleddb.delivery.HttpCallSender;
 import io.scheduleddb.scheduler.SteppedScheduler;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
@@ -55,14 +55,14 @@ final class DevInstance implements AutoCloseable {
         SqliteJobStore.open(
             StorageOptions.of(folder.resolve("scheduled.db")), failStop, telemetry.store());
     // Uses the system clock, because receivers check signature timestamps against it.
-    HttpCourier courier = new HttpCourier(options.courier(InstantSource.system()));
+    HttpCallSender callSender = new HttpCallSender(options.callSender(InstantSource.system()));
     this.scheduler =
         new SteppedScheduler(
             new SteppedScheduler.Parts(
                 options.scheduler(self),
                 store,
                 telemetry.deliveries(),
-                courier,
+                callSender,
                 options.configuration().secrets().cipher(),
                 self,
                 new TemporarySqliteStores(folder.resolve("scratch"))),

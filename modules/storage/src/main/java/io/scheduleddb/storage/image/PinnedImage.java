@@ -40,7 +40,7 @@ public final class PinnedImage implements StoreImage {
 
   private final PageFile file;
   private final LongReads.LongRead read;
-  private final Runnable released;
+  private final Runnable onClose;
   private final File wal;
   private final long initialWalBytes;
   private final LogPosition position;
@@ -62,11 +62,11 @@ public final class PinnedImage implements StoreImage {
 
   /// @param read a read whose open transaction began when the write-ahead log was completely
   ///   checkpointed
-  /// @param released called when this image is closed
-  public PinnedImage(PageFile file, Path wal, LongReads.LongRead read, Runnable released) {
+  /// @param onClose called when this image is closed
+  public PinnedImage(PageFile file, Path wal, LongReads.LongRead read, Runnable onClose) {
     this.file = file;
     this.read = read;
-    this.released = released;
+    this.onClose = onClose;
     this.wal = wal.toFile();
     initialWalBytes = this.wal.length();
     position = read.use(session -> Objects.requireNonNull(MetaTable.position(session)));
@@ -145,7 +145,7 @@ public final class PinnedImage implements StoreImage {
     try {
       read.close();
     } finally {
-      released.run();
+      onClose.run();
     }
   }
 }

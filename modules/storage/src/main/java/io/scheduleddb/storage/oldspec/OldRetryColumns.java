@@ -14,7 +14,7 @@ final class OldRetryColumns {
     Long maxAttempts = row.numberOrNull();
     if (maxAttempts == null) {
       row.skip(COUNT - 1);
-      return RetryPolicy.DEFAULT;
+      return RetryPolicy.SHORT;
     }
     RetryPolicy policy =
         new RetryPolicy(

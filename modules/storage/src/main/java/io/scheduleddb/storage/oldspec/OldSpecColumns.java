@@ -2,7 +2,7 @@ package io.scheduleddb.storage.oldspec;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -74,7 +74,7 @@ final class OldSpecColumns {
         jitter,
         exclude,
         placement,
-        JobNotices.NONE);
+        JobNotifications.NONE);
   }
 
   private static JobExclusions exclude(@Nullable String calendars, @Nullable String own) {

@@ -31,7 +31,7 @@ public final class CheckedTables {
           "slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until, claims_after");
   public static final CheckedTable CALL_CLAIM =
       CheckedTable.of("call_claim", "slot, job, due, attempt", "slot, job, due, attempt, fence");
-  public static final CheckedTable TURN =
+  public static final CheckedTable QUEUE_TICKET =
       CheckedTable.of(
           "turn",
           "job, due",
@@ -86,12 +86,12 @@ public final class CheckedTables {
   public static final CheckedTable SECRET = CheckedTable.of("secret", "name", "name, body");
   public static final CheckedTable API_KEY =
       CheckedTable.of("api_key", "id", "id, body").searchedBy("namespace");
-  public static final CheckedTable NOTICE =
+  public static final CheckedTable NOTIFICATION =
       CheckedTable.of(
           "notice",
           "url, alarm, idx, job, due",
           "url, alarm, idx, job, due, kind, outcome, failures, at");
-  public static final CheckedTable NOTICE_DEFAULT =
+  public static final CheckedTable NOTIFICATION_DEFAULT =
       CheckedTable.of("notice_default", "one", "one, on_failure, on_success");
   public static final CheckedTable IDEMPOTENCY_KEY =
       CheckedTable.of("idempotency_key", "key", "key, job, due, fingerprint, used_at");
@@ -101,7 +101,7 @@ public final class CheckedTables {
   /// Existing rows of the history tables get no checksums during an upgrade. Computing them would
   /// take long, because these rows make up most of a large store, and the rows eventually expire
   /// anyway.
-  public static final CheckedTable LEDGER =
+  public static final CheckedTable HISTORY =
       CheckedTable.of("ledger", "job, due", "job, due, outcome, recorded_at, reason, origin")
           .withoutBackfill();
 
@@ -131,7 +131,7 @@ public final class CheckedTables {
           SLOT_ENTRY,
           SLOT_GRANT,
           CALL_CLAIM,
-          TURN,
+          QUEUE_TICKET,
           LEASE,
           LEASE_KEY,
           LEASE_RATE,
@@ -148,13 +148,13 @@ public final class CheckedTables {
           NAMESPACE,
           SECRET,
           API_KEY,
-          NOTICE,
-          NOTICE_DEFAULT,
+          NOTIFICATION,
+          NOTIFICATION_DEFAULT,
           IDEMPOTENCY_KEY,
           DELIVERY_STATE,
           ROLLUP,
           PAST_SPEC,
-          LEDGER,
+          HISTORY,
           ATTEMPT);
 
   private CheckedTables() {}

@@ -2,7 +2,7 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.audit.AuditEntry;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.dependency.DependentRun;
@@ -67,9 +67,9 @@ public final class EnumCodes<E extends Enum<E>> {
                 case REDELIVERED -> 3;
               });
 
-  static final EnumCodes<Notice.Kind> NOTICE =
+  static final EnumCodes<Notification.Kind> NOTIFICATION =
       new EnumCodes<>(
-          Notice.Kind.class,
+          Notification.Kind.class,
           kind ->
               switch (kind) {
                 case COMPLETED -> 0;
@@ -116,7 +116,7 @@ public final class EnumCodes<E extends Enum<E>> {
           state ->
               switch (state) {
                 case WAITING -> 0;
-                case RELEASED -> 1;
+                case UNBLOCKED -> 1;
                 case SKIPPED -> 2;
               });
 
@@ -137,7 +137,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case AHEAD -> 0;
                 case KEY -> 1;
                 case QUEUE -> 2;
-                case UP -> 3;
+                case ADMITTED -> 3;
                 case READY -> 5;
                 case LEASED -> 6;
                 case RETRY -> 4;

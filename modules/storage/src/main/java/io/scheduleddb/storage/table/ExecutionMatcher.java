@@ -1,7 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.delivery.ErrorFilter;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -30,7 +30,7 @@ final class ExecutionMatcher {
       """;
 
   private final Session session;
-  private final LedgerEntry.Filter filter;
+  private final HistoryEntry.Filter filter;
   private final Set<Long> jobs;
   private final JobNumbers numbers;
   private int queries;
@@ -40,7 +40,7 @@ final class ExecutionMatcher {
 
   private record LastError(@Nullable ErrorType type, @Nullable String message) {}
 
-  ExecutionMatcher(Session session, LedgerEntry.Filter filter) {
+  ExecutionMatcher(Session session, HistoryEntry.Filter filter) {
     this.session = session;
     this.filter = filter;
     JobTable table = new JobTable(session);

@@ -73,12 +73,12 @@ public final class GrantTable {
     session.sql(REMOVE_CLAIMS).number(slot).run();
   }
 
-  public void release(long epoch) {
+  public void relinquish(long epoch) {
     forget();
     session.sql(REMOVE_CERTAIN).number(epoch).run();
     session.sql(REMOVE_UNGRANTED_CLAIMS).run();
     for (Grant grant : session.sql(OF_EPOCH).number(epoch).all(GrantTable::read)) {
-      put(grant.released());
+      put(grant.relinquished());
     }
   }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A cache of the jobs that the writer has recently read, always equal to the stored jobs.
 ///
-/// An occurrence appears in the log at least twice, at its start and its end, and each entry looks
+/// An execution appears in the log at least twice, at its start and its end, and each entry looks
 /// up its job several times. Reading a job costs as much as updating a row, because the driver
 /// calls native code for each column and the spec must be decoded.
 ///

@@ -69,7 +69,7 @@ public final class JobTable {
   private static final String PAUSE =
       "UPDATE job SET pause_until = ?, pause_misfire = ? WHERE number = ?";
 
-  /// Separate from the other updates, because most occurrences leave the last outcome and the
+  /// Separate from the other updates, because most executions leave the last outcome and the
   /// failure streak unchanged.
   private static final String STREAK =
       "UPDATE job SET last_outcome = ?, failures = ?, told = ? WHERE number = ?";
@@ -172,7 +172,7 @@ public final class JobTable {
         .number(EnumCodes.STATUS.of(job.status()))
         .flag(job.spec().schedule().recurring())
         .instant(job.nextDue())
-        .number(job.occurrences())
+        .number(job.executions())
         .instant(job.createdAt())
         .instant(job.updatedAt())
         .number(job.revision())
@@ -231,7 +231,7 @@ public final class JobTable {
         session
             .sql(moves ? MOVE : TOUCH)
             .instant(after.nextDue())
-            .number(after.occurrences())
+            .number(after.executions())
             .instant(after.updatedAt())
             .number(after.revision())
             .text(after.reason())
@@ -274,7 +274,7 @@ public final class JobTable {
       job.number(),
       (long) EnumCodes.STATUS.of(job.status()),
       nextDue == null ? null : nextDue.toEpochMilli(),
-      job.occurrences(),
+      job.executions(),
       inserted.createdAt().toEpochMilli(),
       job.updatedAt().toEpochMilli(),
       job.revision(),
@@ -294,7 +294,7 @@ public final class JobTable {
     long number = row.verify(CheckedTables.JOB).number();
     JobStatus status = EnumCodes.STATUS.word(row.code());
     Instant nextDue = row.instantOrNull();
-    long occurrences = row.number();
+    long executions = row.number();
     Instant createdAt = row.instant();
     Instant updatedAt = row.instant();
     long revision = row.number();
@@ -308,7 +308,7 @@ public final class JobTable {
         spec,
         status,
         nextDue,
-        occurrences,
+        executions,
         createdAt,
         updatedAt,
         revision,

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// if its `expires_at` isn't null.
 public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String SELECT = CheckedTables.LEASE.select();
-  private static final String BY_OCCURRENCE = SELECT + "WHERE job = ? AND due = ?";
+  private static final String BY_EXECUTION = SELECT + "WHERE job = ? AND due = ?";
   private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.LEASE.into();
   private static final String REPLACE = "REPLACE " + CheckedTables.LEASE.into();
   private static final String REMOVE = "DELETE FROM lease WHERE job = ? AND due = ?";
@@ -69,9 +69,9 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private final QueueTicketTable tickets;
 
   /// The writer's recent leases without progress, which are small; null for a reader.
-  private @Nullable OccurrenceCache<StoredLease> recent;
+  private @Nullable ExecutionCache<StoredLease> recent;
 
-  /// Whether any lease may exist. If not, the end of an occurrence needs no statement here.
+  /// Whether any lease may exist. If not, the end of an execution needs no statement here.
   private boolean mayHaveLeases = true;
 
   public LeaseTable(Session session) {
@@ -83,7 +83,7 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   public static LeaseTable forWriter(Session session) {
     LeaseTable table = new LeaseTable(session);
     table.mayHaveLeases = session.sql(ANY).first(Row::number) != null;
-    table.recent = new OccurrenceCache<>();
+    table.recent = new ExecutionCache<>();
     return table;
   }
 
@@ -91,7 +91,7 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   public @Nullable StoredLease lease(long job, Instant due) {
     StoredLease known = recent == null ? null : recent.get(job, due);
     return known == null && mayHaveLeases
-        ? session.sql(BY_OCCURRENCE).number(job).instant(due).first(LeaseTable::read)
+        ? session.sql(BY_EXECUTION).number(job).instant(due).first(LeaseTable::read)
         : known;
   }
 
@@ -196,9 +196,9 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
     return found;
   }
 
-  /// Counts the admitted and leased occurrences of a queue, up to `limit`.
+  /// Counts the admitted and leased executions of a queue, up to `limit`.
   public int running(String queue, int limit) {
-    int admitted = tickets.count(queue, Stage.UP, limit);
+    int admitted = tickets.count(queue, Stage.ADMITTED, limit);
     return admitted + count(queue, limit - admitted);
   }
 

@@ -136,8 +136,8 @@ public final class NamespaceTable implements NamespaceStore.Writer {
         .number(line.number)
         .number(line.nextJob)
         .number(line.nextCreate)
-        .text(NoticeTable.text(namespace.notices().onFailure()))
-        .text(NoticeTable.text(namespace.notices().onSuccess()))
+        .text(NotificationTable.text(namespace.notifications().onFailure()))
+        .text(NotificationTable.text(namespace.notifications().onSuccess()))
         .checksum(CheckedTables.NAMESPACE)
         .run();
   }
@@ -309,7 +309,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
     long nextJob = row.number();
     long nextCreate = row.number();
     Namespace namespace =
-        new Namespace(name, quota, deleting, createdAt, updatedAt, NoticeTable.read(row));
+        new Namespace(name, quota, deleting, createdAt, updatedAt, NotificationTable.read(row));
     return new Line(namespace, number, nextJob, nextCreate);
   }
 

@@ -40,7 +40,7 @@ public final class QueueTable {
 
   private static final String HELD = CheckedTables.QUEUE_HOLD.select() + "WHERE queue = ?";
   private static final String HOLD = "INSERT OR REPLACE " + CheckedTables.QUEUE_HOLD.into();
-  private static final String RELEASE_HOLD = "DELETE FROM queue_hold WHERE queue = ?";
+  private static final String REMOVE_HOLD = "DELETE FROM queue_hold WHERE queue = ?";
   private static final String FORGET_HOLDS = "DELETE FROM queue_hold WHERE until < ?";
 
   /// Finds the next queue name, among both the configured queues and the queues that jobs refer to.
@@ -95,8 +95,8 @@ public final class QueueTable {
         .flag(queue.paused())
         .text(queue.reason())
         .text(queue.signingSecret())
-        .text(NoticeTable.text(queue.notices().onFailure()))
-        .text(NoticeTable.text(queue.notices().onSuccess()))
+        .text(NotificationTable.text(queue.notifications().onFailure()))
+        .text(NotificationTable.text(queue.notifications().onSuccess()))
         .text(OAuthClient.textOrNull(queue.oauth()))
         .checksum(CheckedTables.QUEUE)
         .run();
@@ -130,7 +130,7 @@ public final class QueueTable {
 
   public void hold(String name, @Nullable Instant until) {
     if (until == null) {
-      session.sql(RELEASE_HOLD).text(name).run();
+      session.sql(REMOVE_HOLD).text(name).run();
     } else {
       session.sql(HOLD).text(name).instant(until).checksum(CheckedTables.QUEUE_HOLD).run();
     }
@@ -160,7 +160,7 @@ public final class QueueTable {
         row.flag(),
         row.textOrNull(),
         row.textOrNull(),
-        NoticeTable.read(row),
+        NotificationTable.read(row),
         OAuthClient.parseOrNull(row.textOrNull()));
   }
 }

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The tickets that record each occurrence's position in its queue.
+/// The tickets that record each execution's position in its queue.
 public final class QueueTicketTable {
-  private static final String SELECT = CheckedTables.TURN.select() + "WHERE ";
-  private static final String BY_OCCURRENCE = SELECT + "job = ? AND due = ?";
-  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.TURN.into();
-  private static final String REPLACE = "REPLACE " + CheckedTables.TURN.into();
+  private static final String SELECT = CheckedTables.QUEUE_TICKET.select() + "WHERE ";
+  private static final String BY_EXECUTION = SELECT + "job = ? AND due = ?";
+  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.QUEUE_TICKET.into();
+  private static final String REPLACE = "REPLACE " + CheckedTables.QUEUE_TICKET.into();
   private static final String REMOVE = "DELETE FROM turn WHERE job = ? AND due = ?";
   private static final String IN_QUEUE =
       SELECT + "queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
@@ -28,7 +28,7 @@ public final class QueueTicketTable {
 
   /// The stage must be a literal, or SQLite won't use the partial index.
   private static final String READY =
-      CheckedTables.TURN.select()
+      CheckedTables.QUEUE_TICKET.select()
           + "INDEXED BY turn_ready WHERE stage = 5 AND queue = ? AND handler = ?"
           + " AND (rank, job, due) <= (?, ?, ?) ORDER BY rank, job, due LIMIT ?";
 
@@ -59,8 +59,8 @@ public final class QueueTicketTable {
     this.session = session;
   }
 
-  public @Nullable QueueTicket turn(long job, Instant due) {
-    return session.sql(BY_OCCURRENCE).number(job).instant(due).first(QueueTicketTable::read);
+  public @Nullable QueueTicket ticket(long job, Instant due) {
+    return session.sql(BY_EXECUTION).number(job).instant(due).first(QueueTicketTable::read);
   }
 
   public void put(QueueTicket ticket) {
@@ -79,7 +79,7 @@ public final class QueueTicketTable {
         .number(ticket.rank())
         .text(work == null ? null : work.handler())
         .instant(ticket.deadline())
-        .checksum(CheckedTables.TURN)
+        .checksum(CheckedTables.QUEUE_TICKET)
         .runOrElse(session.sql(REPLACE));
   }
 
@@ -223,7 +223,7 @@ public final class QueueTicketTable {
   }
 
   private static QueueTicket read(Row row) {
-    long job = row.verify(CheckedTables.TURN).number();
+    long job = row.verify(CheckedTables.QUEUE_TICKET).number();
     Instant due = row.instant();
     String queue = row.text();
     String key = row.textOrNull();

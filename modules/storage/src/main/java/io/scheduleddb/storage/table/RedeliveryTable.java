@@ -1,6 +1,6 @@
 package io.scheduleddb.storage.table;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.RedeliveryStore;

@@ -1,7 +1,7 @@
 package io.scheduleddb.storage.table;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.QUEUED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -29,7 +29,7 @@ public final class SlotTable {
       WHERE slot = ? AND at = ? AND job = ? AND due = ? AND attempt = ?\
       """;
   private static final String REMOVE_JOB = "DELETE FROM slot_entry WHERE job = ?";
-  private static final String BY_OCCURRENCE =
+  private static final String BY_EXECUTION =
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due = ?";
   private static final String BY_JOB =
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? ORDER BY due";
@@ -45,7 +45,7 @@ public final class SlotTable {
       "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND origin < 2 LIMIT 1";
   private static final String NTH_BEFORE =
       "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? LIMIT 1 OFFSET ?";
-  private static final String REPAIRS_BEFORE =
+  private static final String REDELIVERIES_BEFORE =
       """
       SELECT count(*) FROM slot_entry INDEXED BY slot_entry_repair
       WHERE job = ? AND origin >= 2 AND due < ?\
@@ -120,7 +120,7 @@ public final class SlotTable {
   }
 
   public @Nullable SlotEntry entry(long job, Instant due) {
-    return session.sql(BY_OCCURRENCE).number(job).instant(due).first(SlotTable::read);
+    return session.sql(BY_EXECUTION).number(job).instant(due).first(SlotTable::read);
   }
 
   public List<SlotEntry> entries(long job) {
@@ -140,22 +140,24 @@ public final class SlotTable {
     return session.sql(ANY).number(slot).first(Row::number) != null;
   }
 
-  public boolean hasOpenOccurrenceBefore(long job, Instant due) {
+  public boolean hasOpenExecutionBefore(long job, Instant due) {
     return session.sql(OPEN_BEFORE).number(job).instant(due).first(Row::number) != null;
   }
 
   /// Returns whether at least `count` of the job's entries before `due` are neither redeliveries
-  /// nor backfills. Those are counted separately, because the index of occurrences lacks the
-  /// origin.
+  /// nor backfills. Those are counted separately, because the index of executions lacks the origin.
   ///
   /// @param due null for all entries
-  public boolean hasOpenOccurrences(long job, @Nullable Instant due, int count) {
+  public boolean hasOpenExecutions(long job, @Nullable Instant due, int count) {
     long before = due == null ? Long.MAX_VALUE : due.toEpochMilli();
     if (!hasEntries(job, before, count)) {
       return false;
     }
-    Long repairs = session.sql(REPAIRS_BEFORE).number(job).number(before).first(Row::number);
-    return repairs == null || repairs == 0 || hasEntries(job, before, count + repairs);
+    Long redeliveries =
+        session.sql(REDELIVERIES_BEFORE).number(job).number(before).first(Row::number);
+    return redeliveries == null
+        || redeliveries == 0
+        || hasEntries(job, before, count + redeliveries);
   }
 
   private boolean hasEntries(long job, long before, long count) {

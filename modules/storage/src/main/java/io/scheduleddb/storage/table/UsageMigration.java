@@ -93,7 +93,7 @@ public final class UsageMigration {
                   false,
                   null,
                   row.textOrNull(),
-                  NoticeTable.read(row),
+                  NotificationTable.read(row),
                   null);
           return add(NamespaceName.of(queue.name()), Usage.Kind.QUEUES, StoredSize.of(queue));
         });

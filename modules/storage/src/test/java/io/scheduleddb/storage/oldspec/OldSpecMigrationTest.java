@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.storage.ChildJvm;
-import io.scheduleddb.storage.Dump;
+import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SpecSamples;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StoreSamples;
@@ -89,12 +89,12 @@ class OldSpecMigrationTest {
   void everyKindOfSpecStaysTheSame() throws Exception {
     Path file = old("a.db");
     String kept = "SELECT number, fingerprint, trace, zone, queue FROM spec ORDER BY number";
-    String before = Dump.ask(file, kept);
+    String before = RawDatabase.ask(file, kept);
     assertEquals(SpecSamples.all(), specs(file));
-    assertEquals(before, Dump.ask(file, kept));
+    assertEquals(before, RawDatabase.ask(file, kept));
     assertEquals(
-        "0\n", Dump.ask(file, "SELECT count(*) FROM sqlite_schema WHERE name = 'old_spec'"));
-    assertEquals(Schema.CURRENT + "\n", Dump.ask(file, "PRAGMA user_version"));
+        "0\n", RawDatabase.ask(file, "SELECT count(*) FROM sqlite_schema WHERE name = 'old_spec'"));
+    assertEquals(Schema.CURRENT + "\n", RawDatabase.ask(file, "PRAGMA user_version"));
   }
 
   /// Otherwise upgraded replicas would differ from those that replayed the log.
@@ -123,7 +123,8 @@ class OldSpecMigrationTest {
       Path file =
           unpack(
               Files.newInputStream(release.resolve("backup.db.gz")), release.getFileName() + ".db");
-      if (Integer.parseInt(Dump.ask(file, "PRAGMA user_version").strip()) > NEWEST_WITH_COLUMNS) {
+      if (Integer.parseInt(RawDatabase.ask(file, "PRAGMA user_version").strip())
+          > NEWEST_WITH_COLUMNS) {
         continue;
       }
       List<JobSpec> before = new ArrayList<>();
@@ -151,7 +152,7 @@ class OldSpecMigrationTest {
   void resumesAfterAnyPage() throws Exception {
     Path file = old("a.db");
     AtomicInteger pages = new AtomicInteger();
-    while (!Dump.ask(file, "PRAGMA user_version").equals(Schema.CURRENT + "\n")) {
+    while (!RawDatabase.ask(file, "PRAGMA user_version").equals(Schema.CURRENT + "\n")) {
       Consumer<Session> onePage =
           session -> {
             boolean more = session.use(_ -> new OldSpecMigration(session, 3, 1 << 20).movePage());
@@ -182,7 +183,7 @@ class OldSpecMigrationTest {
           throw new IllegalStateException("before it commits");
         };
     assertThrows(IllegalStateException.class, () -> migrate(file, failing));
-    assertEquals("15\n", Dump.ask(file, "PRAGMA user_version"));
+    assertEquals("15\n", RawDatabase.ask(file, "PRAGMA user_version"));
     assertEquals(SpecSamples.all(), specs(file));
   }
 
@@ -191,7 +192,7 @@ class OldSpecMigrationTest {
     Path file = old("killed.db");
     enlarge(file);
     Path whole = Files.copy(file, directory.resolve("whole.db"));
-    assertEquals("wal\n", Dump.ask(file, "PRAGMA journal_mode = WAL"));
+    assertEquals("wal\n", RawDatabase.ask(file, "PRAGMA journal_mode = WAL"));
     int kills = 0;
     for (long left = left(file); left > 10_000; left = left(file)) {
       long before = left;
@@ -207,14 +208,14 @@ class OldSpecMigrationTest {
       assertTrue(left(file) < before, "it came no further");
     }
     assertTrue(kills > 1, "it was done at once");
-    assertEquals("ok\n", Dump.ask(file, "PRAGMA integrity_check"));
+    assertEquals("ok\n", RawDatabase.ask(file, "PRAGMA integrity_check"));
     assertEquals(hash(whole), hash(file));
   }
 
   @Test
   void aCopyThatCannotBeMigratedDoesNotReplaceTheStore() throws Exception {
     Path copy = old("copy.db");
-    Dump.run(copy, "UPDATE spec SET kind = 99 WHERE number = 30");
+    RawDatabase.run(copy, "UPDATE spec SET kind = 99 WHERE number = 30");
     try (SqliteJobStore store = StoreSamples.open(old("a.db"))) {
       assertThrows(IllegalStateException.class, () -> store.replaceWith(copy));
       assertEquals(SpecSamples.all().size(), store.reader().jobs(JobFilter.ALL, 0, 1000).size());
@@ -228,11 +229,11 @@ class OldSpecMigrationTest {
         "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " + MANY + ")";
     for (String table : new String[] {"job", "spec"}) {
       String columns =
-          Dump.ask(file, "SELECT group_concat(name) FROM pragma_table_info('" + table + "')")
+          RawDatabase.ask(file, "SELECT group_concat(name) FROM pragma_table_info('" + table + "')")
               .strip();
       String values =
           columns.replaceFirst("number", "1000 + i").replaceFirst(",id,", ",'copy-' || i,");
-      Dump.run(
+      RawDatabase.run(
           file,
           "%s INSERT INTO %s (%s) SELECT %s FROM n, %s WHERE number = 4"
               .formatted(numbers, table, columns, values, table));
@@ -241,10 +242,10 @@ class OldSpecMigrationTest {
 
   /// Returns the number of specs that remain to be moved.
   private static long left(Path file) throws SQLException {
-    String version = Dump.ask(file, "PRAGMA user_version").strip();
+    String version = RawDatabase.ask(file, "PRAGMA user_version").strip();
     return switch (version) {
-      case "15" -> Long.parseLong(Dump.ask(file, "SELECT count(*) FROM spec").strip());
-      case "16" -> Long.parseLong(Dump.ask(file, "SELECT count(*) FROM old_spec").strip());
+      case "15" -> Long.parseLong(RawDatabase.ask(file, "SELECT count(*) FROM spec").strip());
+      case "16" -> Long.parseLong(RawDatabase.ask(file, "SELECT count(*) FROM old_spec").strip());
       default -> 0;
     };
   }

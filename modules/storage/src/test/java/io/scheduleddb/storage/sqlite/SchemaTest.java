@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.FrozenState;
-import io.scheduleddb.storage.Dump;
+import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StoreSamples;
 import io.scheduleddb.storage.table.ContentHash;
@@ -37,22 +37,22 @@ class SchemaTest {
         """;
     try (var golden = SchemaTest.class.getResourceAsStream("/META-INF/golden/schema.sql")) {
       assertEquals(
-          new String(golden.readAllBytes(), StandardCharsets.UTF_8), Dump.ask(file, query));
+          new String(golden.readAllBytes(), StandardCharsets.UTF_8), RawDatabase.ask(file, query));
     }
   }
 
   @Test
   void theHeaderHasTheApplicationId() throws SQLException {
-    assertEquals("1396982321\n", Dump.ask(file, "PRAGMA application_id"));
-    assertEquals(Schema.CURRENT + "\n", Dump.ask(file, "PRAGMA user_version"));
-    assertEquals("wal\n", Dump.ask(file, "PRAGMA journal_mode"));
+    assertEquals("1396982321\n", RawDatabase.ask(file, "PRAGMA application_id"));
+    assertEquals(Schema.CURRENT + "\n", RawDatabase.ask(file, "PRAGMA user_version"));
+    assertEquals("wal\n", RawDatabase.ask(file, "PRAGMA journal_mode"));
   }
 
   @Test
   void aFrozenStateReportsItsSchema() throws SQLException {
     try (SqliteJobStore store = StoreSamples.open(file);
         FrozenState before = store.freeze()) {
-      Dump.run(file, "PRAGMA user_version = 7");
+      RawDatabase.run(file, "PRAGMA user_version = 7");
       try (FrozenState after = store.freeze()) {
         assertEquals(Schema.CURRENT, before.schema());
         assertEquals(7, after.schema());
@@ -66,10 +66,10 @@ class SchemaTest {
     assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
   }
 
-  /// Successful occurrences must add no index cost, and a query must read only the rows that it
+  /// Successful executions must add no index cost, and a query must read only the rows that it
   /// returns.
   @Test
-  void finishedOccurrencesAreReadInIndexOrder() throws SQLException {
+  void finishedExecutionsAreReadInIndexOrder() throws SQLException {
     String behind =
         "(recorded_at, job, due) < (9, 9, 9) ORDER BY recorded_at DESC, job DESC, due DESC LIMIT 9";
     for (String which :
@@ -79,13 +79,14 @@ class SchemaTest {
           "ledger_by_age WHERE "
         }) {
       String plan =
-          Dump.ask(file, "EXPLAIN QUERY PLAN SELECT * FROM ledger INDEXED BY " + which + behind);
+          RawDatabase.ask(
+              file, "EXPLAIN QUERY PLAN SELECT * FROM ledger INDEXED BY " + which + behind);
       assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
     }
   }
 
   private String plan(String condition) throws SQLException {
-    return Dump.ask(file, "EXPLAIN QUERY PLAN SELECT * FROM slot_entry WHERE " + condition);
+    return RawDatabase.ask(file, "EXPLAIN QUERY PLAN SELECT * FROM slot_entry WHERE " + condition);
   }
 
   /// A full check takes linear time only if it can read each index without looking up its rows.

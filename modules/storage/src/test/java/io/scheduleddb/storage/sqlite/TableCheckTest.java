@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.storage.Dump;
+import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.table.IntegrityCheck;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class TableCheckTest {
   @BeforeEach
   void createTables() throws SQLException {
     file = directory.resolve("a.db");
-    Dump.run(
+    RawDatabase.run(
         file,
         """
         CREATE TABLE numbered (number INTEGER PRIMARY KEY, name TEXT UNIQUE, size INTEGER) STRICT;
@@ -54,13 +54,14 @@ class TableCheckTest {
   }
 
   private int offsetOf(String tree) throws SQLException {
-    String root = Dump.ask(file, "SELECT rootpage FROM sqlite_schema WHERE name = '" + tree + "'");
+    String root =
+        RawDatabase.ask(file, "SELECT rootpage FROM sqlite_schema WHERE name = '" + tree + "'");
     return (Integer.parseInt(root.strip()) - 1) * PAGE_BYTES;
   }
 
   private static boolean sqliteAccepts(Path database) {
     try {
-      return Dump.ask(database, "PRAGMA integrity_check").equals("ok\n");
+      return RawDatabase.ask(database, "PRAGMA integrity_check").equals("ok\n");
     } catch (SQLException _) {
       return false;
     }
@@ -113,13 +114,13 @@ class TableCheckTest {
   @Test
   void anIndexThatMissedAWriteIsFound() throws Exception {
     byte[] before = Files.readAllBytes(file);
-    Dump.run(file, "UPDATE numbered SET size = 0 WHERE number = 4");
+    RawDatabase.run(file, "UPDATE numbered SET size = 0 WHERE number = 4");
     Path damaged = directory.resolve("damaged.db");
     for (String index : List.of("by_size", "of_large")) {
       byte[] bytes = Files.readAllBytes(file);
       System.arraycopy(before, offsetOf(index), bytes, offsetOf(index), PAGE_BYTES);
       Files.write(damaged, bytes);
-      assertNotEquals("ok\n", Dump.ask(damaged, "PRAGMA integrity_check"));
+      assertNotEquals("ok\n", RawDatabase.ask(damaged, "PRAGMA integrity_check"));
       SqliteStorageException failure =
           assertThrows(SqliteStorageException.class, () -> verify(damaged), index);
       assertTrue(failure.isCorrupt() && failure.getMessage().contains(index), index);

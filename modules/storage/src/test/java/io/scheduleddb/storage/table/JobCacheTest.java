@@ -119,7 +119,7 @@ final class JobCacheTest {
       assertEquals(first, writer.grant(6));
       writer.put(next);
       assertEquals(next, writer.grant(6));
-      writer.releaseGrants(2);
+      writer.relinquishGrants(2);
       assertEquals(List.of(), Objects.requireNonNull(writer.grant(6)).owners());
       writer.removeGrant(6);
       assertNull(writer.grant(6));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Streak;
@@ -66,7 +66,7 @@ class JobSearchTest {
       NamespaceName billing = new NamespaceName("billing");
       writer
           .namespaces()
-          .put(new Namespace(billing, Quota.NONE, false, at(0), at(0), JobNotices.NONE));
+          .put(new Namespace(billing, Quota.NONE, false, at(0), at(0), JobNotifications.NONE));
       for (int i = 1; i <= JOBS; i++) {
         NamespaceName namespace = i > JOBS / 2 ? billing : NamespaceName.DEFAULT;
         Job job = random(writer.nextNumber(namespace), namespace, random);

@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 
 /// Runs a benchmark and prints the result. `scripts/bench --help` describes the arguments.
-/// [CourierBenchmark] uses the additional command `sink`.
+/// [CallSenderBenchmark] uses the additional command `sink`.
 public final class BenchMain {
   private static final List<String> NODE =
       List.of("creates", "batches", "deliveries", "lateness", "recurring");
@@ -52,7 +52,7 @@ public final class BenchMain {
       case "recurring" -> scenarios.recurring();
       case "fairness" -> new FairnessScenario(options).measure();
       case "compare" -> new ComparisonScenario(options).measure();
-      case "courier" -> CourierBenchmark.measure(options);
+      case "courier" -> CallSenderBenchmark.measure(options);
       case "chart" -> new ChartScenario(options).draw();
       default -> throw new IllegalArgumentException("no such scenario: " + scenario);
     };

@@ -60,7 +60,7 @@ class BackupIT {
   /// The state of the lost cluster.
   ///
   /// @param acknowledged the jobs that were acknowledged before the backup was requested
-  private record Left(List<String> acknowledged, String ledger, String cluster) {}
+  private record Left(List<String> acknowledged, String history, String cluster) {}
 
   private Left backUpAndLose(Receiver receiver, Path backup) throws Exception {
     try (ServerCluster cluster = Clusters.withSteadyLeader(folder.resolve("old"), 3, Map.of())) {
@@ -76,7 +76,7 @@ class BackupIT {
       create(leader, receiver, "tick", "\"interval\":\"1s\",\"delivery\":\"at_most_once\"");
       Await.until(WAIT_TIMEOUT, () -> acknowledged.size() > 50, () -> "write under way");
       List<String> before = List.copyOf(acknowledged);
-      String ledger = leader.api().get("/jobs/done/executions").body();
+      String history = leader.api().get("/jobs/done/executions").body();
       assertEquals(
           0,
           follower.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()),
@@ -88,7 +88,7 @@ class BackupIT {
           responded(receiver, "again").size() == 1 && responded(receiver, "tick").size() > ticks);
       enough.set(true);
       writer.join();
-      return new Left(before, ledger, id(leader.api()));
+      return new Left(before, history, id(leader.api()));
     }
   }
 
@@ -130,7 +130,7 @@ class BackupIT {
     for (String job : left.acknowledged) {
       assertEquals(200, api.get("/jobs/" + job + "?consistency=local").status(), job);
     }
-    assertEquals(left.ledger, api.get("/jobs/done/executions?consistency=local").body());
+    assertEquals(left.history, api.get("/jobs/done/executions?consistency=local").body());
     assertNotEquals(left.cluster, id(api));
     String unknown = api.get("/jobs/tick/executions").body();
     assertTrue(unknown.contains("\"outcome\":\"unknown\""), unknown);

@@ -73,9 +73,9 @@ class FaultIT {
       until(() -> test.api.get("/jobs/hung/status").body().contains("\"completed\""));
       Received again = test.receiver.received().getLast();
       assertEquals(2, again.attempt());
-      String ledger = test.api.get("/jobs/hung/executions").body();
-      assertTrue(ledger.contains("\"webhook_id\":\"" + again.webhookId() + "\""), ledger);
-      assertTrue(ledger.contains("\"error_type\":\"cancelled\""), ledger);
+      String history = test.api.get("/jobs/hung/executions").body();
+      assertTrue(history.contains("\"webhook_id\":\"" + again.webhookId() + "\""), history);
+      assertTrue(history.contains("\"error_type\":\"cancelled\""), history);
     }
   }
 

@@ -49,15 +49,16 @@ class MonitoringIT {
   @Test
   void panelsShowDataAndAlertsFire() throws Exception {
     Prerequisites.require(ExternalProgram.PROMETHEUS);
-    try (Observed observed = new Observed(folder)) {
-      observed.awaitScraped();
-      observed.work();
-      observed.awaitFiring("just " + MEANT, () -> {}, firing -> less(firing, OTHERS).equals(MEANT));
-      everyPanelShowsSomething(observed.prometheus);
-      theAutoscalerGetsNumbers(observed.prometheus);
-      fillADisk(observed);
-      assertEveryAlertHasItsSeries(observed.prometheus);
-      loseNodeAfterNode(observed);
+    try (MonitoredCluster monitored = new MonitoredCluster(folder)) {
+      monitored.awaitScraped();
+      monitored.work();
+      monitored.awaitFiring(
+          "just " + MEANT, () -> {}, firing -> less(firing, OTHERS).equals(MEANT));
+      everyPanelShowsSomething(monitored.prometheus);
+      theAutoscalerGetsNumbers(monitored.prometheus);
+      fillADisk(monitored);
+      assertEveryAlertHasItsSeries(monitored.prometheus);
+      loseNodeAfterNode(monitored);
     }
   }
 
@@ -125,14 +126,14 @@ class MonitoringIT {
         () -> "no series " + selector);
   }
 
-  private static void fillADisk(Observed observed) throws Exception {
-    ServerProcess leader = observed.leader();
-    ServerProcess follower = observed.cluster.others(leader).getFirst();
+  private static void fillADisk(MonitoredCluster monitored) throws Exception {
+    ServerProcess leader = monitored.leader();
+    ServerProcess follower = monitored.cluster.others(leader).getFirst();
     follower.kill();
     follower.set("QUEUE_STORAGE_LIMIT", "1MB").start();
     // Keep sending requests, because the first sample of a new series doesn't count as an increase.
     String job = "{" + Clusters.LATER + "}";
-    observed.awaitFiring(
+    monitored.awaitFiring(
         () -> leader.api().post("/jobs", job),
         "ScheduledDbStorageFull",
         "ScheduledDbDiskNearLimit",
@@ -140,16 +141,16 @@ class MonitoringIT {
         "ScheduledDbApiErrors");
   }
 
-  private static void loseNodeAfterNode(Observed observed) throws Exception {
-    ServerProcess leader = observed.leader();
-    List<ServerProcess> followers = observed.cluster.others(leader);
+  private static void loseNodeAfterNode(MonitoredCluster monitored) throws Exception {
+    ServerProcess leader = monitored.leader();
+    List<ServerProcess> followers = monitored.cluster.others(leader);
     followers.getFirst().kill();
-    observed.awaitFiring(() -> {}, "ScheduledDbTargetDown", "ScheduledDbQuorumAtRisk");
+    monitored.awaitFiring(() -> {}, "ScheduledDbTargetDown", "ScheduledDbQuorumAtRisk");
     followers.getLast().kill();
-    observed.awaitFiring(() -> {}, "ScheduledDbNoLeader");
-    assertAnnotationsAreExpanded(observed.prometheus);
+    monitored.awaitFiring(() -> {}, "ScheduledDbNoLeader");
+    assertAnnotationsAreExpanded(monitored.prometheus);
     leader.kill();
-    observed.awaitFiring(() -> {}, "ScheduledDbDown");
+    monitored.awaitFiring(() -> {}, "ScheduledDbDown");
   }
 
   /// Annotations are templates, and no other test expands them.

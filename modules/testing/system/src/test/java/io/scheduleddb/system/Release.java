@@ -6,8 +6,8 @@ import java.util.Objects;
 
 /// An earlier release, which `scripts/soak upgrade` builds from the Git history.
 enum Release {
-  V0_1("0d44524", LogFormat.RELEASE_0_1),
-  V1_0("ac57579b", LogFormat.RELEASE_1_0);
+  V0_1("0d44524", LogFormat.VERSION_0_1),
+  V1_0("ac57579b", LogFormat.VERSION_1_0);
 
   private final String commit;
   private final int logFormat;

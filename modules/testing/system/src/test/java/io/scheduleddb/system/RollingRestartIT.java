@@ -45,15 +45,16 @@ class RollingRestartIT {
   void everyRequestSucceedsWithinOneRetryAndNoExecutionIsMissed() throws Exception {
     int rolls = Clusters.soak("rolls", 1);
     Duration cached = Duration.ofSeconds(Clusters.soak("names.seconds", 8));
-    try (Movers movers = new Movers(folder, 3, cached)) {
-      movers.cluster.form(WAIT_TIMEOUT);
-      try (Trial trial = new Trial(movers.cluster, Clusters.load().withoutAvoiding()).start()) {
+    try (RelocatableCluster relocatable = new RelocatableCluster(folder, 3, cached)) {
+      relocatable.cluster.form(WAIT_TIMEOUT);
+      try (Trial trial =
+          new Trial(relocatable.cluster, Clusters.load().withoutAvoiding()).start()) {
         for (int round = 0; round < rolls; round++) {
           // By default the second node leads, so it transfers leadership just after the third has
           // moved.
-          Clusters.lead(movers.cluster, movers.cluster.node(1 + (round + 1) % 3));
-          for (ServerProcess node : movers.cluster.nodes().reversed()) {
-            Clusters.restart(movers.cluster, trial, node, () -> movers.move(node));
+          Clusters.lead(relocatable.cluster, relocatable.cluster.node(1 + (round + 1) % 3));
+          for (ServerProcess node : relocatable.cluster.nodes().reversed()) {
+            Clusters.restart(relocatable.cluster, trial, node, () -> relocatable.move(node));
           }
         }
         TrialReport report = Clusters.assertAllServed(trial);
@@ -62,21 +63,21 @@ class RollingRestartIT {
         assertTrue(soon || !Clusters.isStrict(), report::text);
       }
       Set<String> members =
-          Objects.requireNonNull(NodeStatus.of(movers.cluster.node(1).api())).memberNodes();
+          Objects.requireNonNull(NodeStatus.of(relocatable.cluster.node(1).api())).memberNodes();
       assertEquals(Set.of("n1", "n2", "n3"), members);
-      List<String> warnings = warnings(movers.cluster.nodes());
+      List<String> warnings = warnings(relocatable.cluster.nodes());
       assertEquals(List.of(), warnings.stream().filter(ROUTINE.asPredicate()).toList());
       // On an overloaded machine, timeouts and reconnects can still cause other warnings.
       assertTrue(warnings.isEmpty() || !Clusters.isStrict(), warnings::toString);
 
-      replaceWithAnEmptyVolume(movers);
+      replaceWithAnEmptyVolume(relocatable);
     }
   }
 
   /// The others trust the address that the first node has just announced for longer than
   /// `WAIT_TIMEOUT`. Its replacement isn't a member yet, so it can't announce its own.
-  private static void replaceWithAnEmptyVolume(Movers movers) throws Exception {
-    ServerCluster cluster = movers.cluster;
+  private static void replaceWithAnEmptyVolume(RelocatableCluster relocatable) throws Exception {
+    ServerCluster cluster = relocatable.cluster;
     ServerProcess replaced = cluster.node(1);
     Clusters.lead(cluster, cluster.node(2));
     replaced.kill();
@@ -86,7 +87,7 @@ class RollingRestartIT {
         () -> warnings(List.of(cluster.node(2))).stream().anyMatch(line -> line.contains("n1~")),
         cluster::describe);
     replaced.wipe();
-    movers.move(replaced);
+    relocatable.move(replaced);
     replaced.start();
     cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
 

@@ -4,7 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.ExecutionProgress;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements ExecutionService {
   @Override
   public OpenPage open(
-      LedgerEntry.Filter filter,
+      HistoryEntry.Filter filter,
       Set<ExecutionProgress.Kind> states,
       @Nullable OpenPlace after,
       int limit,
       Consistency consistency) {
-    LedgerEntry.Filter within = jobs.within(filter);
+    HistoryEntry.Filter within = jobs.within(filter);
     if (within == null) {
       return new OpenPage(List.<Snapshot>of().iterator(), 0, null);
     }

@@ -5,12 +5,12 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.LedgerEntry;
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -50,7 +50,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   }
 
   Execution shown(JobId id, Execution execution) {
-    return masks ? NoticeMask.of(id, execution) : execution;
+    return masks ? NotificationMask.of(id, execution) : execution;
   }
 
   <K> ResultPage<Job, K> shown(ResultPage<Job, K> page) {
@@ -152,12 +152,14 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   /// them. References to secrets that the queue already has may stay, since an authorized caller
   /// set them.
   static void requireNoSecrets(Queue wanted, Queue known) {
-    JobNotices notices = wanted.notices();
+    JobNotifications notifications = wanted.notifications();
     boolean signs =
         wanted.signingSecret() != null && !wanted.signingSecret().equals(known.signingSecret());
-    boolean notifiesWithSecret = !SecretReferences.of(notices, null).inserted().isEmpty();
+    boolean notifiesWithSecret = !SecretReferences.of(notifications, null).inserted().isEmpty();
     boolean requestsTokens = wanted.oauth() != null && !wanted.oauth().equals(known.oauth());
-    if (signs || requestsTokens || (notifiesWithSecret && !notices.equals(known.notices()))) {
+    if (signs
+        || requestsTokens
+        || (notifiesWithSecret && !notifications.equals(known.notifications()))) {
       throw forbidden("it covers only some jobs, but secrets are shared by all jobs");
     }
   }
@@ -207,7 +209,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   }
 
   /// Narrows a history filter to the jobs that the key covers. Returns null if no job can match.
-  LedgerEntry.@Nullable Filter within(LedgerEntry.Filter filter) {
+  HistoryEntry.@Nullable Filter within(HistoryEntry.Filter filter) {
     Map<String, String> labels = labels(filter.labels());
     Set<String> queues = queues(filter.queues());
     return labels == null || queues == null ? null : filter.in(labels, queues);

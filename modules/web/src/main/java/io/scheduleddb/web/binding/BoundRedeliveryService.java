@@ -1,7 +1,7 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.ResultPage;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
@@ -25,12 +25,12 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
   }
 
   @Override
-  public ResultPage<LedgerEntry, LedgerEntry.Place> settled(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+  public ResultPage<HistoryEntry, HistoryEntry.Place> settled(
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       Consistency consistency) {
-    LedgerEntry.Filter within = jobs.within(filter);
+    HistoryEntry.Filter within = jobs.within(filter);
     return within == null
         ? new ResultPage<>(List.of(), null)
         : jobs.shown(
@@ -40,11 +40,11 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
 
   @Override
   public Redelivered redeliver(
-      LedgerEntry.Filter filter,
-      LedgerEntry.@Nullable Place after,
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
       int limit,
       @Nullable String reason) {
-    LedgerEntry.Filter within = jobs.within(filter);
+    HistoryEntry.Filter within = jobs.within(filter);
     return within == null
         ? new Redelivered(0, 0, null)
         : all.redeliver(within, after, limit, reason);

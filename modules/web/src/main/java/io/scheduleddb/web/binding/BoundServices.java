@@ -11,7 +11,7 @@ import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.api.service.NoticeService;
+import io.scheduleddb.api.service.NotificationService;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.service.QueueService;
@@ -71,7 +71,9 @@ public final class BoundServices {
         .allow(ExecutionService.class, new BoundExecutionService(jobs, services.executions()))
         .allow(OverviewService.class, new BoundOverviewService(jobs, services.overview()))
         .allow(DeliveryService.class, new BoundDeliveryService(jobs, services.deliveries()))
-        .allow(NoticeService.class, new BoundNoticeService(jobs, services.notices(), wholeQueues))
+        .allow(
+            NotificationService.class,
+            new BoundNotificationService(jobs, services.notifications(), wholeQueues))
         .allow(LeaseService.class, new BoundLeaseService(services.leases(), binding))
         .allow(QueueService.class, jobs.masks() ? new MaskedQueueService(covered) : covered)
         .allow(

@@ -1,6 +1,6 @@
 package io.scheduleddb.web.binding;
 
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
@@ -12,7 +12,7 @@ final class HeaderMask {
   private HeaderMask() {}
 
   static Job masked(Job job) {
-    JobSpec spec = NoticeMask.of(job.spec());
+    JobSpec spec = NotificationMask.of(job.spec());
     if (spec.target() instanceof Target.Http http
         && http.headers().stream().anyMatch(Target.Header::isConfidential)) {
       List<Target.Header> shown = http.headers().stream().map(HeaderMask::masked).toList();

@@ -1,7 +1,7 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -31,12 +31,12 @@ record MaskedQueueService(QueueService all) implements QueueService {
 
   @Override
   public Queue pause(String name, @Nullable String reason) {
-    return NoticeMask.of(all.pause(name, reason));
+    return NotificationMask.of(all.pause(name, reason));
   }
 
   @Override
   public Queue resume(String name) {
-    return NoticeMask.of(all.resume(name));
+    return NotificationMask.of(all.resume(name));
   }
 
   @Override
@@ -51,12 +51,12 @@ record MaskedQueueService(QueueService all) implements QueueService {
 
   @Override
   public Queue settings(String name) {
-    return NoticeMask.of(all.settings(name));
+    return NotificationMask.of(all.settings(name));
   }
 
   @Override
   public List<Queue> settings(NamespaceName namespace) {
-    return all.settings(namespace).stream().map(NoticeMask::of).toList();
+    return all.settings(namespace).stream().map(NotificationMask::of).toList();
   }
 
   @Override
@@ -69,6 +69,6 @@ record MaskedQueueService(QueueService all) implements QueueService {
   }
 
   private static Details masked(Details shown) {
-    return new Details(NoticeMask.of(shown.queue()), shown.load());
+    return new Details(NotificationMask.of(shown.queue()), shown.load());
   }
 }

@@ -1,9 +1,9 @@
 package io.scheduleddb.web.binding;
 
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeDestination;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
@@ -27,7 +27,7 @@ record SecretReferences(Set<String> inserted, @Nullable String signing) {
     return of(
             draft.get(JobSchema.WEBHOOK_URL, ""),
             draft.get(JobSchema.WEBHOOK_HEADERS, List.of()),
-            JobNotices.of(draft.get(JobSchema.ON_FAILURE), draft.get(JobSchema.ON_SUCCESS)),
+            JobNotifications.of(draft.get(JobSchema.ON_FAILURE), draft.get(JobSchema.ON_SUCCESS)),
             draft.get(JobSchema.SIGNING_SECRET))
         .and(draft.get(JobSchema.OAUTH2));
   }
@@ -37,31 +37,34 @@ record SecretReferences(Set<String> inserted, @Nullable String signing) {
     return of(
             Objects.requireNonNullElse(target.url(), ""),
             target.headers(),
-            spec.notices(),
+            spec.notifications(),
             target.proof().secret())
         .and(target.proof().oauth());
   }
 
   static SecretReferences of(Queue queue) {
-    return of(queue.notices(), queue.signingSecret()).and(queue.oauth());
+    return of(queue.notifications(), queue.signingSecret()).and(queue.oauth());
   }
 
   /// Returns the secrets that the notification rules use, plus the signing secret.
-  static SecretReferences of(JobNotices notices, @Nullable String signing) {
-    return of("", List.of(), notices, signing);
+  static SecretReferences of(JobNotifications notifications, @Nullable String signing) {
+    return of("", List.of(), notifications, signing);
   }
 
   private static SecretReferences of(
-      String url, List<Target.Header> headers, JobNotices notices, @Nullable String signing) {
+      String url,
+      List<Target.Header> headers,
+      JobNotifications notifications,
+      @Nullable String signing) {
     Set<String> names = new TreeSet<>(SecretText.names(url));
     headers.forEach(header -> names.addAll(SecretText.names(header.value())));
-    names.addAll(names(notices.onFailure()));
-    names.addAll(names(notices.onSuccess()));
+    names.addAll(names(notifications.onFailure()));
+    names.addAll(names(notifications.onSuccess()));
     return new SecretReferences(names, signing);
   }
 
-  private static List<String> names(@Nullable NoticeRule rule) {
-    NoticeDestination destination = rule == null ? null : rule.destination();
+  private static List<String> names(@Nullable NotificationRule rule) {
+    NotificationDestination destination = rule == null ? null : rule.destination();
     if (destination == null) {
       return List.of();
     }

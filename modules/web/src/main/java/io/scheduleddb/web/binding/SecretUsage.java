@@ -4,7 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -56,7 +56,9 @@ public final class SecretUsage {
     usage.searchNamespace();
     // The cluster's settings refer to secrets in the default namespace, whose qualified names have
     // no prefix.
-    if (SecretReferences.of(settings.notices(), settings.signingSecret()).all().contains(secret)) {
+    if (SecretReferences.of(settings.notifications(), settings.signingSecret())
+        .all()
+        .contains(secret)) {
       usage.warn(
           secret.equals(settings.signingSecret())
               ? "SIGNING_SECRET"
@@ -101,8 +103,8 @@ public final class SecretUsage {
   }
 
   private void searchNamespace() {
-    JobNotices rules =
-        services.namespaces().namespace(namespace, Consistency.LOCAL).namespace().notices();
+    JobNotifications rules =
+        services.namespaces().namespace(namespace, Consistency.LOCAL).namespace().notifications();
     if (SecretReferences.of(rules, null).all().contains(name)) {
       warn("the namespace's notification rules");
     }

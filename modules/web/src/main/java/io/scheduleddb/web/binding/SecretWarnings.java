@@ -3,7 +3,7 @@ package io.scheduleddb.web.binding;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
@@ -42,7 +42,7 @@ public final class SecretWarnings {
   }
 
   /// Checks the secrets that a namespace's notification rules refer to.
-  public void check(JobNotices rules) {
+  public void check(JobNotifications rules) {
     check(SecretReferences.of(rules, null));
   }
 

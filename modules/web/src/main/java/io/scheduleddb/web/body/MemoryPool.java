@@ -92,10 +92,10 @@ public final class MemoryPool {
         return false;
       }
       if (wanted > taken && !tryAcquire(wanted - taken, timeout)) {
-        releaseShare(moreOfShare);
+        freeShare(moreOfShare);
         return false;
       }
-      releaseShare(-moreOfShare);
+      freeShare(-moreOfShare);
       if (wanted < taken) {
         available.release(taken - wanted);
       }
@@ -103,9 +103,9 @@ public final class MemoryPool {
       return true;
     }
 
-    private void releaseShare(int units) {
+    private void freeShare(int units) {
       if (tenant != null && units > 0) {
-        shares.release(tenant, units);
+        shares.free(tenant, units);
       }
     }
 

@@ -4,7 +4,7 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.ExecutionService;
@@ -64,7 +64,7 @@ public final class ExecutionEndpoints {
       boolean stopsLease = executions.cancel(exchange.id(), due, reason, Precondition.none());
       Snapshot current = awaitOutcome(exchange, Duration.ZERO);
       if (current.open() != null
-          && current.open().entry().state() == OccurrenceState.Untimed.LEASED) {
+          && current.open().entry().state() == ExecutionState.Untimed.LEASED) {
         if (!stopsLease) {
           continue; // The lease began after the cancel had been applied.
         }

@@ -1,7 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.ResultPage;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionService.OpenPage;
 import io.scheduleddb.api.service.ExecutionService.OpenPlace;
@@ -40,8 +40,8 @@ public final class ExecutionListEndpoints {
           QueryParameters.CONSISTENCY);
 
   /// The position before the most recently finished execution.
-  private static final LedgerEntry.Place FIRST_FINISHED =
-      new LedgerEntry.Place(Instant.ofEpochMilli(Long.MAX_VALUE), 0, Instant.EPOCH);
+  private static final HistoryEntry.Place FIRST_FINISHED =
+      new HistoryEntry.Place(Instant.ofEpochMilli(Long.MAX_VALUE), 0, Instant.EPOCH);
 
   private ExecutionListEndpoints() {}
 
@@ -60,7 +60,7 @@ public final class ExecutionListEndpoints {
   private static ResultPage<Snapshot, String> page(
       ApiRequest exchange, ExecutionQuery query, int limit) {
     OpenPlace openAfter = query.states().isEmpty() ? null : Cursor.openPlace(exchange.query());
-    LedgerEntry.Place after = openAfter == null ? Cursor.place(exchange.query()) : null;
+    HistoryEntry.Place after = openAfter == null ? Cursor.place(exchange.query()) : null;
     Consistency consistency = exchange.awaitConsistency();
     if (query.states().isEmpty() || after != null) {
       return finished(exchange, query, after, limit, consistency);
@@ -86,10 +86,10 @@ public final class ExecutionListEndpoints {
   private static ResultPage<Snapshot, String> finished(
       ApiRequest exchange,
       ExecutionQuery query,
-      LedgerEntry.@Nullable Place after,
+      HistoryEntry.@Nullable Place after,
       int limit,
       Consistency consistency) {
-    ResultPage<LedgerEntry, LedgerEntry.Place> page =
+    ResultPage<HistoryEntry, HistoryEntry.Place> page =
         exchange.parts().redeliveries().settled(query.filter(), after, limit, consistency);
     Iterator<Snapshot> items =
         stream(page.items())

@@ -3,7 +3,7 @@ package io.scheduleddb.web.endpoint;
 import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.ExecutionProgress.Kind;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 ///
 /// @param filter its outcomes are empty if only open executions are requested
 /// @param states the requested states of open executions
-record ExecutionQuery(LedgerEntry.Filter filter, Set<Kind> states) {
+record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
   /// The default filter: executions whose delivery failed.
   private static final Set<Outcome> UNDELIVERED = Set.of(Outcome.FAILED, Outcome.TIMEOUT);
 
@@ -57,12 +57,12 @@ record ExecutionQuery(LedgerEntry.Filter filter, Set<Kind> states) {
   }
 
   /// Reads a query for finished executions only.
-  static LedgerEntry.Filter readFinished(ApiRequest exchange) {
+  static HistoryEntry.Filter readFinished(ApiRequest exchange) {
     Set<Outcome> outcomes = exchange.query().some("status", Outcome.class, Outcome::text);
     return filter(exchange, outcomes.isEmpty() ? UNDELIVERED : outcomes);
   }
 
-  private static LedgerEntry.Filter filter(ApiRequest exchange, Set<Outcome> outcomes) {
+  private static HistoryEntry.Filter filter(ApiRequest exchange, Set<Outcome> outcomes) {
     QueryParameters query = exchange.query();
     String job = query.one("job");
     if (job != null && !ResourceName.isValid(job)) {
@@ -77,7 +77,7 @@ record ExecutionQuery(LedgerEntry.Filter filter, Set<Kind> states) {
     if (from != null && to != null && !from.isBefore(to)) {
       throw QueryParameters.bad("to", "must be later than \"from\"");
     }
-    return new LedgerEntry.Filter(
+    return new HistoryEntry.Filter(
         outcomes,
         job == null
             ? Set.of()

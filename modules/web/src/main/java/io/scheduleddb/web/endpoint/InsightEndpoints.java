@@ -117,7 +117,7 @@ public final class InsightEndpoints {
     writeSharedLimits(LocalNames.local(simulation.job().spec()).placement(), out);
     LocalTimeWriter local = LocalTimeWriter.of(simulation.job().spec().schedule());
     out.name("occurrences").open('[');
-    simulation.occurrences().forEach(occurrence -> write(occurrence, local, out));
+    simulation.executions().forEach(simulated -> write(simulated, local, out));
     return ApiResponse.ok(out.close(']').close('}'));
   }
 
@@ -138,12 +138,12 @@ public final class InsightEndpoints {
   }
 
   private static void write(
-      JobSimulation.Occurrence occurrence, LocalTimeWriter local, JsonBuffer out) {
-    Execution execution = occurrence.execution();
+      JobSimulation.SimulatedExecution simulated, LocalTimeWriter local, JsonBuffer out) {
+    Execution execution = simulated.execution();
     out.open('{').name("scheduled_at").instant(execution.due());
     out.name("local_time").text(local.text(execution.due()));
     out.name("called_at").open('[');
-    occurrence.calls().forEach(out::instant);
+    simulated.calls().forEach(out::instant);
     out.close(']');
     if (execution.outcome() != null) {
       out.name("outcome").text(execution.outcome().text());

@@ -3,7 +3,7 @@ package io.scheduleddb.web.endpoint;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.ResultPage;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -120,7 +120,7 @@ public final class JobListEndpoints {
     }
     Instant from = query.maybeInstant("due_from");
     Instant to = query.maybeInstant("due_to");
-    LedgerEntry.Place cursor = Cursor.place(query);
+    HistoryEntry.Place cursor = Cursor.place(query);
     return exchange
         .parts()
         .services()

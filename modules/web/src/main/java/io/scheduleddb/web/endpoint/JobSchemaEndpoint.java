@@ -76,8 +76,8 @@ public final class JobSchemaEndpoint {
       case FieldType.Labels _ -> out.text("labels");
       case FieldType.Json _ -> out.text("json");
       case FieldType.Bytes bytes -> out.text("base64").name("max_bytes").number(bytes.max());
-      case FieldType.Notice notice ->
-          out.text("notice").name("has_threshold").bool(notice.counts());
+      case FieldType.Notification notification ->
+          out.text("notice").name("has_threshold").bool(notification.counts());
       case FieldType.OAuth _ -> out.text("oauth2");
       case FieldType.Causes _ -> out.text("retry_on");
     }

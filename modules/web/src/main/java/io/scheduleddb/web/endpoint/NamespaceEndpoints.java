@@ -5,7 +5,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -20,7 +20,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.resource.NamespaceFields;
-import io.scheduleddb.web.resource.NoticeFields;
+import io.scheduleddb.web.resource.NotificationFields;
 import java.time.Instant;
 
 /// The endpoints that manage namespaces.
@@ -30,10 +30,11 @@ public final class NamespaceEndpoints {
   public static ApiResponse put(ApiRequest exchange) {
     NamespaceName name = name(exchange);
     NamespaceFields fields = NamespaceFields.read(exchange.content().text(), name.value());
-    exchange.parts().services().notices().check(fields.notices());
+    exchange.parts().services().notifications().check(fields.notifications());
     SecretWarnings secrets = new SecretWarnings(exchange.parts().services().secrets(), name);
-    secrets.check(fields.notices());
-    Reply.NamespaceStored stored = namespaces(exchange).put(name, fields.quota(), fields.notices());
+    secrets.check(fields.notifications());
+    Reply.NamespaceStored stored =
+        namespaces(exchange).put(name, fields.quota(), fields.notifications());
     JsonBuffer out = new JsonBuffer();
     write(stored.namespace(), exchange.rights(), out.open('{'));
     return ApiResponse.json(stored.created() ? Status.CREATED_201 : Status.OK_200, out.close('}'))
@@ -126,8 +127,11 @@ public final class NamespaceEndpoints {
     // Mask the rules' credentials for a key that covers only some jobs, because it can't read the
     // notification jobs that contain the same credentials either.
     boolean seesCredentials = rights.seesHeaders() && !rights.binding().isBound();
-    NoticeFields.write(
-        seesCredentials ? namespace.notices() : NoticeMask.of(namespace.notices()), out);
+    NotificationFields.write(
+        seesCredentials
+            ? namespace.notifications()
+            : NotificationMask.of(namespace.notifications()),
+        out);
     if (namespace.deleting()) {
       out.name("deleting").bool(true);
     }

@@ -20,7 +20,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.lease.WorkerDirectory;
 import io.scheduleddb.web.resource.LeaseWriter;
-import io.scheduleddb.web.resource.NoticeFields;
+import io.scheduleddb.web.resource.NotificationFields;
 import io.scheduleddb.web.resource.OAuthFields;
 import io.scheduleddb.web.resource.QueueFields;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class QueueEndpoints {
     QueueFields fields = QueueFields.read(exchange.content().requiredText(), exchange.rawId());
     QueueService queues = exchange.parts().services().queues();
     Queue wanted = fields.queue(name);
-    exchange.parts().services().notices().check(wanted.notices());
+    exchange.parts().services().notifications().check(wanted.notifications());
     SecretWarnings secrets =
         new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     secrets.check(wanted);
@@ -163,7 +163,7 @@ public final class QueueEndpoints {
     if (queue.signingSecret() != null) {
       out.name("signing_secret").text(queue.signingSecret());
     }
-    NoticeFields.write(queue.notices(), out);
+    NotificationFields.write(queue.notifications(), out);
     out.name("paused").bool(queue.paused());
     if (queue.reason() != null) {
       out.name("reason").text(queue.reason());

@@ -5,7 +5,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -84,7 +84,7 @@ public final class RedeliveryEndpoints {
   /// Counts the executions that a bulk redelivery would redeliver. Like the state machine, it skips
   /// executions of cancelled jobs and executions whose scheduled time is in the future.
   private static RedeliveryService.Redelivered preview(ApiRequest exchange, int limit) {
-    ResultPage<LedgerEntry, LedgerEntry.Place> page =
+    ResultPage<HistoryEntry, HistoryEntry.Place> page =
         exchange
             .parts()
             .redeliveries()
@@ -98,8 +98,8 @@ public final class RedeliveryEndpoints {
     Map<JobId, Boolean> accepting = new HashMap<>();
     int taken = 0;
     int left = 0;
-    for (Iterator<LedgerEntry> entries = page.items(); entries.hasNext(); ) {
-      LedgerEntry entry = entries.next();
+    for (Iterator<HistoryEntry> entries = page.items(); entries.hasNext(); ) {
+      HistoryEntry entry = entries.next();
       if (!entry.execution().due().isAfter(now)
           && accepting.computeIfAbsent(entry.id(), id -> acceptsRedelivery(id, jobs))) {
         taken++;

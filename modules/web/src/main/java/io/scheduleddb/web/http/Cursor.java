@@ -1,7 +1,7 @@
 package io.scheduleddb.web.http;
 
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.service.ExecutionService;
@@ -29,7 +29,7 @@ public final class Cursor {
     return of(instant.toEpochMilli());
   }
 
-  public static String of(LedgerEntry.Place place) {
+  public static String of(HistoryEntry.Place place) {
     return of(place.recordedAt().toEpochMilli(), place.job(), place.due().toEpochMilli());
   }
 
@@ -94,11 +94,11 @@ public final class Cursor {
 
   /// Decodes the `cursor` parameter as a position in a list that spans several jobs. Returns null
   /// if the parameter is absent.
-  public static LedgerEntry.@Nullable Place place(QueryParameters query) {
+  public static HistoryEntry.@Nullable Place place(QueryParameters query) {
     long[] value = values(query, 3);
     return value == null
         ? null
-        : new LedgerEntry.Place(
+        : new HistoryEntry.Place(
             Instant.ofEpochMilli(value[0]), value[1], Instant.ofEpochMilli(value[2]));
   }
 

@@ -68,7 +68,7 @@ public final class LocalNames {
             spec.exclude().own()),
         new QueuePlacement(
             name.isEmpty() ? null : name, spec.placement().priority(), spec.placement().key()),
-        spec.notices());
+        spec.notifications());
   }
 
   /// Writes a local name, followed by its namespace unless that is `default`.

@@ -60,19 +60,19 @@ public final class RequestSlots {
                     tenants.share() / cost));
       }
       if (!all.tryAcquire(permits)) {
-        releaseShare(tenant, permits);
+        freeShare(tenant, permits);
         throw unavailable("too many " + name + " are in flight");
       }
     }
 
-    void release(@Nullable String tenant, int permits) {
+    void free(@Nullable String tenant, int permits) {
       all.release(permits);
-      releaseShare(tenant, permits);
+      freeShare(tenant, permits);
     }
 
-    private void releaseShare(@Nullable String tenant, int permits) {
+    private void freeShare(@Nullable String tenant, int permits) {
       if (tenant != null) {
-        tenants.release(tenant, permits);
+        tenants.free(tenant, permits);
       }
     }
   }
@@ -188,7 +188,7 @@ public final class RequestSlots {
         waiting.remove(this);
       }
       if (limit != null) {
-        limit.release(tenant, permits);
+        limit.free(tenant, permits);
         limit = null;
       }
     }

@@ -100,7 +100,7 @@ public final class RequestWork {
     @Override
     public void close() {
       if (hasPermit) {
-        expensive.release(namespace);
+        expensive.free(namespace);
       }
     }
   }

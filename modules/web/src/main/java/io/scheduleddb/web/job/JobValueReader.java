@@ -7,7 +7,7 @@ import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ExclusionFields;
 import io.scheduleddb.web.resource.LabelFields;
-import io.scheduleddb.web.resource.NoticeFields;
+import io.scheduleddb.web.resource.NotificationFields;
 import io.scheduleddb.web.resource.OAuthFields;
 import io.scheduleddb.web.resource.UrlField;
 import jakarta.json.stream.JsonParser.Event;
@@ -51,7 +51,7 @@ final class JobValueReader {
       case FieldType.Bytes(int max) -> Base64Field.read(in, max);
       case FieldType.Causes _ -> RetryOnParser.read(in);
       case FieldType.OAuth _ -> OAuthFields.read(in, false);
-      case FieldType.Notice(boolean counts) -> NoticeFields.read(in, counts);
+      case FieldType.Notification(boolean counts) -> NotificationFields.read(in, counts);
     };
   }
 

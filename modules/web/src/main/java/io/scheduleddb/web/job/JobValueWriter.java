@@ -1,7 +1,7 @@
 package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
@@ -9,7 +9,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ExclusionWriter;
-import io.scheduleddb.web.resource.NoticeFields;
+import io.scheduleddb.web.resource.NotificationFields;
 import io.scheduleddb.web.resource.OAuthFields;
 import java.time.Instant;
 import java.util.List;
@@ -55,8 +55,8 @@ final class JobValueWriter {
           out.close('}');
         }
       }
-      case FieldType.Notice(boolean counts) ->
-          NoticeFields.write(name, (NoticeRule) value, counts, out);
+      case FieldType.Notification(boolean counts) ->
+          NotificationFields.write(name, (NotificationRule) value, counts, out);
       case FieldType.OAuth _ -> OAuthFields.write(name, (OAuthClient) value, out);
       case FieldType.Json _ -> out.name(name).raw((String) value);
       case FieldType.Text _,

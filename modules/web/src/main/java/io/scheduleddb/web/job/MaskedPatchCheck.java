@@ -4,8 +4,8 @@ import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeDestination;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.api.schema.JobDraft;
@@ -33,8 +33,8 @@ public final class MaskedPatchCheck {
       masked(shown.target().headers(), patched.get(JobSchema.WEBHOOK_HEADERS, List.of()))
           .forEach(name -> moved.add(List.of(JobSchema.WEBHOOK_HEADERS.name(), name)));
     }
-    addMoved(JobSchema.ON_FAILURE, shown.notices().onFailure(), patched, moved);
-    addMoved(JobSchema.ON_SUCCESS, shown.notices().onSuccess(), patched, moved);
+    addMoved(JobSchema.ON_FAILURE, shown.notifications().onFailure(), patched, moved);
+    addMoved(JobSchema.ON_SUCCESS, shown.notifications().onSuccess(), patched, moved);
     List<String> kept =
         moved.stream()
             .filter(path -> !JobPatch.sets(patch, path))
@@ -50,13 +50,14 @@ public final class MaskedPatchCheck {
 
   /// Adds the paths of the masked values that a notification rule would send to a new origin.
   private static void addMoved(
-      JobField<NoticeRule> field,
-      @Nullable NoticeRule shown,
+      JobField<NotificationRule> field,
+      @Nullable NotificationRule shown,
       JobDraft patched,
       List<List<String>> moved) {
-    NoticeRule rule = patched.get(field);
-    NoticeDestination before = shown == null || !shown.isCalled() ? null : shown.destination();
-    NoticeDestination after = rule == null || !rule.isCalled() ? null : rule.destination();
+    NotificationRule rule = patched.get(field);
+    NotificationDestination before =
+        shown == null || !shown.isCalled() ? null : shown.destination();
+    NotificationDestination after = rule == null || !rule.isCalled() ? null : rule.destination();
     if (before != null && after != null && isMoved(before.url(), after.url())) {
       masked(before.headers(), after.headers())
           .forEach(name -> moved.add(List.of(field.name(), "headers", name)));

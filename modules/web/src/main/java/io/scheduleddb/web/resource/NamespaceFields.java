@@ -2,8 +2,8 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
-import io.scheduleddb.api.job.JobNotices;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Queue.Rate;
 import io.scheduleddb.api.namespace.Quota;
@@ -32,9 +32,9 @@ public final class NamespaceFields {
               in -> (int) Scalars.integer(in, 1, Queue.MAX_CONCURRENCY),
               (f, v) -> f.concurrency = v),
           "on_failure",
-          field(in -> NoticeFields.read(in, true), (f, v) -> f.onFailure = v),
+          field(in -> NotificationFields.read(in, true), (f, v) -> f.onFailure = v),
           "on_success",
-          field(in -> NoticeFields.read(in, false), (f, v) -> f.onSuccess = v),
+          field(in -> NotificationFields.read(in, false), (f, v) -> f.onSuccess = v),
           "name",
           field(in -> Scalars.text(in, 63), (f, v) -> f.name = v));
 
@@ -51,8 +51,8 @@ public final class NamespaceFields {
   private @Nullable Rate createRate;
   private @Nullable Rate callRate;
   private int concurrency;
-  private @Nullable NoticeRule onFailure;
-  private @Nullable NoticeRule onSuccess;
+  private @Nullable NotificationRule onFailure;
+  private @Nullable NotificationRule onSuccess;
 
   /// Parses the body for the namespace named `path`. An empty body sets no quotas.
   public static NamespaceFields read(String json, String path) {
@@ -72,7 +72,7 @@ public final class NamespaceFields {
     return new Quota(maxJobs, createRate, callRate, concurrency, maxBytes);
   }
 
-  public JobNotices notices() {
-    return JobNotices.of(onFailure, onSuccess);
+  public JobNotifications notifications() {
+    return JobNotifications.of(onFailure, onSuccess);
   }
 }

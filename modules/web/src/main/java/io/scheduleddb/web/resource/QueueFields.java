@@ -2,8 +2,8 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
-import io.scheduleddb.api.job.JobNotices;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Queue.Rate;
@@ -26,9 +26,9 @@ public final class QueueFields {
   public static final Map<String, FieldReader<QueueFields>> TABLE =
       Map.of(
           "on_failure",
-          field(in -> NoticeFields.read(in, true), (f, v) -> f.onFailure = v),
+          field(in -> NotificationFields.read(in, true), (f, v) -> f.onFailure = v),
           "on_success",
-          field(in -> NoticeFields.read(in, false), (f, v) -> f.onSuccess = v),
+          field(in -> NotificationFields.read(in, false), (f, v) -> f.onSuccess = v),
           "rate",
           field(QueueFields::rate, (f, v) -> f.rate = v),
           "concurrency",
@@ -74,8 +74,8 @@ public final class QueueFields {
   private int keyConcurrency = 1;
   private @Nullable String signingSecret;
   private @Nullable OAuthClient oauth;
-  private @Nullable NoticeRule onFailure;
-  private @Nullable NoticeRule onSuccess;
+  private @Nullable NotificationRule onFailure;
+  private @Nullable NotificationRule onSuccess;
 
   /// Whether to pause the queue; null if the request doesn't say.
   public @Nullable Boolean paused;
@@ -114,7 +114,7 @@ public final class QueueFields {
         false,
         null,
         signingSecret,
-        JobNotices.of(onFailure, onSuccess),
+        JobNotifications.of(onFailure, onSuccess),
         oauth);
   }
 

@@ -1,7 +1,7 @@
 package io.scheduleddb.web.resource;
 
 import io.scheduleddb.api.HttpUrl;
-import io.scheduleddb.api.delivery.NoticeMask;
+import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.job.HeaderCheck;
 import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.web.http.AsciiCharacters;
@@ -26,7 +26,7 @@ public final class UrlField {
   /// which are encoded. A fragment is rejected, because it would never be sent.
   public static String read(JsonInput in) {
     String url = Scalars.word(in, MAX_LENGTH).strip();
-    if (NoticeMask.isMasked(url)) {
+    if (NotificationMask.isMasked(url)) {
       throw new InvalidFieldException(HeaderCheck.MASKED);
     }
     return address(url);

@@ -98,7 +98,7 @@ class JobSchemaTest {
       case FieldType.Bytes(int max) -> "base64, at most " + max + " bytes after decoding";
       case FieldType.Causes _ -> "a list";
       case FieldType.OAuth _ -> "object, see [OAuth 2.0](oauth2.md)";
-      case FieldType.Notice _ -> "URL, see [notifications](notices.md)";
+      case FieldType.Notification _ -> "URL, see [notifications](notices.md)";
     };
   }
 }

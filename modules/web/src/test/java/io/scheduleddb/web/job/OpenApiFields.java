@@ -87,7 +87,7 @@ final class OpenApiFields {
       case FieldType.Address _ -> type("string", "maxLength", "2048");
       case FieldType.Times _ -> reference("Exclusions");
       case FieldType.OAuth _ -> reference("OAuth2Credentials");
-      case FieldType.Notice _ -> reference("NoticeRule");
+      case FieldType.Notification _ -> reference("NoticeRule");
       case FieldType.Span _, FieldType.Method _, FieldType.Bytes _ -> type("string");
       case FieldType.Headers _ -> texts(CallFields.MAX_HEADERS, HeaderCheck.MAX_VALUE_BYTES);
       case FieldType.Labels _ -> texts(LabelFields.MAX_LABELS, LabelFields.MAX_VALUE);
@@ -167,7 +167,7 @@ final class OpenApiFields {
       case FieldType.Moment _ -> type("string", "format", "date-time");
       case FieldType.Times _ -> reference("Exclusions");
       case FieldType.OAuth _ -> reference("OAuth2Credentials");
-      case FieldType.Notice _ -> reference("NoticeRule");
+      case FieldType.Notification _ -> reference("NoticeRule");
       case FieldType.Names _, FieldType.Causes _ -> type("array", "items", "{type: string}");
       case FieldType.Headers _, FieldType.Labels _ ->
           type("object", "additionalProperties", "{type: string}");

@@ -5,11 +5,11 @@ import com.github.kagkarlsson.scheduler.task.TaskInstance;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.delivery.CourierOptions;
-import io.scheduleddb.delivery.HttpCourier;
+import io.scheduleddb.delivery.CallSenderOptions;
+import io.scheduleddb.delivery.HttpCallSender;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -47,8 +47,8 @@ public final class PeerInstance {
       CREATE INDEX IF NOT EXISTS heartbeat ON scheduled_tasks (last_heartbeat)\
       """;
 
-  private final Courier courier =
-      new HttpCourier(CourierOptions.defaults("bench", InstantSource.system()));
+  private final CallSender callSender =
+      new HttpCallSender(CallSenderOptions.defaults("bench", InstantSource.system()));
   private final OneTimeTask<String> call =
       Tasks.oneTime("call", String.class)
           .execute((instance, _) -> call(instance.getId(), instance.getData()));
@@ -96,8 +96,8 @@ public final class PeerInstance {
     CountDownLatch over = new CountDownLatch(1);
     Target.Http target =
         new Target.Http(url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(30));
-    courier.deliver(
-        new Courier.Delivery(new JobId(id), false, target, Instant.EPOCH, 1, id, 1, null),
+    callSender.deliver(
+        new CallSender.Delivery(new JobId(id), false, target, Instant.EPOCH, 1, id, 1, null),
         _ -> over.countDown());
     try {
       over.await();

@@ -4,7 +4,7 @@ import io.scheduleddb.testkit.checker.History.Cancel;
 import io.scheduleddb.testkit.checker.History.Create;
 import io.scheduleddb.testkit.checker.History.FinalJob;
 import io.scheduleddb.testkit.checker.History.Kind;
-import io.scheduleddb.testkit.checker.History.Occurrence;
+import io.scheduleddb.testkit.checker.History.RecordedExecution;
 import io.scheduleddb.testkit.receiver.Received;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,9 +21,9 @@ import java.util.TreeMap;
 ///
 /// - An acknowledged job exists at the end, and a rejected job never existed.
 /// - No call arrives before its due time or after a `cancelled` response.
-/// - Every due time has one outcome, and every completed occurrence arrived.
-/// - An occurrence is delivered again only if the earlier call failed, or if the two calls were
-///   made under different grants and one of them was in flight during a fault of the leader.
+/// - Every due time has one outcome, and every completed execution arrived.
+/// - An execution is delivered again only if the earlier call failed, or if the two calls were made
+///   under different grants and one of them was in flight during a fault of the leader.
 ///
 /// An operation with an unknown result (`INFO`) may or may not have taken effect. Any effect that
 /// it had must still be correct.
@@ -145,19 +145,19 @@ public final class DeliveryChecker {
     String job = create.job();
     Set<Instant> expected = dues(create, found);
     Set<Instant> seen = new HashSet<>();
-    for (Occurrence occurrence : found.occurrences()) {
-      Instant due = occurrence.due();
+    for (RecordedExecution execution : found.executions()) {
+      Instant due = execution.due();
       if (!seen.add(due)) {
         report(Violation.Kind.SETTLED_TWICE, job, "due " + due);
       }
       if (!isDue(create, due)) {
         report(Violation.Kind.UNEXPECTED, job, "due " + due);
-      } else if (occurrence.outcome() == null && expected.contains(due)) {
+      } else if (execution.outcome() == null && expected.contains(due)) {
         String state = " is still open, and the job is " + found.status();
         report(Violation.Kind.UNSETTLED, job, "due " + due + state);
       }
       boolean arrived = received.stream().anyMatch(call -> call.due().equals(due));
-      if ("completed".equals(occurrence.outcome()) && !arrived) {
+      if ("completed".equals(execution.outcome()) && !arrived) {
         report(Violation.Kind.NEVER_DELIVERED, job, "due " + due);
       }
     }
@@ -169,14 +169,14 @@ public final class DeliveryChecker {
     }
   }
 
-  /// Formats a job's requests and ledger, because a trial can't be replayed.
+  /// Formats a job's requests and history, because a trial can't be replayed.
   private String timeline(Create create, FinalJob found) {
     return "; %s, created at %s, cancels %s, ledger %s"
         .formatted(
             create,
             found.createdAt(),
             cancels.getOrDefault(create.job(), List.of()),
-            found.occurrences());
+            found.executions());
   }
 
   /// Returns the due times that must have an outcome: those before the end of the history and

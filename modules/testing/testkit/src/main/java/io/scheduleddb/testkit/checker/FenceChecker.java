@@ -17,7 +17,7 @@ import java.util.TreeMap;
 ///
 /// Both rules apply only to first attempts, because a retry is stored in a later slot than the one
 /// that contains its due time. So is an entry that was already overdue when it was stored, such as
-/// a job's next occurrence after an outage. The first rule therefore ignores those entries, too.
+/// a job's next execution after an outage. The first rule therefore ignores those entries, too.
 public final class FenceChecker {
   private final History history;
   private final Tolerance tolerance;
@@ -57,7 +57,7 @@ public final class FenceChecker {
   }
 
   /// Returns whether the call's entry may have been stored after its due time. That happens if the
-  /// job was created late, or if its previous occurrence ran late, because the next occurrence is
+  /// job was created late, or if its previous execution ran late, because the next execution is
   /// stored when the previous outcome is recorded.
   private boolean mayHaveBeenStoredLate(Received call) {
     Instant created = createdAt.getOrDefault(call.job(), Instant.MIN);

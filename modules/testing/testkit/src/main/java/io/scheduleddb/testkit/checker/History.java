@@ -59,18 +59,18 @@ public record History(
 
   /// The final state of a job.
   ///
-  /// @param createdAt when the job was stored; a recurring job has no occurrence before this time,
+  /// @param createdAt when the job was stored; a recurring job has no execution before this time,
   ///   even if its anchor is earlier
   /// @param rawResponses the node's complete responses for the job and its history
   public record FinalJob(
-      String status, Instant createdAt, List<Occurrence> occurrences, String rawResponses) {
+      String status, Instant createdAt, List<RecordedExecution> executions, String rawResponses) {
     public FinalJob {
-      occurrences = List.copyOf(occurrences);
+      executions = List.copyOf(executions);
     }
   }
 
-  /// An occurrence in the ledger.
+  /// An execution in the history.
   ///
   /// @param outcome null while it is open
-  public record Occurrence(Instant due, @Nullable String outcome) {}
+  public record RecordedExecution(Instant due, @Nullable String outcome) {}
 }

@@ -13,13 +13,13 @@ public record Violation(Kind kind, String job, String what) {
     GHOST,
     /// A call arrived before its due time.
     EARLY,
-    /// A due occurrence has no outcome.
+    /// A due execution has no outcome.
     UNSETTLED,
     /// One due time has two outcomes.
     SETTLED_TWICE,
-    /// An occurrence exists at a time that isn't in the schedule.
+    /// An execution exists at a time that isn't in the schedule.
     UNEXPECTED,
-    /// A completed occurrence was never delivered.
+    /// A completed execution was never delivered.
     NEVER_DELIVERED,
     /// A call was repeated without a failure or fault that explains it.
     DOUBLED,

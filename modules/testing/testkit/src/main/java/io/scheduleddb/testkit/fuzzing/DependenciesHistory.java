@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier;
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -19,8 +19,8 @@ import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.promises.DependentsFollow;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class DependenciesHistory {
     cluster.receiver = (_, call) -> respond(call);
   }
 
-  private SimulatedCourier.Response respond(Courier.Delivery call) {
+  private SimulatedCallSender.Response respond(CallSender.Delivery call) {
     boolean success = random.nextInt(5) > 0;
     trace.note(cluster.now(), "call", call.job(), call.due(), success);
     Schedule.After after = dependencies.get(call.job().name());
@@ -79,7 +79,7 @@ final class DependenciesHistory {
       promise.checkPause(call, leader.reader());
     }
     promise.responded(call, success);
-    return new SimulatedCourier.Response(success ? 200 : 400, millis(2_000));
+    return new SimulatedCallSender.Response(success ? 200 : 400, millis(2_000));
   }
 
   void play() {
@@ -205,8 +205,8 @@ final class DependenciesHistory {
   private void redeliverFailure(JobId id) {
     SimulatedNode node = cluster.someNode();
     if (node.isRunning() && !node.isFrozen()) {
-      LedgerEntry.Filter failures =
-          new LedgerEntry.Filter(Set.of(Outcome.FAILED), id, Map.of(), null, null);
+      HistoryEntry.Filter failures =
+          new HistoryEntry.Filter(Set.of(Outcome.FAILED), id, Map.of(), null, null);
       node.ask(services -> services.redeliveries().redeliver(failures, null, 2, null));
     }
   }

@@ -4,7 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
@@ -15,8 +15,8 @@ import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.testkit.promises.EarlyPurgeIsSafe;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
@@ -79,11 +79,12 @@ final class DiskPressureHistory {
 
   /// Responds to a call. Whether it fails depends only on its scheduled time, so all attempts of an
   /// execution get the same result.
-  private SimulatedCourier.Response receive(Courier.Delivery call) {
+  private SimulatedCallSender.Response receive(CallSender.Delivery call) {
     trace.note(cluster.now(), "call", call.job(), call.due());
     boolean fails = call.due().getEpochSecond() % 7 < 2;
     promise.arrived(call, !fails, cluster.now());
-    return new SimulatedCourier.Response(fails ? 400 : 200, Duration.ofMillis(random.nextInt(300)));
+    return new SimulatedCallSender.Response(
+        fails ? 400 : 200, Duration.ofMillis(random.nextInt(300)));
   }
 
   private void act() {

@@ -10,9 +10,9 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.promises.HeldCallsWait;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class HeldCallsHistory {
         (_, call) -> {
           trace.note(cluster.now(), "call", call.job(), call.due());
           promise.arrived(call);
-          return new SimulatedCourier.Response(200, Duration.ofMillis(random.nextInt(300)));
+          return new SimulatedCallSender.Response(200, Duration.ofMillis(random.nextInt(300)));
         };
   }
 

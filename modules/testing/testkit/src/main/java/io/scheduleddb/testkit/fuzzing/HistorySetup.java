@@ -39,12 +39,12 @@ final class HistorySetup implements AutoCloseable {
 
   /// Starts three nodes with skewed clocks.
   ///
-  /// @param sharing whether followers make calls for the leader
-  SimulatedCluster start(boolean sharing) {
-    return start(3, true, sharing);
+  /// @param delegation whether followers make calls for the leader
+  SimulatedCluster start(boolean delegation) {
+    return start(3, true, delegation);
   }
 
-  SimulatedCluster start(int nodes, boolean skewed, boolean sharing) {
+  SimulatedCluster start(int nodes, boolean skewed, boolean delegation) {
     MemoryJobStore.Files files = new MemoryJobStore.Files();
     List<Duration> clocks =
         Stream.generate(() -> skewed ? SimulationSettings.drawClock(random) : Duration.ZERO)
@@ -59,7 +59,7 @@ final class HistorySetup implements AutoCloseable {
                 clocks,
                 _ -> new MemoryJobStore(files),
                 schedulers,
-                sharing));
+                delegation));
     return cluster;
   }
 

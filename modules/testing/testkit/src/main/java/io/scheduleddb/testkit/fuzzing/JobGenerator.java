@@ -2,9 +2,9 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.NoticeDestination;
-import io.scheduleddb.api.job.NoticeFormat;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationFormat;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -19,7 +19,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.model.NaiveJitter;
 import io.scheduleddb.testkit.model.SeenNotification;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -98,7 +98,7 @@ final class JobGenerator {
   }
 
   /// Returns a replacement for a job, with a new target and possibly a new schedule. The policies
-  /// stay the same, so that the checkers can still evaluate the job's ledger.
+  /// stay the same, so that the checkers can still evaluate the job's history.
   JobDraft replacement(JobDraft draft, Instant now) {
     boolean same = random.nextInt(3) == 0;
     JobValues other = isOnce(draft.values()) ? once(now) : recurring(now);
@@ -133,7 +133,7 @@ final class JobGenerator {
       String value = "{secret:" + SecretActions.NAME + "}";
       job.set(
           JobSchema.WEBHOOK_HEADERS,
-          List.of(new Target.Header(SimulatedCourier.ECHOED_HEADER, value)));
+          List.of(new Target.Header(SimulatedCallSender.ECHOED_HEADER, value)));
     }
     if (random.nextInt(5) == 0) {
       job.set(JobSchema.SIGNING_SECRET, SecretActions.NAME);
@@ -146,10 +146,10 @@ final class JobGenerator {
   private void notifications(JobValues job, boolean once) {
     if (random.nextInt(3) == 0) {
       int after = once ? 1 : 1 + random.nextInt(2);
-      job.set(JobSchema.ON_FAILURE, new NoticeRule(after, destination(job, true)));
+      job.set(JobSchema.ON_FAILURE, new NotificationRule(after, destination(job, true)));
     }
     if (random.nextInt(once ? 3 : 25) == 0) {
-      job.set(JobSchema.ON_SUCCESS, new NoticeRule(1, destination(job, false)));
+      job.set(JobSchema.ON_SUCCESS, new NotificationRule(1, destination(job, false)));
     }
     if (!once && random.nextInt(4) == 0) {
       job.set(JobSchema.PAUSE_AFTER_FAILURES, 1L + random.nextInt(3));
@@ -158,15 +158,16 @@ final class JobGenerator {
 
   /// Selects a format and headers by the job's ID, so that a replacement keeps them. The chat
   /// formats are scheduled exactly like CloudEvents.
-  private static NoticeDestination destination(JobValues job, boolean failures) {
+  private static NotificationDestination destination(JobValues job, boolean failures) {
     String url = SeenNotification.URL;
     List<Target.Header> headers =
         List.of(new Target.Header(SeenNotification.CUSTOM_HEADER + "Team", "a=b & c/d"));
     return switch (Math.floorMod(job.get(JobSchema.ID, "").hashCode(), failures ? 5 : 3)) {
-      case 2 -> new NoticeDestination(url, NoticeFormat.CLOUDEVENTS, headers, null);
-      case 3 -> new NoticeDestination(url, NoticeFormat.PAGERDUTY, List.of(), "routing-key");
-      case 4 -> new NoticeDestination(url, NoticeFormat.ALERTMANAGER, headers, null);
-      default -> new NoticeDestination(url);
+      case 2 -> new NotificationDestination(url, NotificationFormat.CLOUDEVENTS, headers, null);
+      case 3 ->
+          new NotificationDestination(url, NotificationFormat.PAGERDUTY, List.of(), "routing-key");
+      case 4 -> new NotificationDestination(url, NotificationFormat.ALERTMANAGER, headers, null);
+      default -> new NotificationDestination(url);
     };
   }
 
@@ -185,7 +186,7 @@ final class JobGenerator {
   }
 
   /// Returns a jitter that gives the job an offset in the first 300 ms of a second. A history ends
-  /// in the middle of a second, so this ensures that none of the job's occurrences is in flight at
+  /// in the middle of a second, so this ensures that none of the job's executions is in flight at
   /// the end.
   private Duration jitter(JobId id, JobValues when) {
     Duration jitter;
@@ -196,7 +197,7 @@ final class JobGenerator {
   }
 
   /// Returns the exclusive upper bound for the job's jitter, which is the shortest time between two
-  /// occurrences that is generated for the job's kind of schedule.
+  /// executions that is generated for the job's kind of schedule.
   private static Duration longestJitter(JobValues job) {
     return Duration.ofSeconds(job.get(JobSchema.CRON_EXPRESSION) == null ? 2 : 60);
   }

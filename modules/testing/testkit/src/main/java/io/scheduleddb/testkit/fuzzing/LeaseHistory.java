@@ -1,14 +1,14 @@
 package io.scheduleddb.testkit.fuzzing;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.testkit.promises.HoldersGetClearAnswers;
 import io.scheduleddb.testkit.promises.LeaseRecorder;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationObserver;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
@@ -90,10 +90,10 @@ final class LeaseHistory implements SimulationObserver {
         .ifPresent(id -> holders.begin(granted.token(), id));
   }
 
-  private SimulatedCourier.Response receive(Courier.Delivery call) {
+  private SimulatedCallSender.Response receive(CallSender.Delivery call) {
     Duration takes = Duration.ofMillis(random.nextInt(random.nextBoolean() ? 100 : 2_500));
     recorder.called(call, takes);
-    Courier.Callback callback = call.callback();
+    CallSender.Callback callback = call.callback();
     Job job = recorder.jobOf(call);
     int status = List.of(500, 200, 202, 202, 202, 202).get(random.nextInt(6));
     // A receiver may also start the work and then fail to respond properly.
@@ -101,7 +101,7 @@ final class LeaseHistory implements SimulationObserver {
       String token = callback.url().substring(callback.url().lastIndexOf('/') + 1);
       holders.begin(token, new LeaseId(job.number(), call.due(), call.attempt(), 0));
     }
-    return new SimulatedCourier.Response(status, takes);
+    return new SimulatedCallSender.Response(status, takes);
   }
 
   private void drain(LeaseUsers users) {

@@ -121,7 +121,7 @@ final class NodeFaults {
         Duration.ofMillis(2_000),
         () -> {
           if (!stopped.isDone()) {
-            var _ = process.releaseGrants();
+            var _ = process.relinquishGrants();
           }
         });
     cluster.after(Duration.ofMillis(2_100), () -> during(process, node, () -> handOver(node)));
@@ -130,7 +130,7 @@ final class NodeFaults {
   }
 
   private void cut(SimulatedNode node) {
-    node.courier().cut();
+    node.callSender().cut();
     cluster.observer.happened(node, EventRecorder.CALLS_ABORTED);
   }
 

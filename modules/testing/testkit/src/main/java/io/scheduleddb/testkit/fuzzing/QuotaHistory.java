@@ -4,9 +4,9 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -22,8 +22,8 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.testkit.promises.QuotaRecorder;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class QuotaHistory {
         (node, delivery) -> {
           Duration duration = Duration.ofMillis(1 + random.nextInt(1_500));
           recorder.arrived(node, delivery, duration);
-          return new SimulatedCourier.Response(200, duration);
+          return new SimulatedCallSender.Response(200, duration);
         };
   }
 
@@ -89,7 +89,7 @@ final class QuotaHistory {
   private boolean isIdle() {
     SimulatedNode leader = cluster.leader();
     return leader != null
-        && leader.reader().notices().recipients(1).isEmpty()
+        && leader.reader().notifications().recipients(1).isEmpty()
         && leader.reader().jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).stream()
             .allMatch(job -> job.status().isFinal() || job.id().name().startsWith("later"));
   }
@@ -153,7 +153,8 @@ final class QuotaHistory {
             null,
             JobExclusions.NOTHING,
             QueuePlacement.NONE,
-            JobNotices.of(null, new NoticeRule("http://done.test/" + random.nextInt(2))));
+            JobNotifications.of(
+                null, new NotificationRule("http://done.test/" + random.nextInt(2))));
     return new JobCommand.CreateJob(spec, due, null, null);
   }
 

@@ -30,7 +30,7 @@ public final class RandomHistory implements AutoCloseable {
   private static final Duration QUIET = Duration.ofSeconds(60);
   private static final int MAX_BACKLOG_WAITS = 60;
 
-  /// A job whose next occurrence is later than this is still catching up.
+  /// A job whose next execution is later than this is still catching up.
   private static final Duration BACKLOG_LATENESS = Duration.ofSeconds(5);
 
   private final long seed;
@@ -126,7 +126,7 @@ public final class RandomHistory implements AutoCloseable {
     cluster.advance(QUIET);
     awaitBacklog();
     awaitRetries();
-    // Stop halfway between two seconds of the leader's clock, when no occurrence is in flight.
+    // Stop halfway between two seconds of the leader's clock, when no execution is in flight.
     Instant now = Objects.requireNonNull(cluster.leader()).clock();
     Instant second = Instant.ofEpochSecond(now.getEpochSecond());
     cluster.advance(Duration.between(now, second.plusMillis(1_500)));
@@ -190,7 +190,7 @@ public final class RandomHistory implements AutoCloseable {
   private void awaitNotifications(SimulatedNode leader) {
     JobStore.Reader reader = leader.reader();
     for (int waits = 0; waits < MAX_NOTIFICATION_WAITS; waits++) {
-      if (reader.notices().recipients(1).isEmpty()
+      if (reader.notifications().recipients(1).isEmpty()
           && reader.slots(Long.MIN_VALUE, Long.MAX_VALUE, 1).isEmpty()) {
         return;
       }

@@ -1,10 +1,10 @@
 package io.scheduleddb.testkit.fuzzing;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.testkit.promises.EventRecorder;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.time.Instant;

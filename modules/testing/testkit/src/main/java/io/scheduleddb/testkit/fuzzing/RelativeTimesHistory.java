@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
@@ -16,8 +16,8 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.promises.DelaysAreFixed;
 import io.scheduleddb.testkit.promises.RequestsAreDebounced;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
@@ -66,13 +66,13 @@ final class RelativeTimesHistory {
     cluster.receiver = (_, call) -> respond(call);
   }
 
-  private SimulatedCourier.Response respond(Courier.Delivery call) {
+  private SimulatedCallSender.Response respond(CallSender.Delivery call) {
     trace.note(cluster.now(), "call", call.job(), call.due());
     if (call.job().equals(DEBOUNCED)) {
       debouncing.arrived(call);
-      return new SimulatedCourier.Response(200, millis(8_000));
+      return new SimulatedCallSender.Response(200, millis(8_000));
     }
-    return new SimulatedCourier.Response(random.nextInt(4) == 0 ? 500 : 200, millis(3_000));
+    return new SimulatedCallSender.Response(random.nextInt(4) == 0 ? 500 : 200, millis(3_000));
   }
 
   void play() {

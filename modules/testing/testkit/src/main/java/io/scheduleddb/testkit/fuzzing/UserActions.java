@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.fuzzing;
 
-import io.scheduleddb.api.delivery.LedgerEntry;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -147,7 +147,7 @@ final class UserActions {
         history, jobs -> jobs.trigger(history.id(), overlap, "asked", null, Precondition.none()));
   }
 
-  /// Redelivers an occurrence that had ended when it was last observed. Another request may have
+  /// Redelivers an execution that had ended when it was last observed. Another request may have
   /// reopened it since.
   private void redeliver(JobHistory history) {
     List<Instant> over = history.attempts().over(users.random().nextInt(4));
@@ -168,7 +168,7 @@ final class UserActions {
         users.random().nextBoolean()
             ? Set.of(Outcome.FAILED, Outcome.TIMEOUT)
             : Set.of(Outcome.values());
-    LedgerEntry.Filter filter = new LedgerEntry.Filter(outcomes, null, Map.of(), null, null);
+    HistoryEntry.Filter filter = new HistoryEntry.Filter(outcomes, null, Map.of(), null, null);
     users.all().forEach(history -> history.requests().askRedelivery());
     int limit = 1 + users.random().nextInt(20);
     users.request(services -> services.redeliveries().redeliver(filter, null, limit, "all"));

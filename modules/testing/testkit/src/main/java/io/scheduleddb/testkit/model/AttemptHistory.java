@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.model;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ public final class AttemptHistory {
   private final Map<Instant, Set<Integer>> aborted = new HashMap<>();
   private final TreeMap<Instant, Outcome> outcomes = new TreeMap<>();
 
-  void log(OccurrenceCommand.RecordAttempt record) {
+  void log(ExecutionCommand.RecordAttempt record) {
     if (record.attempt().result().errorType() == ErrorType.CANCELLED) {
       aborted
           .computeIfAbsent(record.entry().due(), _ -> new HashSet<>())
@@ -30,7 +30,7 @@ public final class AttemptHistory {
           .computeIfAbsent(record.entry().due(), _ -> new HashSet<>())
           .add(record.attempt().number());
     }
-    if (record.verdict() instanceof OccurrenceCommand.Verdict.Retry retry) {
+    if (record.verdict() instanceof ExecutionCommand.Verdict.Retry retry) {
       retries.put(record.entry().due(), retry.at());
     }
   }
@@ -40,15 +40,15 @@ public final class AttemptHistory {
     retries.replaceAll((_, at) -> at.isAfter(now) ? now : at);
   }
 
-  /// Reopens a finished occurrence for redelivery.
+  /// Reopens a finished execution for redelivery.
   void reopen(Instant due) {
     outcomes.remove(due);
     retries.remove(due);
   }
 
-  /// Returns the number of failed attempts of an occurrence, up to and including `record`. A 429
+  /// Returns the number of failed attempts of an execution, up to and including `record`. A 429
   /// response with `Retry-After` doesn't count.
-  public int failures(OccurrenceCommand.RecordAttempt record) {
+  public int failures(ExecutionCommand.RecordAttempt record) {
     int before = record.entry().cause().before();
     int number = record.attempt().number();
     long excused =
@@ -58,7 +58,7 @@ public final class AttemptHistory {
     return number - before - (int) excused - (isThrottled(record) ? 1 : 0);
   }
 
-  private static boolean isThrottled(OccurrenceCommand.RecordAttempt record) {
+  private static boolean isThrottled(ExecutionCommand.RecordAttempt record) {
     Attempt.Result result = record.attempt().result();
     return result.httpStatus() == 429 && result.retryAfter() != null;
   }
@@ -68,7 +68,7 @@ public final class AttemptHistory {
     return aborted.getOrDefault(due, Set.of()).contains(attempt);
   }
 
-  /// Returns the earliest start time of an occurrence's next attempt.
+  /// Returns the earliest start time of an execution's next attempt.
   public Instant retryAt(Instant due) {
     return retries.getOrDefault(due, Instant.MIN);
   }

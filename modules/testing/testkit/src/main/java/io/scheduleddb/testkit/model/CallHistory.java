@@ -53,7 +53,7 @@ public final class CallHistory {
   }
 
   /// Records that a node aborted its calls.
-  public void release(String node) {
+  public void relinquish(String node) {
     busy.removeIf(each -> each.call.maker().equals(node));
   }
 

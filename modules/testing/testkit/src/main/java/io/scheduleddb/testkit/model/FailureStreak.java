@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +23,8 @@ public final class FailureStreak {
       return null;
     }
     return switch (logged.command()) {
-      case OccurrenceCommand.RecordAttempt(_, _, Verdict.Final end, _) -> end.outcome();
-      case OccurrenceCommand.SkipOccurrences skip -> skip.outcome();
+      case ExecutionCommand.RecordAttempt(_, _, Verdict.Final end, _) -> end.outcome();
+      case ExecutionCommand.SkipExecutions skip -> skip.outcome();
       default -> null;
     };
   }
@@ -32,7 +32,7 @@ public final class FailureStreak {
   /// Returns whether `logged` ended an execution with an attempt that failed.
   public static boolean isFailedAttempt(LoggedCommand logged) {
     Outcome outcome = outcome(logged);
-    return logged.command() instanceof OccurrenceCommand.RecordAttempt
+    return logged.command() instanceof ExecutionCommand.RecordAttempt
         && (outcome == Outcome.FAILED || outcome == Outcome.TIMEOUT || outcome == Outcome.UNKNOWN);
   }
 
@@ -44,10 +44,13 @@ public final class FailureStreak {
     } else if (outcome == Outcome.MISSED || outcome == Outcome.UNKNOWN) {
       inexact = true;
     }
-    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && isFailedAttempt(logged)) {
       // A redelivery that fails again doesn't lengthen the streak.
-      failures = record.entry().cause().origin().isRepair() ? Math.max(failures, 1) : failures + 1;
+      failures =
+          record.entry().cause().origin().isRedeliveryOrBackfill()
+              ? Math.max(failures, 1)
+              : failures + 1;
     }
   }
 

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param stored the job in the store, or null if it doesn't exist
 /// @param seen the job as the API returns it
-/// @param ledger its occurrences, oldest first
+/// @param executions its executions, oldest first
 /// @param now the leader's clock
 public record FinalJobState(
-    @Nullable Job stored, @Nullable Job seen, List<Execution> ledger, Instant now) {
+    @Nullable Job stored, @Nullable Job seen, List<Execution> executions, Instant now) {
   /// A history that waits for a retry can last a day, in which a job can run 40,000 times.
   private static final int ALL = 1_000_000;
 
@@ -42,7 +42,7 @@ public record FinalJobState(
 
   /// Returns the due times that count toward `max_occurrences`, which excludes missed ones.
   public List<Instant> counted() {
-    return ledger.stream()
+    return executions.stream()
         .filter(execution -> execution.outcome() != Outcome.MISSED)
         .map(Execution::due)
         .toList();
@@ -50,14 +50,16 @@ public record FinalJobState(
 
   /// Returns the due times that the dispatcher processed and that count toward `max_occurrences`.
   public List<Instant> processed() {
-    return ledger.stream()
+    return executions.stream()
         .filter(each -> each.outcome() != Outcome.MISSED && each.outcome() != Outcome.CANCELLED)
         .map(Execution::due)
         .toList();
   }
 
-  /// Returns the due times of all occurrences, oldest first.
+  /// Returns the due times of all executions, oldest first.
   public Set<Instant> recorded() {
-    return ledger.stream().map(Execution::due).collect(Collectors.toCollection(LinkedHashSet::new));
+    return executions.stream()
+        .map(Execution::due)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

@@ -6,8 +6,8 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Everything that users, receivers and the log have observed about one job.
 public final class JobHistory {
-  /// An occurrence may be missing from the ledger if it was due at most this long before a cancel
+  /// An execution may be missing from the history if it was due at most this long before a cancel
   /// request, because the clocks of the requesting node and of the leader can both be skewed.
   private static final Duration CANCEL_CLOCK_MARGIN = Duration.ofMillis(1_500);
 
@@ -96,8 +96,8 @@ public final class JobHistory {
     return NaiveJitter.of(id, phase.job().spec().jitter());
   }
 
-  /// Returns the earliest start of an occurrence's first attempt under any schedule that the job
-  /// has had.
+  /// Returns the earliest start of an execution's first attempt under any schedule that the job has
+  /// had.
   public Instant startOf(Instant due) {
     boolean asked = deviations.isTriggered(due) || redeliveries.times(due) > 0;
     return phases.stream()
@@ -130,12 +130,12 @@ public final class JobHistory {
   }
 
   /// Returns whether the job has ever had a queue or a concurrency key. If so, a pause may have
-  /// skipped occurrences that were waiting for their turn.
+  /// skipped executions that were waiting for their turn.
   public boolean mayWait() {
     return waits;
   }
 
-  /// Returns whether any version of the job had no URL. The occurrences of such a job complete
+  /// Returns whether any version of the job had no URL. The executions of such a job complete
   /// without a call.
   public boolean mayBeUncalled() {
     return hasNoTarget;
@@ -161,7 +161,7 @@ public final class JobHistory {
     if (created != null) {
       redeliveries.log(logged, created.number()).forEach(attempts::reopen);
     }
-    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       if (mayPause(logged)) {
         requests.markScheduleAffected();
@@ -180,7 +180,7 @@ public final class JobHistory {
         && moved) {
       pauses.move(move.nextDue());
     }
-    if (logged.command() instanceof ManualRunCommand.CancelOccurrence cancel
+    if (logged.command() instanceof ManualRunCommand.CancelExecution cancel
         && logged.reply() instanceof Reply.Done) {
       cancelledExecutions.add(cancel.due());
     }
@@ -202,7 +202,7 @@ public final class JobHistory {
   /// Returns whether `logged` may pause the job, because of a 410 response or
   /// `pause_after_failures`. Call this before passing the command to [#log].
   public boolean mayPause(LoggedCommand logged) {
-    if (!(logged.command() instanceof OccurrenceCommand.RecordAttempt record)) {
+    if (!(logged.command() instanceof ExecutionCommand.RecordAttempt record)) {
       return false;
     }
     int limit = created == null ? 0 : spec().policies().pauseAfterFailures();
@@ -263,7 +263,7 @@ public final class JobHistory {
     return due;
   }
 
-  /// Returns whether an occurrence may be absent from the ledger because of a pause, an exclusion,
+  /// Returns whether an execution may be absent from the history because of a pause, an exclusion,
   /// a reschedule or an earlier cancel.
   public boolean mayLack(Instant due, JobStatus status) {
     Instant cancelAsked = requests.cancelAsked();

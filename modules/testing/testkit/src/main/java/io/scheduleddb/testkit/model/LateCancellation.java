@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param earliest a lower bound on the requesting node's clock when it handled the request
 /// @param latest an upper bound on the requesting node's clock when it handled the request
 public record LateCancellation(Job job, List<Instant> passed, Instant earliest, Instant latest) {
-  /// The lateness beyond which an occurrence is a misfire.
+  /// The lateness beyond which an execution is a misfire.
   private static final Duration GRACE = Duration.ofSeconds(10);
 
   /// Returns the late cancellation that a command performed, or null if it performed none.
@@ -111,7 +111,7 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return max > 0 && counted.stream().filter(due::isAfter).count() >= max;
   }
 
-  /// Returns a lower bound on the number of occurrences dropped at any time from `from` to `to`. If
+  /// Returns a lower bound on the number of executions dropped at any time from `from` to `to`. If
   /// `misfire_max_age` leaves no misfire, the misfire policy drops nothing more.
   private int droppedAtLeast(List<Instant> overdue, Instant from, Instant to) {
     int old = tooOld(overdue, to);
@@ -119,7 +119,7 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return misfireRemains ? dropped(overdue, from) : tooOld(overdue, from);
   }
 
-  /// Returns how many of the oldest overdue occurrences may have been dropped by `now`.
+  /// Returns how many of the oldest overdue executions may have been dropped by `now`.
   private int dropped(List<Instant> overdue, Instant now) {
     int started = (int) overdue.stream().filter(due -> !due.isAfter(now)).count();
     return isMisfire(overdue.getFirst(), now)

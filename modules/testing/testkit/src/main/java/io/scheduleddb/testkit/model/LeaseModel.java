@@ -120,7 +120,7 @@ public final class LeaseModel {
         leasesOf(id).forEach(lease -> lease.state = SeenLease.State.DROPPED);
         jobs.values().removeIf(job -> job.id().equals(id));
       }
-      case ManualRunCommand.CancelOccurrence cancel -> {
+      case ManualRunCommand.CancelExecution cancel -> {
         jobs.values().stream()
             .filter(job -> job.id().equals(cancel.id()))
             .map(job -> new ExecutionKey(job.number(), cancel.due()))

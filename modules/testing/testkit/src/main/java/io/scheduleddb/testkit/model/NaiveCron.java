@@ -75,7 +75,7 @@ record NaiveCron(
     return dues;
   }
 
-  /// Returns whether `minute` is the second occurrence of a repeated local time.
+  /// Returns whether `minute` is the second execution of a repeated local time.
   private boolean isSecondPass(LocalDateTime local, Instant minute) {
     var offsets = zone.getRules().getValidOffsets(local);
     return offsets.size() == 2 && !local.toInstant(offsets.getFirst()).equals(minute);

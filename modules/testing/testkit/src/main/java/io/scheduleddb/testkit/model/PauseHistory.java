@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class PauseHistory {
   private final List<Pause> pauses = new ArrayList<>();
 
-  /// A pause, whose occurrences may be missing from the ledger. `until` is null while the job is
+  /// A pause, whose executions may be missing from the history. `until` is null while the job is
   /// paused.
   private record Pause(Instant from, @Nullable Instant until) {
     boolean covers(Instant due) {

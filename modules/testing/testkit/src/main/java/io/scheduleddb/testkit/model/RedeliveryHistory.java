@@ -1,10 +1,10 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.HashSet;
@@ -26,37 +26,37 @@ public final class RedeliveryHistory {
   /// Records a command of the job and returns the due times whose outcome it may have reset.
   List<Instant> log(LoggedCommand logged, long job) {
     return switch (logged.command()) {
-      case OccurrenceCommand.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
+      case ExecutionCommand.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
         attempts.put(record.entry().due(), record.attempt().number());
         if (record.verdict() instanceof Verdict.Final) {
           finished.add(record.entry().due());
         }
         yield List.of();
       }
-      case OccurrenceCommand.SkipOccurrences skip when logged.reply() instanceof Reply.Done -> {
+      case ExecutionCommand.SkipExecutions skip when logged.reply() instanceof Reply.Done -> {
         finished.add(skip.entry().due());
         yield List.of();
       }
-      case ManualRunCommand.CancelOccurrence cancel when logged.reply() instanceof Reply.Done -> {
+      case ManualRunCommand.CancelExecution cancel when logged.reply() instanceof Reply.Done -> {
         promised.remove(cancel.due());
         if (!cancel.inFlight().contains(cancel.due())) {
           finished.add(cancel.due());
         }
         yield List.of();
       }
-      case ManualRunCommand.RedeliverOccurrence redeliver
+      case ManualRunCommand.RedeliverExecution redeliver
           when logged.reply() instanceof Reply.Placed ->
           ask(List.of(redeliver.due()), true);
-      case ManualRunCommand.RedeliverOccurrences redeliver
-          when logged.reply() instanceof Reply.Repaired ->
+      case ManualRunCommand.RedeliverExecutions redeliver
+          when logged.reply() instanceof Reply.ExecutionsAdded ->
           ask(
-              redeliver.occurrences().stream()
+              redeliver.executions().stream()
                   .filter(each -> each.job() == job)
                   .map(HistoryCommand.Recorded::due)
                   .toList(),
               false);
       case ManualRunCommand.BackfillJob backfill
-          when logged.reply() instanceof Reply.Repaired(int count) ->
+          when logged.reply() instanceof Reply.ExecutionsAdded(int count) ->
           backfill(backfill, count == backfill.dues().size());
       default -> List.of();
     };
@@ -90,7 +90,7 @@ public final class RedeliveryHistory {
     return ask(backfill.dues(), false);
   }
 
-  /// Returns an upper bound on the number of redeliveries and backfills of an occurrence.
+  /// Returns an upper bound on the number of redeliveries and backfills of an execution.
   public int times(Instant due) {
     return asked.getOrDefault(due, 0);
   }
@@ -114,7 +114,7 @@ public final class RedeliveryHistory {
         .orElse(null);
   }
 
-  /// Returns the number of an occurrence's last recorded attempt, or 0 if there is none.
+  /// Returns the number of an execution's last recorded attempt, or 0 if there is none.
   public int recorded(Instant due) {
     return attempts.getOrDefault(due, 0);
   }

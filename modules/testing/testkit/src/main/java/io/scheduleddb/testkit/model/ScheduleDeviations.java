@@ -5,8 +5,8 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
@@ -28,8 +28,8 @@ public final class ScheduleDeviations {
   private @Nullable Instant last;
   private @Nullable Instant exhaustedSince;
 
-  /// A period without occurrences, between `from` and `to`. It arises when a job has reached its
-  /// last occurrence at `from`, and later gets an extra occurrence at `to` to make up for one that
+  /// A period without executions, between `from` and `to`. It arises when a job has reached its
+  /// last execution at `from`, and later gets an extra execution at `to` to make up for one that
   /// was missed.
   private record Gap(Instant from, Instant to) {
     boolean covers(Instant due) {
@@ -55,24 +55,25 @@ public final class ScheduleDeviations {
         && moved) {
       move(move.expected(), move.nextDue());
     }
-    if (logged.command() instanceof OccurrenceCommand.DeferOccurrence defer) {
+    if (logged.command() instanceof ExecutionCommand.DeferExecution defer) {
       deferred.add(defer.entry().due());
     }
     Instant time = logged.time();
     switch (logged.command()) {
-      case OccurrenceCommand.AdvanceJob advance when advance.nextDue() == null ->
+      case ExecutionCommand.AdvanceJob advance when advance.nextDue() == null ->
           end(advance.due(), time);
-      case QueueCommand.LineUp lineUp when lineUp.nextDue() == null -> end(lineUp.entry(), time);
-      case OccurrenceCommand.SkipOccurrences skip when skip.nextDue() == null ->
+      case QueueCommand.Enqueue enqueue when enqueue.nextDue() == null ->
+          end(enqueue.entry(), time);
+      case ExecutionCommand.SkipExecutions skip when skip.nextDue() == null ->
           end(skip.entry(), time);
-      case OccurrenceCommand.DeferOccurrence defer when defer.nextDue() == null ->
+      case ExecutionCommand.DeferExecution defer when defer.nextDue() == null ->
           end(defer.entry(), time);
       default -> {}
     }
   }
 
-  /// Records that `entry` is the last occurrence of the schedule. Ignores triggered occurrences. An
-  /// earlier occurrence may still be open.
+  /// Records that `entry` is the last execution of the schedule. Ignores triggered executions. An
+  /// earlier execution may still be open.
   private void end(SlotEntry entry, Instant time) {
     if (entry.cause().origin() == Origin.SCHEDULED) {
       end(entry.due(), time);
@@ -101,7 +102,7 @@ public final class ScheduleDeviations {
     }
   }
 
-  /// Returns the log time at which the job reached its last occurrence, or null if it hasn't, or if
+  /// Returns the log time at which the job reached its last execution, or null if it hasn't, or if
   /// it has been rescheduled to another one since.
   public @Nullable Instant exhaustedSince() {
     return exhaustedSince;
@@ -111,17 +112,17 @@ public final class ScheduleDeviations {
     return triggered.containsKey(due);
   }
 
-  /// Returns the overlap policy of a triggered occurrence, or `usual` if it wasn't triggered.
+  /// Returns the overlap policy of a triggered execution, or `usual` if it wasn't triggered.
   public Overlap overlap(Instant due, Overlap usual) {
     return triggered.getOrDefault(due, usual);
   }
 
-  /// Returns whether an occurrence had to wait for an earlier one.
+  /// Returns whether an execution had to wait for an earlier one.
   public boolean isDeferred(Instant due) {
     return deferred.contains(due);
   }
 
-  /// Returns whether an occurrence that is due after `from`, and no later than `to`, had to wait.
+  /// Returns whether an execution that is due after `from`, and no later than `to`, had to wait.
   public boolean isAnyDeferred(Instant from, Instant to) {
     return deferred.stream().anyMatch(due -> due.isAfter(from) && !due.isAfter(to));
   }

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.model;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import java.time.Instant;
 
 /// A call at the moment when it starts or arrives.

@@ -1,9 +1,9 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier.Delivery;
-import io.scheduleddb.api.job.NoticeDestination;
-import io.scheduleddb.api.job.NoticeFormat;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationFormat;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.testkit.cluster.Json;
 import java.time.Instant;
@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 ///   timestamp, so for that event this is when the notification was created
 /// @param destination the format, custom headers and routing key of the request
 public record SeenNotification(
-    String id, String event, @Nullable String job, Instant time, NoticeDestination destination) {
+    String id,
+    String event,
+    @Nullable String job,
+    Instant time,
+    NotificationDestination destination) {
   /// The address that all simulated jobs notify.
   public static final String URL = "http://notifications.test/";
 
@@ -43,7 +47,7 @@ public record SeenNotification(
           type.substring(type.lastIndexOf('.') + 1),
           Json.text(headers, "ce-subject"),
           Instant.parse(text(headers, "ce-time")),
-          destination(delivery, NoticeFormat.CLOUDEVENTS, null));
+          destination(delivery, NotificationFormat.CLOUDEVENTS, null));
     }
     String body = Objects.requireNonNull(delivery.target().payload());
     return body.startsWith("[")
@@ -60,7 +64,7 @@ public record SeenNotification(
         firing ? text(Json.child(alert, "annotations"), "event") : "recovered",
         job == null ? null : new NamespaceName(text(labels, "job_namespace")).qualify(job),
         Instant.parse(text(alert, firing ? "startsAt" : "endsAt")),
-        destination(delivery, NoticeFormat.ALERTMANAGER, null));
+        destination(delivery, NotificationFormat.ALERTMANAGER, null));
   }
 
   private static SeenNotification pagerDutyEvent(
@@ -73,16 +77,16 @@ public record SeenNotification(
         trigger ? text(payload, "class") : "recovered",
         key[1].equals("job") ? key[2] : null,
         trigger ? Instant.parse(text(payload, "timestamp")) : delivery.due(),
-        destination(delivery, NoticeFormat.PAGERDUTY, text(event, "routing_key")));
+        destination(delivery, NotificationFormat.PAGERDUTY, text(event, "routing_key")));
   }
 
-  private static NoticeDestination destination(
-      Delivery delivery, NoticeFormat format, @Nullable String routingKey) {
+  private static NotificationDestination destination(
+      Delivery delivery, NotificationFormat format, @Nullable String routingKey) {
     List<Header> custom =
         delivery.target().headers().stream()
             .filter(header -> header.name().startsWith(CUSTOM_HEADER))
             .toList();
-    return new NoticeDestination(URL, format, custom, routingKey);
+    return new NotificationDestination(URL, format, custom, routingKey);
   }
 
   private static String text(Map<String, @Nullable Object> object, String name) {

@@ -31,9 +31,9 @@ final class AlertsStayInOrder extends Promise {
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
     for (Command command : entry.commands()) {
-      if (command instanceof ManualRunCommand.RedeliverOccurrences redeliver) {
-        for (HistoryCommand.Recorded occurrence : redeliver.occurrences()) {
-          Job job = node.reader().job(occurrence.job());
+      if (command instanceof ManualRunCommand.RedeliverExecutions redeliver) {
+        for (HistoryCommand.Recorded execution : redeliver.executions()) {
+          Job job = node.reader().job(execution.job());
           if (job != null) {
             redelivered.add(job.id().name());
           }

@@ -24,9 +24,9 @@ final class AllPromises {
         new NeitherSkippedNorDoubled(),
         new LimitsHold(),
         new RatesHold(),
-        new EveryoneInTurn(),
+        new QueueOrderHolds(),
         new OverlapsByPolicyOnly(),
-        new OneTimeJobsTakeTurns(),
+        new OneTimeExecutionsNeverOverlap(),
         new NothingExcludedStarts(),
         new RetriesStartOnRequest(),
         new CancelledExecutionsStayEnded(),
@@ -38,6 +38,6 @@ final class AllPromises {
         new AlertsStayInOrder(),
         new SecretsStayCurrent(),
         new BulkActionsHitTheirJobs(),
-        new PausesAsWanted());
+        new PausesFollowPolicies());
   }
 }

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/// An occurrence goes undelivered only because of the job's policies or a user's request. An
-/// occurrence that is recorded as completed was delivered.
+/// An execution goes undelivered only because of the job's policies or a user's request. An
+/// execution that is recorded as completed was delivered.
 final class AtLeastOnce extends Promise {
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
@@ -55,7 +55,7 @@ final class AtLeastOnce extends Promise {
           policies.overlap() == Overlap.REPLACE
               || history.wasCancelled(due)
               || history.requests().disturbed()
-              || (history.spec().retry().isLongRunning() && !execution.attempts().isEmpty());
+              || (history.spec().retry().isDefault() && !execution.attempts().isEmpty());
     };
   }
 
@@ -67,10 +67,10 @@ final class AtLeastOnce extends Promise {
     return status / 100 == 2;
   }
 
-  /// Checks that the last attempt of each completed occurrence succeeded.
+  /// Checks that the last attempt of each completed execution succeeded.
   @Override
   void ended(FinalJobState ending, JobHistory history) {
-    for (Execution execution : ending.ledger()) {
+    for (Execution execution : ending.executions()) {
       boolean recorded =
           execution.outcome() != Outcome.COMPLETED
               || history.mayBeUncalled()

@@ -4,7 +4,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
 
-/// An `at_most_once` job is called at most once per occurrence under any fault, plus once for each
+/// An `at_most_once` job is called at most once per execution under any fault, plus once for each
 /// redelivery.
 final class AtMostOnce extends Promise {
   @Override

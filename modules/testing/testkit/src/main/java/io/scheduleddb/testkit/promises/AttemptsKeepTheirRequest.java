@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -26,7 +26,7 @@ final class AttemptsKeepTheirRequest extends Promise {
 
   @Override
   void started(SeenCall call, JobHistory history) {
-    Courier.Delivery delivery = call.delivery();
+    CallSender.Delivery delivery = call.delivery();
     // A confidential call has its secrets filled in, so it differs from the spec.
     if (!delivery.confidential()) {
       sent.put(

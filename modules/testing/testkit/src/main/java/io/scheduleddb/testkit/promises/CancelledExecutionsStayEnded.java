@@ -19,7 +19,7 @@ final class CancelledExecutionsStayEnded extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof ManualRunCommand.CancelOccurrence cancel
+    if (logged.command() instanceof ManualRunCommand.CancelExecution cancel
         && logged.reply() instanceof Reply.Done
         && !cancel.inFlight().contains(cancel.due())) {
       cancelled.put(new Key(history, cancel.due()), history.redeliveries().times(cancel.due()));

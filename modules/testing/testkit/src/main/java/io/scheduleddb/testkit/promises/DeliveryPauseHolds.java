@@ -2,8 +2,8 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
@@ -54,7 +54,7 @@ final class DeliveryPauseHolds extends Promise {
     switch (command) {
       case SlotCommand.GrantSlot grant when done -> holders.put(grant.slot(), grant.epoch());
       case SlotCommand.CloseSlot close when done -> holders.remove(close.slot());
-      case SlotCommand.ReleaseGrants release ->
+      case SlotCommand.RelinquishGrants release ->
           holders.values().removeIf(epoch -> epoch == release.epoch());
       case PauseCommand.PauseDeliveries _ -> pause = pause == null ? entry : pause;
       case PauseCommand.ResumeDeliveries _ -> resume(entry);
@@ -80,7 +80,7 @@ final class DeliveryPauseHolds extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof OccurrenceCommand.SkipOccurrences skip
+    if (logged.command() instanceof ExecutionCommand.SkipExecutions skip
         && skip.outcome() == Outcome.UNKNOWN
         && !history.calls().hasStarted(skip.entry().due())) {
       Instant at = skip.entry().at();

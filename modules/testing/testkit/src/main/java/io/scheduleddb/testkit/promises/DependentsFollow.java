@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A dependent job runs once for each run of its predecessors, only if their outcomes allow it, and
-/// never waits forever. The expectations come from the receiver's responses and the ledger.
+/// never waits forever. The expectations come from the receiver's responses and the history.
 public final class DependentsFollow extends Promise {
   /// How far beyond the log's time a deposed leader may start calls: the longest fence window plus
   /// the clock skew. A pause during a failover can't stop an execution that is due this soon.
@@ -37,16 +37,16 @@ public final class DependentsFollow extends Promise {
   private record Run(String job, @Nullable Instant due) {}
 
   /// Notes how the receiver responds to a call.
-  public void responded(Courier.Delivery call, boolean success) {
+  public void responded(CallSender.Delivery call, boolean success) {
     successes.computeIfAbsent(run(call.job().name(), call), _ -> new HashSet<>()).add(success);
   }
 
-  private static Run run(String job, Courier.Delivery call) {
+  private static Run run(String job, CallSender.Delivery call) {
     return new Run(job, call.recurring() ? call.due() : null);
   }
 
   /// Checks the call of a job that only its predecessors can have started.
-  public void checkCall(Courier.Delivery call, Schedule.After after) {
+  public void checkCall(CallSender.Delivery call, Schedule.After after) {
     String described = String.valueOf(call.after());
     for (String predecessor : after.predecessors()) {
       String element = "{\"job_id\":\"" + predecessor + "\",\"outcome\":\"";
@@ -79,7 +79,7 @@ public final class DependentsFollow extends Promise {
 
   /// Checks that a paused recurring dependent job doesn't start an execution that was planned for
   /// well after the pause began. Call this before [#responded].
-  public void checkPause(Courier.Delivery call, JobStore.Reader store) {
+  public void checkPause(CallSender.Delivery call, JobStore.Reader store) {
     Job job = store.job(call.job());
     SlotEntry entry = job == null ? null : store.openExecutions().entry(job.number(), call.due());
     if (job == null || entry == null || job.status() != JobStatus.PAUSED || !call.recurring()) {
@@ -93,14 +93,14 @@ public final class DependentsFollow extends Promise {
         mayHaveWaited
             || !entry.isFirst()
             || entry.cause().origin() != SlotEntry.Origin.SCHEDULED
-            || !(entry.state() instanceof OccurrenceState.Timed)
+            || !(entry.state() instanceof ExecutionState.Timed)
             || entry.at().isBefore(job.updatedAt().plus(PAUSE_MARGIN)),
         "a paused dependent job started an execution",
         call,
         entry);
   }
 
-  private Set<Boolean> responses(String job, Courier.Delivery call) {
+  private Set<Boolean> responses(String job, CallSender.Delivery call) {
     return successes.getOrDefault(run(job, call), Set.of());
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -23,7 +23,7 @@ public final class EarlyPurgeIsSafe extends Promise {
   /// execution as completed.
   private static final Duration LATE_ARRIVAL = Duration.ofSeconds(45);
 
-  /// The maximum age of a successful execution in the ledger while disk pressure lasts.
+  /// The maximum age of a successful execution in the history while disk pressure lasts.
   private static final Duration MAX_AGE = Duration.ofSeconds(90);
 
   private static final int ALL = 10_000;
@@ -56,7 +56,7 @@ public final class EarlyPurgeIsSafe extends Promise {
   /// Checks a call that reaches its receiver.
   ///
   /// @param accepted whether the receiver responds with success
-  public void arrived(Courier.Delivery call, boolean accepted, Instant now) {
+  public void arrived(CallSender.Delivery call, boolean accepted, Instant now) {
     Key key = new Key(call.job(), call.due());
     if (accepted) {
       acceptedCalls.add(key);

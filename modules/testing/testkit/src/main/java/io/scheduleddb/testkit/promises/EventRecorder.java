@@ -1,16 +1,16 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -50,7 +50,7 @@ public final class EventRecorder implements SimulationObserver {
   /// The maximum duration of a history.
   private static final Duration MAX_DURATION = Duration.ofMinutes(15);
 
-  /// How many of a job's newest occurrences are checked after each of its commands.
+  /// How many of a job's newest executions are checked after each of its commands.
   private static final int NEWEST = 20;
 
   private final SimulatedCluster cluster;
@@ -171,7 +171,7 @@ public final class EventRecorder implements SimulationObserver {
     Set<JobHistory> touched = new LinkedHashSet<>();
     fresh.forEach(logged -> touched.addAll(log(logged)));
     fresh.clear();
-    touched.forEach(history -> checkNewestOccurrences(node, history));
+    touched.forEach(history -> checkNewestExecutions(node, history));
     if (recovering.remove(node.id())) {
       all(promise -> promise.recovered(node, histories()));
     }
@@ -196,8 +196,8 @@ public final class EventRecorder implements SimulationObserver {
     return subjects;
   }
 
-  /// Checks and records the newest occurrences of a job.
-  private void checkNewestOccurrences(SimulatedNode node, JobHistory history) {
+  /// Checks and records the newest executions of a job.
+  private void checkNewestExecutions(SimulatedNode node, JobHistory history) {
     Job job = history.isStored() ? node.reader().job(history.created().number()) : null;
     if (job != null) {
       List<Execution> executions = node.reader().executions(job.number(), null, NEWEST);
@@ -231,12 +231,12 @@ public final class EventRecorder implements SimulationObserver {
       case JobCommand.CreateJobs create ->
           create.jobs().stream().map(each -> history(each.spec().id())).toList();
       case JobCommand.ReplaceJob replace -> List.of(history(replace.id()));
-      case ManualRunCommand.CancelOccurrence cancel -> List.of(history(cancel.id()));
+      case ManualRunCommand.CancelExecution cancel -> List.of(history(cancel.id()));
       case ManualRunCommand.RetryJob retry -> List.of(history(retry.id()));
       case ManualRunCommand.TriggerJob trigger -> List.of(history(trigger.id()));
-      case ManualRunCommand.RedeliverOccurrence redeliver -> List.of(history(redeliver.id()));
-      case ManualRunCommand.RedeliverOccurrences redeliver ->
-          redeliver.occurrences().stream()
+      case ManualRunCommand.RedeliverExecution redeliver -> List.of(history(redeliver.id()));
+      case ManualRunCommand.RedeliverExecutions redeliver ->
+          redeliver.executions().stream()
               .map(HistoryCommand.Recorded::job)
               .distinct()
               .flatMap(job -> subject(job).stream())
@@ -248,13 +248,13 @@ public final class EventRecorder implements SimulationObserver {
       case PauseCommand.ResumeJob resume -> List.of(history(resume.id()));
       case PauseCommand.EndPause end -> List.of(history(end.id()));
       case PauseCommand.PassPause pass -> List.of(history(pass.id()));
-      case OccurrenceCommand.ReplaceOccurrences replace -> List.of(history(replace.id()));
+      case ExecutionCommand.ReplaceExecutions replace -> List.of(history(replace.id()));
       case CalendarCommand.RescheduleJob reschedule -> List.of(history(reschedule.id()));
-      case OccurrenceCommand.AdvanceJob advance -> subject(advance.job());
-      case OccurrenceCommand.RecordAttempt record -> subject(record.entry().job());
-      case OccurrenceCommand.SkipOccurrences skip -> subject(skip.entry().job());
-      case QueueCommand.LineUp lineUp -> subject(lineUp.entry().job());
-      case OccurrenceCommand.DeferOccurrence defer -> subject(defer.entry().job());
+      case ExecutionCommand.AdvanceJob advance -> subject(advance.job());
+      case ExecutionCommand.RecordAttempt record -> subject(record.entry().job());
+      case ExecutionCommand.SkipExecutions skip -> subject(skip.entry().job());
+      case QueueCommand.Enqueue enqueue -> subject(enqueue.entry().job());
+      case ExecutionCommand.DeferExecution defer -> subject(defer.entry().job());
       default -> List.of();
     };
   }
@@ -292,7 +292,7 @@ public final class EventRecorder implements SimulationObserver {
   public void happened(SimulatedNode node, String what) {
     trace.note(cluster.now(), node, what);
     if (what.equals(CALLS_ABORTED)) {
-      histories.values().forEach(history -> history.calls().release(node.id()));
+      histories.values().forEach(history -> history.calls().relinquish(node.id()));
     }
     if (what.equals("boots")) {
       recovering.add(node.id());

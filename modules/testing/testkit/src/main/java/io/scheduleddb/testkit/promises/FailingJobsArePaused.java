@@ -4,8 +4,8 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.testkit.model.FailureStreak;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -25,14 +25,14 @@ final class FailingJobsArePaused extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     switch (logged.command()) {
-      case OccurrenceCommand.RecordAttempt record when FailureStreak.isFailedAttempt(logged) -> {
+      case ExecutionCommand.RecordAttempt record when FailureStreak.isFailedAttempt(logged) -> {
         int limit = history.spec().policies().pauseAfterFailures();
         if (history.mayPause(logged)) {
           mayBePaused.add(history);
         }
         if (limit > 0
             && history.streak().atLeast() + 1 >= limit
-            && !record.entry().cause().origin().isRepair()) {
+            && !record.entry().cause().origin().isRedeliveryOrBackfill()) {
           mustBePaused.add(history);
         }
       }

@@ -4,7 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
@@ -61,7 +61,7 @@ final class FenceIncreases extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof OccurrenceCommand.RecordAttempt(var entry, var attempt, _, _)) {
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt(var entry, var attempt, _, _)) {
       Sent recorded = new Sent(history.id(), entry.due(), attempt.number(), attempt.fence());
       check(sent.contains(recorded), "the recorded fence was never sent", logged);
     }

@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -22,7 +22,7 @@ public final class HeldCallsWait extends Promise {
   }
 
   /// Checks a call that reaches its receiver.
-  public void arrived(Courier.Delivery call) {
+  public void arrived(CallSender.Delivery call) {
     boolean signed = !call.signing().isEmpty();
     check(signed || !call.job().namespace().equals(held), "a call was not signed", call.job());
   }

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
@@ -59,7 +59,7 @@ final class LeaseLimitsHold extends LeasePromise {
   }
 
   @Override
-  void called(ExecutionKey execution, Courier.Delivery call, Instant now, Duration takes) {
+  void called(ExecutionKey execution, CallSender.Delivery call, Instant now, Duration takes) {
     JobSpec spec = model.job(execution.job()).spec();
     // The policy `replace` aborts calls.
     if (calm && spec.policies().overlap() != Policies.Overlap.REPLACE) {

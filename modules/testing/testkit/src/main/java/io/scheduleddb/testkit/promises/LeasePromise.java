@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
@@ -37,7 +37,7 @@ abstract class LeasePromise extends Promise {
   void expired(SeenLease lease) {}
 
   /// Called when a call arrives at its receiver.
-  void called(ExecutionKey execution, Courier.Delivery call, Instant now, Duration takes) {}
+  void called(ExecutionKey execution, CallSender.Delivery call, Instant now, Duration takes) {}
 
   /// Called after each entry, when both the model and the store include it.
   void afterEntry(LogEntry entry, List<Reply> replies, JobStore.Reader store) {}

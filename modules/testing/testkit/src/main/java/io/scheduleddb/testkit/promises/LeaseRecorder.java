@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Target;
@@ -10,10 +10,10 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
@@ -86,14 +86,14 @@ public final class LeaseRecorder {
 
   /// Returns the job of a call, or null if it has been deleted. Another job may have its ID by the
   /// time that the call arrives.
-  public @Nullable Job jobOf(Courier.Delivery call) {
+  public @Nullable Job jobOf(CallSender.Delivery call) {
     Job job = store().job(call.job());
     boolean isLater = job != null && creationIndexes.getOrDefault(job.number(), 0L) > call.fence();
     return isLater ? null : job;
   }
 
   /// Records a call whose receiver responds after `takes`.
-  public void called(Courier.Delivery call, Duration takes) {
+  public void called(CallSender.Delivery call, Duration takes) {
     Job job = jobOf(call);
     trace.note(cluster.now(), "call", call.job(), call.due(), call.attempt(), call.fence(), takes);
     if (job != null) {
@@ -149,7 +149,7 @@ public final class LeaseRecorder {
         lease.state = State.EXPIRED;
         lease.notAgainBefore = expire.verdict() instanceof Verdict.Retry(var at) ? at : Instant.MIN;
       }
-      case OccurrenceCommand.RecordAttempt(var entry, var call, var verdict, _) -> {
+      case ExecutionCommand.RecordAttempt(var entry, var call, var verdict, _) -> {
         LeaseId id = new LeaseId(entry.job(), entry.due(), call.number(), 0);
         SeenLease early = model.find(id);
         if (early == null && verdict instanceof Verdict.Leased(var terms)) {

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -56,9 +56,9 @@ final class LeasesFollowPolicies extends LeasePromise {
   }
 
   @Override
-  void called(ExecutionKey execution, Courier.Delivery call, Instant now, Duration takes) {
+  void called(ExecutionKey execution, CallSender.Delivery call, Instant now, Duration takes) {
     SeenLease lease = model.latest.get(execution);
-    Courier.Callback callback = call.callback();
+    CallSender.Callback callback = call.callback();
     // A call that has connected slowly may arrive after its execution has ended.
     if (callback != null
         && lease != null

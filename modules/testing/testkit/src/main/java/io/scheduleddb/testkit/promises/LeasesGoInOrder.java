@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.OccurrenceState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
@@ -33,7 +33,7 @@ final class LeasesGoInOrder extends LeasePromise {
   @Override
   void afterEntry(LogEntry entry, List<Reply> replies, JobStore.Reader store) {
     for (Command command : entry.commands()) {
-      if (command instanceof QueueCommand.LineUp(SlotEntry queued, _, _)
+      if (command instanceof QueueCommand.Enqueue(SlotEntry queued, _, _)
           && !queued.at().equals(queued.due())) {
         postponed.add(new ExecutionKey(queued.job(), queued.due()));
       }
@@ -55,7 +55,7 @@ final class LeasesGoInOrder extends LeasePromise {
         long rank = open.due().toEpochMilli() - 10_000L * job.spec().placement().priority();
         if (leased.contains(new ExecutionKey(open.job(), open.due()))) {
           lastTaken = Math.max(lastTaken, rank);
-        } else if (open.state() == OccurrenceState.Untimed.QUEUED) {
+        } else if (open.state() == ExecutionState.Untimed.QUEUED) {
           firstLeft = Math.min(firstLeft, rank);
         }
       }

@@ -42,7 +42,8 @@ final class MisfiresGetNoLease extends LeasePromise {
         everCalled.add(job.number());
       }
       if (replies.get(i) instanceof Reply.Done
-          && entry.commands().get(i) instanceof QueueCommand.LineUp(SlotEntry queued, long fence, _)
+          && entry.commands().get(i)
+              instanceof QueueCommand.Enqueue(SlotEntry queued, long fence, _)
           // An earlier leader decided on time, but its command can be logged after the outage.
           && fence >= termStart.index()
           && isSubject(queued)) {

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A recurring job has exactly one occurrence per due time, across failovers, restarts, DST
+/// A recurring job has exactly one execution per due time, across failovers, restarts, DST
 /// transitions and clock jumps. The exceptions are due times after the job was cancelled, and due
 /// times within a pause that hasn't ended.
 final class NeitherSkippedNorDoubled extends Promise {
@@ -92,7 +92,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     long limit = limit(recorded, ending, history);
     if (limit > 0 && history.redeliveries().hasUncounted()) {
       // Backfills and redeliveries don't count toward the limit, and the checker can't tell them
-      // from the occurrences that do.
+      // from the executions that do.
       return;
     }
     check(limit == 0 || recorded.size() <= limit, "more than max_occurrences", recorded, history);
@@ -111,10 +111,10 @@ final class NeitherSkippedNorDoubled extends Promise {
     checkNext(ending, used, history);
   }
 
-  /// Returns how many missed occurrences have no replacement among the due times that the cancel
+  /// Returns how many missed executions have no replacement among the due times that the cancel
   /// command lists. Either they still counted toward `max_occurrences` when the command was
   /// prepared, because they were queued or none was a misfire yet. Or they were missed in a queue
-  /// after the job's last occurrence, and the cancel preceded the job's rescheduling.
+  /// after the job's last execution, and the cancel preceded the job's rescheduling.
   private static long missedButNotReplaced(FinalJobState ending, JobHistory history) {
     Instant asked = history.requests().cancelAsked();
     if (asked == null || ending.job().status() != JobStatus.CANCELLED) {
@@ -123,7 +123,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     Instant exhausted = history.mayWait() ? history.deviations().exhaustedSince() : null;
     Instant since = exhausted != null && exhausted.isBefore(asked) ? exhausted : asked;
     List<Instant> missed =
-        ending.ledger().stream()
+        ending.executions().stream()
             .filter(each -> each.outcome() == Outcome.MISSED)
             .filter(each -> Objects.requireNonNull(each.recordedAt()).isAfter(since))
             .map(Execution::due)
@@ -134,8 +134,8 @@ final class NeitherSkippedNorDoubled extends Promise {
     return counted ? missed.size() : 0;
   }
 
-  /// Returns the maximum number of occurrences, or 0 if there is no limit. A job that had reached
-  /// its limit when it was replaced also gets the first occurrence of its new schedule.
+  /// Returns the maximum number of executions, or 0 if there is no limit. A job that had reached
+  /// its limit when it was replaced also gets the first execution of its new schedule.
   private static long limit(List<Instant> recorded, FinalJobState ending, JobHistory history) {
     long limit = history.spec().bounds().maxOccurrences();
     if (limit == 0 || history.phases().size() == 1) {
@@ -145,13 +145,13 @@ final class NeitherSkippedNorDoubled extends Promise {
     return Math.max(limit, recorded.stream().filter(due -> !newest.contains(due)).count() + 1);
   }
 
-  /// Returns the scheduled occurrences that count toward `max_occurrences`.
+  /// Returns the scheduled executions that count toward `max_occurrences`.
   private List<Instant> counted(FinalJobState ending, JobHistory history) {
     LateCancellation late = cancelled.get(ending.job().number());
     return late == null ? history.scheduled(ending.counted()) : late.counted(ending, history);
   }
 
-  /// Like [#counted], but includes every occurrence that may have counted when the job was
+  /// Like [#counted], but includes every execution that may have counted when the job was
   /// cancelled: one that was close to `misfire_max_age`, and one that the dispatcher processed
   /// while the cancel command was in flight.
   private List<Instant> countedAtMost(FinalJobState ending, JobHistory history) {
@@ -177,8 +177,8 @@ final class NeitherSkippedNorDoubled extends Promise {
     return phase.dues().between(first, end);
   }
 
-  /// Checks that a replaced job skipped no occurrence after its last replacement. Jobs that may
-  /// have been cancelled or that have `max_occurrences` aren't checked.
+  /// Checks that a replaced job skipped no execution after its last replacement. Jobs that may have
+  /// been cancelled or that have `max_occurrences` aren't checked.
   private void checkPhases(FinalJobState ending, JobHistory history) {
     SpecPhase last = history.phases().getLast();
     if (last.job().spec().bounds().maxOccurrences() == 0 && !history.requests().mayBeCancelled()) {
@@ -193,7 +193,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     }
   }
 
-  /// Checks that an active job is waiting for its next occurrence, with nothing in flight. A due
+  /// Checks that an active job is waiting for its next execution, with nothing in flight. A due
   /// time that was already recorded as cancelled under an earlier schedule isn't expected again.
   private void checkNext(FinalJobState ending, boolean used, JobHistory history) {
     Job job = ending.job();

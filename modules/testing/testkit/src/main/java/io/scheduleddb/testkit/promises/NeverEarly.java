@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
@@ -35,8 +35,8 @@ final class NeverEarly extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
-        && record.verdict() instanceof OccurrenceCommand.Verdict.Retry(Instant at)
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt record
+        && record.verdict() instanceof ExecutionCommand.Verdict.Retry(Instant at)
         && record.attempt().result().errorType() != ErrorType.CANCELLED
         && !history.requests().replaced()) {
       Duration delay = delay(record, history);
@@ -45,13 +45,13 @@ final class NeverEarly extends Promise {
     }
   }
 
-  private static Duration delay(OccurrenceCommand.RecordAttempt record, JobHistory history) {
+  private static Duration delay(ExecutionCommand.RecordAttempt record, JobHistory history) {
     RetryPolicy policy = history.spec().retry();
     Duration delay = policy.initialBackoff();
     for (int i = 1; i < history.attempts().failures(record); i++) {
       delay = Duration.ofMillis((long) (delay.toMillis() * policy.multiplier()));
     }
-    boolean halved = policy.isLongRunning() && !history.recurring();
+    boolean halved = policy.isDefault() && !history.recurring();
     Duration capped = shorter(delay, policy.maxBackoff());
     Duration backoff = halved ? capped.dividedBy(2) : policy.jitter() ? Duration.ZERO : capped;
     Duration retryAfter = record.attempt().result().retryAfter();

@@ -35,7 +35,7 @@ final class NothingExcludedStarts extends Promise {
     }
   }
 
-  /// Returns whether the occurrence was requeued because an earlier leader may have made its call.
+  /// Returns whether the execution was requeued because an earlier leader may have made its call.
   private static boolean isTried(JobStore.Reader reader, Job job, SeenCall call) {
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), job.number(), call.due()).ticket();

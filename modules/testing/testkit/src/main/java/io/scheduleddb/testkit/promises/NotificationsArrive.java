@@ -1,9 +1,9 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.job.JobNotices;
-import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.OccurrenceCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.testkit.model.FailureStreak;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -43,15 +43,15 @@ final class NotificationsArrive extends Promise {
       return;
     }
     Expected job = expected.computeIfAbsent(history, _ -> new Expected());
-    NoticeRule onFailure = history.spec().notices().onFailure();
-    if (outcome == Outcome.COMPLETED && history.spec().notices().onSuccess() != null) {
+    NotificationRule onFailure = history.spec().notifications().onFailure();
+    if (outcome == Outcome.COMPLETED && history.spec().notifications().onSuccess() != null) {
       job.successes.add(logged.time());
     }
     if (onFailure == null) {
       return;
     }
     job.paused |=
-        logged.command() instanceof OccurrenceCommand.RecordAttempt record && record.pauseJob();
+        logged.command() instanceof ExecutionCommand.RecordAttempt record && record.pauseJob();
     if (!history.recurring()) {
       job.leastAlarms += FailureStreak.isFailedAttempt(logged) ? 1 : 0;
     } else if (outcome == Outcome.COMPLETED) {
@@ -68,8 +68,8 @@ final class NotificationsArrive extends Promise {
 
   private static boolean reaches(int failures, LoggedCommand logged, JobHistory history) {
     return FailureStreak.isFailedAttempt(logged)
-        && logged.command() instanceof OccurrenceCommand.RecordAttempt record
-        && !record.entry().cause().origin().isRepair()
+        && logged.command() instanceof ExecutionCommand.RecordAttempt record
+        && !record.entry().cause().origin().isRedeliveryOrBackfill()
         && history.streak().atLeast() + 1 >= failures;
   }
 
@@ -101,7 +101,7 @@ final class NotificationsArrive extends Promise {
     for (Instant time : times(history, "completed")) {
       check(successes.remove(time), "a success that didn't happen", time, history);
     }
-    NoticeRule onFailure = history.spec().notices().onFailure();
+    NotificationRule onFailure = history.spec().notifications().onFailure();
     int alarms = times(history, "failed", "missed").size();
     int recoveries = times(history, "recovered").size();
     if (onFailure == null) {
@@ -114,9 +114,10 @@ final class NotificationsArrive extends Promise {
   }
 
   private void checkDestinations(JobHistory history) {
-    JobNotices rules = history.spec().notices();
+    JobNotifications rules = history.spec().notifications();
     for (SeenNotification each : received.values()) {
-      NoticeRule rule = each.event().equals("completed") ? rules.onSuccess() : rules.onFailure();
+      NotificationRule rule =
+          each.event().equals("completed") ? rules.onSuccess() : rules.onFailure();
       check(
           !history.id().value().equals(each.job())
               || (rule != null && each.destination().equals(rule.destination())),
@@ -143,7 +144,7 @@ final class NotificationsArrive extends Promise {
   /// notifies an alerting service, because such alerts are never merged into a digest.
   private static boolean needsEveryAlert(JobHistory history) {
     return history.recurring()
-        && history.spec().notices().destinations().stream()
+        && history.spec().notifications().destinations().stream()
             .anyMatch(destination -> destination.format().opensAlerts());
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.LeaseCommand;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// calls before it. Only the open lease can report, except that a completion counts after an expiry
 /// until the next lease begins.
 final class OneLeaseAtATime extends LeasePromise {
-  private final Map<ExecutionKey, Courier.Delivery> lastCalls = new HashMap<>();
+  private final Map<ExecutionKey, CallSender.Delivery> lastCalls = new HashMap<>();
 
   OneLeaseAtATime(LeaseModel model) {
     super(model);
@@ -26,7 +26,7 @@ final class OneLeaseAtATime extends LeasePromise {
 
   @Override
   void leased(SeenLease lease, @Nullable SeenLease previous) {
-    Courier.Delivery call = lastCalls.get(ExecutionKey.of(lease.id));
+    CallSender.Delivery call = lastCalls.get(ExecutionKey.of(lease.id));
     if (lease.id.isOfWorker() && call != null) {
       check(lease.id.fence() > call.fence(), "the fence isn't above a call's", lease, call.fence());
     }
@@ -41,7 +41,7 @@ final class OneLeaseAtATime extends LeasePromise {
   }
 
   @Override
-  void called(ExecutionKey execution, Courier.Delivery call, Instant now, Duration takes) {
+  void called(ExecutionKey execution, CallSender.Delivery call, Instant now, Duration takes) {
     lastCalls.put(execution, call);
     SeenLease lease = model.latest.get(execution);
     if (lease != null && call.attempt() > lease.id.attempt()) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Every due occurrence gets exactly one permanent outcome, after which no call is made for it.
+/// Every due execution gets exactly one permanent outcome, after which no call is made for it.
 final class OneOutcomeEach extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
@@ -44,10 +44,11 @@ final class OneOutcomeEach extends Promise {
 
   @Override
   void ended(FinalJobState ending, JobHistory history) {
-    for (Execution execution : ending.ledger()) {
+    for (Execution execution : ending.executions()) {
       boolean deferred = !history.recurring() && history.deviations().isDeferred(execution.due());
       boolean waits =
-          (execution.origin().isRepair() || deferred) && ending.job().status() == JobStatus.PAUSED;
+          (execution.origin().isRedeliveryOrBackfill() || deferred)
+              && ending.job().status() == JobStatus.PAUSED;
       check(
           waits || execution.outcome() != null,
           "an execution is still open after the quiet period",
@@ -58,7 +59,7 @@ final class OneOutcomeEach extends Promise {
       JobStatus status = ending.job().status();
       boolean waits = status == JobStatus.PAUSED && history.requests().disturbed();
       Instant due = Objects.requireNonNull(history.phases().getLast().job().nextDue());
-      boolean one = history.requests().replaced() || ending.ledger().size() == 1;
+      boolean one = history.requests().replaced() || ending.executions().size() == 1;
       check(
           waits || history.requests().triggered() || (one && ending.recorded().contains(due)),
           "a one-time job doesn't have exactly one outcome",

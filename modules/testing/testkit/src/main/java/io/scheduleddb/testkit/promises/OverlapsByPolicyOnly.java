@@ -4,12 +4,12 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
 
-/// A leader runs two occurrences of a job concurrently only if the overlap policy allows it. Under
+/// A leader runs two executions of a job concurrently only if the overlap policy allows it. Under
 /// `replace`, the earlier call is aborted.
 ///
-/// A trigger can override the policy for the occurrence that it starts, and retries of other
-/// occurrences can then run concurrently with the triggered one. Redeliveries and backfills wait
-/// for scheduled occurrences, but scheduled occurrences don't wait for them.
+/// A trigger can override the policy for the execution that it starts, and retries of other
+/// executions can then run concurrently with the triggered one. Redeliveries and backfills wait for
+/// scheduled executions, but scheduled executions don't wait for them.
 final class OverlapsByPolicyOnly extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
@@ -31,7 +31,7 @@ final class OverlapsByPolicyOnly extends Promise {
   }
 
   private static boolean mayOverlap(SeenCall other, SeenCall call, JobHistory history) {
-    // A triggered occurrence can start before a scheduled one that is due earlier, and the two
+    // A triggered execution can start before a scheduled one that is due earlier, and the two
     // calls can arrive in either order. A trigger can also abort the earlier call, which the
     // simulated receiver doesn't notice.
     boolean allowedByTrigger =
@@ -50,7 +50,7 @@ final class OverlapsByPolicyOnly extends Promise {
   }
 
   /// Returns whether the log has recorded the end of a call. Outcomes are tracked only for a job's
-  /// newest occurrences, and a long call can be followed by many skipped ones.
+  /// newest executions, and a long call can be followed by many skipped ones.
   private static boolean hasEnded(SeenCall call, JobHistory history) {
     return history.attempts().outcomes().containsKey(call.due())
         || history.attempts().wasAborted(call.due(), call.attempt());

@@ -40,7 +40,7 @@ abstract class Promise {
   /// Called when a job's command is applied for the first time.
   void logged(LoggedCommand logged, JobHistory history) {}
 
-  /// Called with a job's newest occurrences, as read from the first node that applied the job's
+  /// Called with a job's newest executions, as read from the first node that applied the job's
   /// latest commands.
   void recorded(Job job, List<Execution> newest, JobHistory history) {}
 

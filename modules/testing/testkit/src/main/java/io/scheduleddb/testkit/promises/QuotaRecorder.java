@@ -1,16 +1,16 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.NamespaceCommand;
-import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
@@ -80,7 +80,8 @@ public final class QuotaRecorder implements SimulationObserver {
   private void followPurging(SimulatedNode node, Command command, Reply reply) {
     if (reply instanceof Reply.Stored(Job job, boolean isNew) && isNew) {
       unpurged.put(job.number(), job);
-    } else if (command instanceof NoticeCommand.SendNotices send && reply instanceof Reply.Done) {
+    } else if (command instanceof NotificationCommand.SendNotifications send
+        && reply instanceof Reply.Done) {
       send.jobs().stream()
           .map(create -> node.reader().job(create.spec().id()))
           .filter(Objects::nonNull)
@@ -104,14 +105,14 @@ public final class QuotaRecorder implements SimulationObserver {
   /// Checks a call that starts, unless the namespace has been deleted. After a deletion, the
   /// namespace's calls in flight no longer count toward its quotas.
   @Override
-  public void started(SimulatedNode node, Courier.Delivery delivery) {
+  public void started(SimulatedNode node, CallSender.Delivery delivery) {
     if (!deleted) {
       calls.start(leader(node, delivery), node.clock());
     }
   }
 
   /// Records the arrival of a call whose receiver responds after `duration`.
-  public void arrived(SimulatedNode node, Courier.Delivery delivery, Duration duration) {
+  public void arrived(SimulatedNode node, CallSender.Delivery delivery, Duration duration) {
     String body = String.valueOf(delivery.target().payload());
     if (delivery.job().name().startsWith("notice-")
         && received.add(delivery.job() + " " + delivery.due() + body)) {
@@ -123,7 +124,7 @@ public final class QuotaRecorder implements SimulationObserver {
     }
   }
 
-  private String leader(SimulatedNode node, Courier.Delivery delivery) {
+  private String leader(SimulatedNode node, CallSender.Delivery delivery) {
     return node.id() + " " + cluster.committed().get((int) delivery.fence()).position().term();
   }
 
@@ -137,13 +138,13 @@ public final class QuotaRecorder implements SimulationObserver {
 
   /// Checks, once the cluster is idle, that each completed job with `on_success` was reported once.
   public void end(JobStore.Reader reader) {
-    stored.check(reader.notices().recipients(1).isEmpty(), "notifications are still held");
+    stored.check(reader.notifications().recipients(1).isEmpty(), "notifications are still held");
     long completed =
         Stream.concat(
                 purged.stream(),
                 reader.jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).stream()
                     .filter(job -> job.status() == JobStatus.COMPLETED))
-            .filter(job -> !job.spec().notices().equals(JobNotices.SILENT))
+            .filter(job -> !job.spec().notifications().equals(JobNotifications.SILENT))
             .count();
     stored.check(
         deleted || notified == completed, "notifications lost or repeated", notified, completed);

@@ -9,7 +9,7 @@ import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
-import io.scheduleddb.api.log.NoticeCommand;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
@@ -64,7 +64,7 @@ final class QuotasHold extends Promise {
           when reply instanceof Reply.Refused(Problem problem)
               && problem.detail().startsWith("max_jobs") ->
           check(jobs.size() >= quota.maxJobs(), "refused below max_jobs", jobs.size(), quota);
-      case NoticeCommand.SendNotices send
+      case NotificationCommand.SendNotifications send
           when reply instanceof Reply.Done
               && exists
               && !send.overflow()

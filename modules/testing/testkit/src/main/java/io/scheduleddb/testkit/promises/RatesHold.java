@@ -43,7 +43,7 @@ final class RatesHold extends Promise {
   /// A queue with a rate limit.
   ///
   /// @param since when the rate was set
-  /// @param starts the occurrences that started, by planned start time
+  /// @param starts the executions that started, by planned start time
   private record Rated(Queue queue, Duration gap, Instant since, TreeMap<Instant, String> starts) {}
 
   /// A call of a rate-limited queue, and the node's clock when it started.

@@ -47,7 +47,7 @@ final class RedeliveriesAreMade extends Promise {
     }
     for (Instant due : history.redeliveries().promised()) {
       boolean tried =
-          ending.ledger().stream()
+          ending.executions().stream()
               .filter(each -> each.due().equals(due))
               .map(Execution::outcome)
               .anyMatch(outcome -> outcome != null && TRIED.contains(outcome));

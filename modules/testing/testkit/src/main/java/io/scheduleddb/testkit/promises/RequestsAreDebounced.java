@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Job;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,10 +24,10 @@ public final class RequestsAreDebounced extends Promise {
   /// @param at the time on the node that received it
   public record Request(String payload, Instant at, Duration delay, @Nullable Duration maxDelay) {}
 
-  private final List<Courier.Delivery> calls = new ArrayList<>();
+  private final List<CallSender.Delivery> calls = new ArrayList<>();
 
   /// Records a call that reaches its receiver.
-  public void arrived(Courier.Delivery call) {
+  public void arrived(CallSender.Delivery call) {
     calls.add(call);
   }
 
@@ -41,7 +41,7 @@ public final class RequestsAreDebounced extends Promise {
       Instant first =
           calls.stream()
               .filter(call -> current.contains(call.target().payload()))
-              .map(Courier.Delivery::due)
+              .map(CallSender.Delivery::due)
               .min(Comparator.naturalOrder())
               .orElse(null);
       check(first != null, "no call followed a request", request);
@@ -67,7 +67,7 @@ public final class RequestsAreDebounced extends Promise {
   /// Checks the guarantees that hold only if no node has failed and all clocks agree.
   public void checkCoalesced(List<Request> requests) {
     Map<String, Instant> executions = new HashMap<>();
-    for (Courier.Delivery call : calls) {
+    for (CallSender.Delivery call : calls) {
       Instant other = executions.putIfAbsent(call.target().payload(), call.due());
       check(other == null, "two executions delivered the same request", other, call.due());
       boolean limited = requests.stream().anyMatch(each -> isLimit(each, call.due()));

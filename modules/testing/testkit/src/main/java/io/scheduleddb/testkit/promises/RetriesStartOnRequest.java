@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
@@ -38,13 +38,13 @@ final class RetriesStartOnRequest extends Promise {
                   && !retry.inFlight().contains(execution.due)
               ? new Failure(failure.attempt, logged.time())
               : failure);
-    } else if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
+    } else if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       recorded(record, history);
     }
   }
 
-  private void recorded(OccurrenceCommand.RecordAttempt record, JobHistory history) {
+  private void recorded(ExecutionCommand.RecordAttempt record, JobHistory history) {
     SlotEntry entry = record.entry();
     Execution execution = new Execution(entry.job(), entry.due());
     Failure before = waiting.remove(execution);
@@ -60,7 +60,7 @@ final class RetriesStartOnRequest extends Promise {
       boolean prompt = !entry.at().isAfter(before.requestedAt.plus(DEPOSED_REACH));
       check(prompt || history.mayWait(), "the retry waited for its backoff", before, record);
     }
-    if (record.verdict() instanceof OccurrenceCommand.Verdict.Retry) {
+    if (record.verdict() instanceof ExecutionCommand.Verdict.Retry) {
       waiting.put(execution, new Failure(entry, null));
     }
   }

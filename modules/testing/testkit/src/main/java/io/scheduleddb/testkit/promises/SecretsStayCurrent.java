@@ -3,15 +3,15 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
-import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class SecretsStayCurrent extends Promise {
         case CredentialCommand.PutSecret put when reply instanceof Reply.SecretStored stored ->
             rotate(put, stored.created(), entry.time());
         case CredentialCommand.DeleteSecret(String name) -> versions(name).put(newest, List.of());
-        case OccurrenceCommand.RecordAttempt record -> {
+        case ExecutionCommand.RecordAttempt record -> {
           String excerpt = record.attempt().result().excerpt();
           check(excerpt == null || !plaintexts.contains(excerpt), "a secret is logged", record);
         }
@@ -94,7 +94,7 @@ final class SecretsStayCurrent extends Promise {
 
   @Override
   void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
-    String header = SimulatedCourier.echoed(call.delivery());
+    String header = SimulatedCallSender.echoed(call.delivery());
     String signedBy = call.delivery().target().proof().secret();
     if (header != null) {
       // If the secret is missing, the call must not be made. Expect an empty string, which matches
@@ -129,7 +129,7 @@ final class SecretsStayCurrent extends Promise {
   void arrived(SeenCall call, JobHistory history) {
     Wanted sent =
         new Wanted(
-            SimulatedCourier.echoed(call.delivery()),
+            SimulatedCallSender.echoed(call.delivery()),
             call.delivery().signing(),
             clientSecret(call));
     Wanted expected = wanted.get(new Start(call));

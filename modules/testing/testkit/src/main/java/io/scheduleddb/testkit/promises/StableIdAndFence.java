@@ -7,22 +7,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Each occurrence has a unique id, regardless of which node sends it. The fence increases from one
+/// Each execution has a unique id, regardless of which node sends it. The fence increases from one
 /// leader to the next, and once a newer leader has sent a call, no earlier leader sends another.
 final class StableIdAndFence extends Promise {
-  private final Map<String, Occurrence> ids = new HashMap<>();
+  private final Map<String, ExecutionKey> ids = new HashMap<>();
   private long newestEpoch;
 
-  private record Occurrence(String job, Instant due) {}
+  private record ExecutionKey(String job, Instant due) {}
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    Occurrence occurrence = new Occurrence(call.delivery().job().value(), call.due());
-    Occurrence known = ids.putIfAbsent(call.delivery().webhookId(), occurrence);
+    ExecutionKey execution = new ExecutionKey(call.delivery().job().value(), call.due());
+    ExecutionKey known = ids.putIfAbsent(call.delivery().webhookId(), execution);
     check(
-        known == null || known.equals(occurrence),
-        "two occurrences have the same webhook-id",
-        call);
+        known == null || known.equals(execution), "two occurrences have the same webhook-id", call);
     List<SeenCall> before = history.calls().arrivals(call.due());
     for (SeenCall earlier : before) {
       String id = earlier.delivery().webhookId();

@@ -6,9 +6,9 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.OccurrenceCommand;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
@@ -20,10 +20,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// An occurrence fails permanently only when its retry policy allows no more attempts: it has
+/// An execution fails permanently only when its retry policy allows no more attempts: it has
 /// reached the maximum number of attempts or the maximum age, or its result isn't retryable. Under
 /// the default policy, a recurring job may also give up after [#QUICK] attempts or when its next
-/// occurrence is near, and its retries never delay the next occurrence.
+/// execution is near, and its retries never delay the next execution.
 final class TriedForLongEnough extends Promise {
   /// The number of initial attempts that are made in quick succession.
   private static final int QUICK = 5;
@@ -38,20 +38,20 @@ final class TriedForLongEnough extends Promise {
   void logged(LoggedCommand logged, JobHistory history) {
     if (!(logged.reply() instanceof Reply.Stale)) {
       switch (logged.command()) {
-        case OccurrenceCommand.AdvanceJob(_, _, Instant next) when next != null ->
+        case ExecutionCommand.AdvanceJob(_, _, Instant next) when next != null ->
             advancedTo.put(history, next);
-        case OccurrenceCommand.SkipOccurrences skip
+        case ExecutionCommand.SkipExecutions skip
             when skip.nextDue() != null && skip.entry().due().equals(advancedTo.get(history)) ->
             advancedTo.put(history, skip.nextDue());
-        case QueueCommand.LineUp lineUp when !lineUp.entry().isFirst() -> {}
-        case OccurrenceCommand.RecordAttempt _,
+        case QueueCommand.Enqueue enqueue when !enqueue.entry().isFirst() -> {}
+        case ExecutionCommand.RecordAttempt _,
             SlotCommand.ClaimCall _,
             ManualRunCommand.RetryJob _ -> {}
         default -> advancedTo.remove(history);
       }
     }
     // After a replacement, an attempt that is recorded late may still follow the old policy.
-    if (logged.command() instanceof OccurrenceCommand.RecordAttempt record
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done
         && !history.requests().replaced()) {
       switch (record.verdict()) {
@@ -63,7 +63,7 @@ final class TriedForLongEnough extends Promise {
         case Verdict.Final _ -> {}
         case Verdict.Retry(Instant at) ->
             check(
-                !delaysNextOccurrence(at, logged.time(), record, history),
+                !delaysNextExecution(at, logged.time(), record, history),
                 "a retry would delay the next occurrence",
                 record,
                 history);
@@ -71,7 +71,7 @@ final class TriedForLongEnough extends Promise {
     }
   }
 
-  private static boolean mayEnd(OccurrenceCommand.RecordAttempt record, JobHistory history) {
+  private static boolean mayEnd(ExecutionCommand.RecordAttempt record, JobHistory history) {
     Result result = record.attempt().result();
     RetryPolicy policy = history.spec().retry();
     boolean renewsToken =
@@ -86,7 +86,7 @@ final class TriedForLongEnough extends Promise {
             || history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     int failures = history.attempts().failures(record);
     int made = record.attempt().number() - record.entry().cause().before();
-    boolean mayEndEarly = policy.isLongRunning() && history.recurring();
+    boolean mayEndEarly = policy.isDefault() && history.recurring();
     return isFinal
         || failures >= policy.maxAttempts()
         || policy.maxAttempts() == 1
@@ -102,31 +102,31 @@ final class TriedForLongEnough extends Promise {
     return next != null && !next.plus(history.jitterOffset()).isAfter(result.endedAt().plus(delay));
   }
 
-  /// Returns whether a retry at `at` would delay the job's next occurrence. Returns false if that
-  /// occurrence is already deferred, or was already due at `reportedAt`. `reportedAt` is when the
+  /// Returns whether a retry at `at` would delay the job's next execution. Returns false if that
+  /// execution is already deferred, or was already due at `reportedAt`. `reportedAt` is when the
   /// leader received the result, which can be later than the end of the call if another node made
   /// the call.
-  private boolean delaysNextOccurrence(
-      Instant at, Instant reportedAt, OccurrenceCommand.RecordAttempt record, JobHistory history) {
+  private boolean delaysNextExecution(
+      Instant at, Instant reportedAt, ExecutionCommand.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());
-    // An occurrence that is already due stays when a calendar excludes it, if an earlier leader may
+    // An execution that is already due stays when a calendar excludes it, if an earlier leader may
     // have delivered it.
     Instant stored = advancedTo.get(history);
     if (stored != null && stored.isAfter(record.entry().due()) && history.mayBeExcluded(stored)) {
       due = stored;
     }
     // Jobs are rescheduled some time after their calendar changes. Until then, a job doesn't know
-    // about an occurrence that the calendar no longer excludes.
+    // about an execution that the calendar no longer excludes.
     if (due == null || history.mayBeExcluded(due)) {
       return false;
     }
     Instant next = due.plus(history.jitterOffset());
-    return history.spec().retry().isLongRunning()
+    return history.spec().retry().isDefault()
         && history.recurring()
         && !history.requests().disturbed()
         && history.spec().bounds().maxOccurrences() == 0
         && history.spec().policies().overlap() != Overlap.ALLOW
-        // A deferred occurrence precedes `due` if a calendar has excluded it.
+        // A deferred execution precedes `due` if a calendar has excluded it.
         && !history.deviations().isAnyDeferred(record.entry().due(), due)
         && next.isAfter(reportedAt)
         && next.isAfter(record.attempt().result().endedAt())

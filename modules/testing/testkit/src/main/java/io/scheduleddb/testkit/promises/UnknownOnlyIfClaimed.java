@@ -4,9 +4,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
-import io.scheduleddb.api.log.OccurrenceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -20,11 +20,11 @@ import java.util.Set;
 /// An at-most-once execution ends as `unknown` only if a leader had claimed it. This holds if all
 /// grants were logged in a format that has claims.
 final class UnknownOnlyIfClaimed extends Promise {
-  private final Set<Occurrence> claimed = new HashSet<>();
+  private final Set<ExecutionKey> claimed = new HashSet<>();
   private boolean allGrantsHaveClaims = true;
 
-  private record Occurrence(long job, Instant due) {
-    Occurrence(SlotEntry entry) {
+  private record ExecutionKey(long job, Instant due) {
+    ExecutionKey(SlotEntry entry) {
       this(entry.job(), entry.due());
     }
   }
@@ -37,7 +37,7 @@ final class UnknownOnlyIfClaimed extends Promise {
         allGrantsHaveClaims &= LogFeature.CALL_CLAIMS.isIn(entry.format());
       } else if (command instanceof SlotCommand.ClaimCall claim
           && replies.get(i) instanceof Reply.Done) {
-        claimed.add(new Occurrence(claim.entry()));
+        claimed.add(new ExecutionKey(claim.entry()));
       }
     }
   }
@@ -45,11 +45,11 @@ final class UnknownOnlyIfClaimed extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     if (allGrantsHaveClaims
-        && logged.command() instanceof OccurrenceCommand.SkipOccurrences skip
+        && logged.command() instanceof ExecutionCommand.SkipExecutions skip
         && skip.outcome() == Outcome.UNKNOWN
         && history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE) {
       check(
-          claimed.contains(new Occurrence(skip.entry())),
+          claimed.contains(new ExecutionKey(skip.entry())),
           "an at-most-once execution that no leader had claimed ended as unknown",
           skip);
     }

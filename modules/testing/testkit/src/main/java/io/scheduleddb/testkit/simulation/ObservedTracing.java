@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.simulation;
 
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;

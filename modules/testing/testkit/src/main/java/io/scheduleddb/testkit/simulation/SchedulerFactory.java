@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.simulation;
 
 import io.scheduleddb.api.cluster.CallExchange;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
@@ -39,7 +39,7 @@ public interface SchedulerFactory {
     /// Connects the scheduler to its log and, through `exchange`, to other nodes that make calls.
     Running connect(
         Replicator log,
-        Courier courier,
+        CallSender callSender,
         CallExchange exchange,
         SecretCipher cipher,
         Tracing tracing);
@@ -63,6 +63,6 @@ public interface SchedulerFactory {
     CompletableFuture<Void> stop();
 
     /// Releases this node's grants to deliver time slots, even if calls are in flight.
-    CompletableFuture<Void> releaseGrants();
+    CompletableFuture<Void> relinquishGrants();
   }
 }

@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.simulation;
 
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.cluster.CallExchange;
-import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   private final Random random;
   private final SchedulerFactory schedulers;
-  private final boolean sharing;
+  private final boolean delegation;
   private final RandomFaults randomFaults;
   private final EventQueue events;
   private final SharedLog log = new SharedLog();
@@ -46,7 +46,7 @@ public final class SimulatedCluster implements AutoCloseable {
   private @Nullable SimulatedNode leader;
 
   /// Determines the response to each call.
-  public Receiver receiver = (_, _) -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
+  public Receiver receiver = (_, _) -> new SimulatedCallSender.Response(200, Duration.ofMillis(3));
 
   /// Receives all events.
   public SimulationObserver observer = SimulationObserver.NONE;
@@ -54,16 +54,17 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Whether a voter's disk is under pressure.
   public boolean diskPressure;
 
-  /// Like [SimulatedCourier.Receiver], but also gets the node that makes the call.
+  /// Like [SimulatedCallSender.Receiver], but also gets the node that makes the call.
   @FunctionalInterface
   public interface Receiver {
-    SimulatedCourier.@Nullable Response receive(SimulatedNode node, Courier.Delivery delivery);
+    SimulatedCallSender.@Nullable Response receive(
+        SimulatedNode node, CallSender.Delivery delivery);
   }
 
   public SimulatedCluster(SimulationSettings setting) {
     random = setting.random();
     schedulers = setting.schedulers();
-    sharing = setting.sharing();
+    delegation = setting.delegation();
     randomFaults = new RandomFaults(random);
     events = new EventQueue(setting.start());
     for (Duration ahead : setting.ahead()) {
@@ -80,7 +81,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Returns the channel through which a node shares calls with other nodes.
   CallExchange exchange(SimulatedNode node) {
-    return sharing ? new SimulatedExchange(this, node) : CallExchange.NONE;
+    return delegation ? new SimulatedExchange(this, node) : CallExchange.NONE;
   }
 
   SchedulerFactory schedulers() {

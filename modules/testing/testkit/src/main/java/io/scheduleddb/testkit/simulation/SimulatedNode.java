@@ -27,7 +27,7 @@ public final class SimulatedNode implements AutoCloseable {
   private final SimulatedCluster cluster;
   private final SchedulerFactory.Limits limits;
   private final JobStore store;
-  private final SimulatedCourier courier;
+  private final SimulatedCallSender callSender;
   private final SimulatedReplica replica;
   private Duration ahead;
   private StateMachine stateMachine;
@@ -47,9 +47,9 @@ public final class SimulatedNode implements AutoCloseable {
     this.store = store;
     this.ahead = ahead;
     replica = new SimulatedReplica(cluster, this);
-    courier =
-        new SimulatedCourier(
-            new SimulatedCourier.World(
+    callSender =
+        new SimulatedCallSender(
+            new SimulatedCallSender.World(
                 cluster::now,
                 this::clock,
                 cluster.randomFaults()::connecting,
@@ -70,7 +70,7 @@ public final class SimulatedNode implements AutoCloseable {
     scheduler =
         parts.connect(
             log,
-            courier,
+            callSender,
             cluster.exchange(this),
             cipher,
             new ObservedTracing(
@@ -86,7 +86,7 @@ public final class SimulatedNode implements AutoCloseable {
     cluster.observer.happened(this, "crashes");
     up = false;
     frozenUntil = Instant.MIN;
-    courier.forget();
+    callSender.forget();
     replica.crash();
   }
 
@@ -180,8 +180,8 @@ public final class SimulatedNode implements AutoCloseable {
     return scheduler.services().jobs();
   }
 
-  public SimulatedCourier courier() {
-    return courier;
+  public SimulatedCallSender callSender() {
+    return callSender;
   }
 
   public JobStore.Reader reader() {
@@ -271,7 +271,7 @@ public final class SimulatedNode implements AutoCloseable {
       Instant next = scheduler.step(clock()).minus(ahead);
       wakeAt = next.isAfter(cluster.now()) ? next : cluster.now().plusMillis(1);
     }
-    return any || replica.propose() || replica.apply() || courier.work();
+    return any || replica.propose() || replica.apply() || callSender.work();
   }
 
   /// Returns the time by which [#work] must be called again. For a suspended node, this is the end
@@ -283,7 +283,7 @@ public final class SimulatedNode implements AutoCloseable {
     if (isFrozen()) {
       return frozenUntil;
     }
-    Instant next = courier.next();
+    Instant next = callSender.next();
     next = next.isBefore(wakeAt) ? next : wakeAt;
     return replica.next().isBefore(next) ? replica.next() : next;
   }

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.simulation;
 
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
 import java.util.List;

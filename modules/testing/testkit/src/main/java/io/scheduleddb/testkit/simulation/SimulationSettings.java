@@ -14,7 +14,7 @@ import java.util.function.Function;
 /// @param ahead the initial clock offsets, one per node
 /// @param stores creates a node's store from its name
 /// @param schedulers creates the schedulers under test
-/// @param sharing whether followers make calls for the leader
+/// @param delegation whether followers make calls for the leader
 public record SimulationSettings(
     Random random,
     Instant start,
@@ -22,7 +22,7 @@ public record SimulationSettings(
     List<Duration> ahead,
     Function<String, JobStore> stores,
     SchedulerFactory schedulers,
-    boolean sharing) {
+    boolean delegation) {
 
   /// The fence window of the simulated log.
   public static final Duration FENCE = Duration.ofSeconds(2);

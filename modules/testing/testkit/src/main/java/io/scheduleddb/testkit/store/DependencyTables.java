@@ -32,7 +32,7 @@ final class DependencyTables implements DependencyStore.Reader {
 
   final NavigableMap<Long, Position> positions = new TreeMap<>();
   final NavigableMap<Long, Map<DependencyStore.Mark, Instant>> marks = new TreeMap<>();
-  final NavigableMap<Tables.Occurrence, DependentRun> runs = new TreeMap<>();
+  final NavigableMap<Tables.ExecutionKey, DependentRun> runs = new TreeMap<>();
   final NavigableMap<SignalKey, OutcomeSignal> signals = new TreeMap<>(SIGNAL_ORDER);
   final NavigableMap<Input, Content> inputs = new TreeMap<>(INPUT_ORDER);
 
@@ -48,9 +48,9 @@ final class DependencyTables implements DependencyStore.Reader {
   }
 
   /// The key of an input. The payload of a trigger has an empty name.
-  record Input(Tables.Occurrence execution, String name) {
+  record Input(Tables.ExecutionKey execution, String name) {
     static Input of(long job, Instant due, String name) {
-      return new Input(new Tables.Occurrence(job, due), name);
+      return new Input(new Tables.ExecutionKey(job, due), name);
     }
   }
 
@@ -105,7 +105,7 @@ final class DependencyTables implements DependencyStore.Reader {
 
   @Override
   public @Nullable DependentRun run(long job, Instant due) {
-    return runs.get(new Tables.Occurrence(job, due));
+    return runs.get(new Tables.ExecutionKey(job, due));
   }
 
   @Override

@@ -37,7 +37,8 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
     List<DependentRun> runs =
         rows()
             .runs
-            .subMap(new Tables.Occurrence(job, from), true, new Tables.Occurrence(job, to), true)
+            .subMap(
+                new Tables.ExecutionKey(job, from), true, new Tables.ExecutionKey(job, to), true)
             .values()
             .stream()
             .limit(limit)
@@ -113,7 +114,7 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
 
   @Override
   public void put(DependentRun run) {
-    writer.set(rows().runs, new Tables.Occurrence(run.job(), run.due()), run);
+    writer.set(rows().runs, new Tables.ExecutionKey(run.job(), run.due()), run);
   }
 
   @Override
@@ -170,7 +171,7 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
 
   @Override
   public void remove(DependentRun run) {
-    writer.set(rows().runs, new Tables.Occurrence(run.job(), run.due()), null);
+    writer.set(rows().runs, new Tables.ExecutionKey(run.job(), run.due()), null);
   }
 
   @Override
@@ -207,7 +208,7 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
 
   @Override
   public @Nullable Instant lastEnded(long job) {
-    return Tables.of(job, tables.ledger).descendingMap().entrySet().stream()
+    return Tables.of(job, tables.history).descendingMap().entrySet().stream()
         .max(Comparator.comparing(each -> each.getValue().recordedAt()))
         .map(each -> each.getKey().due())
         .orElse(null);

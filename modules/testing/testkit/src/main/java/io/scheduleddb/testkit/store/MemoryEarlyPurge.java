@@ -6,7 +6,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
         NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
       return store.committed(tables -> {
         List<Recorded> examined =
-            tables.ledger.entrySet().stream()
+            tables.history.entrySet().stream()
                 .map(each ->
                     new Recorded(
                         each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()))
@@ -56,11 +56,11 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
 
     private static boolean isWanted(Tables tables, NamespaceName namespace, Recorded execution) {
       Job job = tables.jobs.get(execution.job());
-      Tables.Ending ending = tables.ledger.get(new Occurrence(execution.job(), execution.due()));
+      Tables.Ending ending = tables.history.get(new ExecutionKey(execution.job(), execution.due()));
       return job != null
           && job.id().namespace().equals(namespace)
           && Objects.requireNonNull(ending).outcome() == Outcome.COMPLETED
-          && tables.notices.keySet().stream().noneMatch(place -> place.job() == job.number());
+          && tables.notifications.keySet().stream().noneMatch(place -> place.job() == job.number());
     }
   }
 
@@ -107,13 +107,13 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
     List.copyOf(tables.attempts(job, due, due).keySet())
         .forEach(attempt -> writer.set(tables.attempts, attempt, null));
     writer.pastSpecs().removeUnused(job);
-    writer.set(tables.ledger, new Occurrence(job, due), null);
+    writer.set(tables.history, new ExecutionKey(job, due), null);
   }
 
   @Override
   public void removeIfWithoutHistory(Job job) {
     boolean empty =
-        Tables.of(job.number(), tables.ledger).isEmpty()
+        Tables.of(job.number(), tables.history).isEmpty()
             && tables.attempts(job.number(), Instant.MIN, Instant.MAX).isEmpty();
     if (empty) {
       var _ =

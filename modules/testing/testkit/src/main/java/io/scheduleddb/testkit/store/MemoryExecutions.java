@@ -4,7 +4,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.testkit.store.Tables.Ending;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,16 +23,16 @@ final class MemoryExecutions {
       return List.of();
     }
     Instant end = before == null ? Instant.MAX : before.minusMillis(1);
-    // Only the newest `limit` occurrences of each table can be in the result.
+    // Only the newest `limit` executions of each table can be in the result.
     NavigableMap<Instant, List<Attempt>> newest = newestAttempts(tables, job, end, limit);
-    Occurrence last = new Occurrence(job, end);
-    Iterator<Occurrence> ended =
-        Tables.of(job, tables.ledger).headMap(last, true).descendingKeySet().iterator();
+    ExecutionKey last = new ExecutionKey(job, end);
+    Iterator<ExecutionKey> ended =
+        Tables.of(job, tables.history).headMap(last, true).descendingKeySet().iterator();
     for (int i = 0; i < limit && ended.hasNext(); i++) {
       newest.putIfAbsent(ended.next().due(), List.of());
     }
     for (SlotEntry entry : Tables.of(job, tables.pending).headMap(last, true).values()) {
-      if (entry.cause().origin().isRepair()) {
+      if (entry.cause().origin().isRedeliveryOrBackfill()) {
         newest.putIfAbsent(entry.due(), List.of());
       }
     }
@@ -42,12 +42,12 @@ final class MemoryExecutions {
         .toList();
   }
 
-  /// Returns the attempts of a job's newest `limit` occurrences up to `end`, by due time.
+  /// Returns the attempts of a job's newest `limit` executions up to `end`, by due time.
   private static NavigableMap<Instant, List<Attempt>> newestAttempts(
       Tables tables, long job, Instant end, int limit) {
     NavigableMap<Instant, List<Attempt>> newest = new TreeMap<>();
     for (var each : tables.attempts(job, Instant.MIN, end).descendingMap().entrySet()) {
-      Instant due = each.getKey().occurrence().due();
+      Instant due = each.getKey().execution().due();
       if (newest.size() == limit && !newest.containsKey(due)) {
         break;
       }
@@ -57,13 +57,13 @@ final class MemoryExecutions {
   }
 
   static Execution execution(Tables tables, long job, Instant due, List<Attempt> attempts) {
-    Occurrence occurrence = new Occurrence(job, due);
-    Ending ending = tables.ledger.get(occurrence);
+    ExecutionKey execution = new ExecutionKey(job, due);
+    Ending ending = tables.history.get(execution);
     if (ending != null) {
       return new Execution(
           due, ending.outcome(), ending.recordedAt(), ending.reason(), attempts, ending.origin());
     }
-    SlotEntry open = tables.pending.get(occurrence);
+    SlotEntry open = tables.pending.get(execution);
     SlotEntry.Origin origin = open == null ? SlotEntry.Origin.SCHEDULED : open.cause().origin();
     return new Execution(due, null, null, null, attempts, origin);
   }

@@ -10,7 +10,7 @@ import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.LeaseStore;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   }
 
   private Stream<QueueTicket> ready(String queue) {
-    return tables.turns.values().stream()
+    return tables.tickets.values().stream()
         .filter(MemoryQueues.in(queue, Stage.READY))
         .sorted(QueueTicket.ORDER);
   }
@@ -44,7 +44,7 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
 
   @Override
   public @Nullable StoredLease lease(long job, Instant due) {
-    return tables.leases.get(new Occurrence(job, due));
+    return tables.leases.get(new ExecutionKey(job, due));
   }
 
   @Override
@@ -92,7 +92,7 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
 
   @Override
   public List<QueueTicket> ticketDeadlines(int limit) {
-    return tables.turns.values().stream()
+    return tables.tickets.values().stream()
         .filter(ticket -> ticket.deadline() != null)
         .sorted(Comparator.comparing(ticket -> Objects.requireNonNull(ticket.deadline())))
         .limit(limit)
@@ -111,19 +111,19 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
 
   @Override
   public void put(StoredLease lease) {
-    set(tables.leases, new Occurrence(lease.job(), lease.due()), lease);
+    set(tables.leases, new ExecutionKey(lease.job(), lease.due()), lease);
   }
 
   @Override
   public void remove(long job, Instant due) {
     if (lease(job, due) != null) {
-      set(tables.leases, new Occurrence(job, due), null);
+      set(tables.leases, new ExecutionKey(job, due), null);
     }
   }
 
   @Override
   public List<String> readyQueues(NamespaceName namespace) {
-    return tables.turns.values().stream()
+    return tables.tickets.values().stream()
         .filter(ticket -> ticket.stage() == Stage.READY)
         .map(ticket -> ticket.placement().name())
         .filter(name -> NamespaceName.of(name).equals(namespace))
@@ -149,7 +149,11 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   @Override
   public List<StoredLease> open(
       @Nullable NamespaceName namespace, LeaseStatus.Position after, long lastJob, int limit) {
-    return tables.leases.tailMap(new Occurrence(after.job(), after.due()), false).values().stream()
+    return tables
+        .leases
+        .tailMap(new ExecutionKey(after.job(), after.due()), false)
+        .values()
+        .stream()
         .filter(lease -> lease.phase().isOpen() && lease.job() <= lastJob)
         .filter(lease ->
             namespace == null
@@ -171,9 +175,9 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
     return (int) open(queue).limit(limit).count();
   }
 
-  /// Counts the admitted and leased occurrences of a queue, up to `limit`.
+  /// Counts the admitted and leased executions of a queue, up to `limit`.
   int running(String queue, int limit) {
-    int admitted = MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.UP), limit);
+    int admitted = MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.ADMITTED), limit);
     return admitted + count(queue, limit - admitted);
   }
 }

@@ -140,7 +140,7 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
 
   private Stream<HistoryCommand.Recorded> outcomes(NamespaceName name) {
     long number = name.isDefault() ? 0 : tables.numbers.getOrDefault(name.value(), -1L) >> BITS;
-    return tables.ledger.entrySet().stream()
+    return tables.history.entrySet().stream()
         .filter(each -> each.getKey().job() >> BITS == number)
         .map(each ->
             new HistoryCommand.Recorded(
@@ -158,11 +158,11 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
         tables.attempts(job, due, due).keySet().stream().limit(limit).toList();
     attempts.forEach(attempt -> writer.set(tables.attempts, attempt, null));
     writer.pastSpecs().removeUnused(job);
-    Tables.Occurrence execution = new Tables.Occurrence(job, due);
-    if (attempts.size() == limit || !tables.ledger.containsKey(execution)) {
+    Tables.ExecutionKey execution = new Tables.ExecutionKey(job, due);
+    if (attempts.size() == limit || !tables.history.containsKey(execution)) {
       return attempts.size();
     }
-    writer.set(tables.ledger, execution, null);
+    writer.set(tables.history, execution, null);
     return attempts.size() + 1;
   }
 

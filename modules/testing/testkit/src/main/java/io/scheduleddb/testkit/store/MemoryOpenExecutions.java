@@ -35,7 +35,7 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
   @Override
   public @Nullable SlotEntry entry(long job, Instant due) {
     return store.<@Nullable SlotEntry>committed(
-        tables -> tables.pending.get(new Tables.Occurrence(job, due)));
+        tables -> tables.pending.get(new Tables.ExecutionKey(job, due)));
   }
 
   @Override
@@ -64,10 +64,10 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
                 .filter(entry -> which.test(entry) && order.compare(entry, after) > 0)
                 .filter(entry -> search.filter().includes(entry.due()))
                 .filter(entry ->
-                    MemoryLedger.matches(
+                    MemoryHistory.matches(
                         tables,
                         search.filter(),
-                        Tables.Occurrence.of(entry),
+                        Tables.ExecutionKey.of(entry),
                         entry.cause().reason()))
                 .sorted(order)
                 .map(entry -> match(entry, Objects.requireNonNull(tables.jobs.get(entry.job()))))

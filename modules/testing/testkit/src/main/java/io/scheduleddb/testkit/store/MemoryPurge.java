@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore.Purged;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Purges old data in the same order as every other store: finished jobs, the history of deleted
-/// jobs, old occurrences, and then old idempotency keys. Attempts are removed before their outcome,
+/// jobs, old executions, and then old idempotency keys. Attempts are removed before their outcome,
 /// and a job's history before the job.
 final class MemoryPurge {
   private static final Comparator<Job> OLDEST =
@@ -42,15 +42,15 @@ final class MemoryPurge {
       history(number);
       take(tables.deleted, List.of(number));
     }
-    tables.ledger.entrySet().stream()
+    tables.history.entrySet().stream()
         .filter(each -> each.getValue().recordedAt().isBefore(before))
         .sorted(
             Comparator.comparing(
-                    (Map.Entry<Occurrence, Tables.Ending> each) -> each.getValue().recordedAt())
+                    (Map.Entry<ExecutionKey, Tables.Ending> each) -> each.getValue().recordedAt())
                 .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getKey)
         .toList()
-        .forEach(this::occurrence);
+        .forEach(this::execution);
     take(
         tables.keys,
         tables.keys.entrySet().stream()
@@ -76,17 +76,17 @@ final class MemoryPurge {
   private void history(long job) {
     rows += writer.dependencies().purge(job, Instant.MIN, Instant.MAX, limit - rows);
     take(tables.attempts, tables.attempts(job, Instant.MIN, Instant.MAX).keySet());
-    take(tables.ledger, Tables.of(job, tables.ledger).keySet());
+    take(tables.history, Tables.of(job, tables.history).keySet());
   }
 
-  private void occurrence(Occurrence it) {
+  private void execution(ExecutionKey it) {
     if (rows == limit) {
       return;
     }
     rows += writer.dependencies().purge(it.job(), it.due(), it.due(), limit - rows);
     take(tables.attempts, tables.attempts(it.job(), it.due(), it.due()).keySet());
     writer.pastSpecs().removeUnused(it.job());
-    take(tables.ledger, List.of(it));
+    take(tables.history, List.of(it));
   }
 
   /// Removes `keys` from `table`, stopping when this purge has removed `limit` rows in total.

@@ -5,7 +5,7 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.QueueStore;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -50,11 +50,11 @@ final class MemoryQueueReader implements QueueStore.Reader {
     return store.committed(tables -> {
       Queue queue = queue(tables, placement.name());
       int most = queue.concurrency();
-      int up = new MemoryLeases(tables, null).running(placement.name(), most + 1);
+      int admitted = new MemoryLeases(tables, null).running(placement.name(), most + 1);
       return new QueueStore.Standing(
           queue,
-          tables.turns.get(new Occurrence(job, due)),
-          most > 0 && up > most,
+          tables.tickets.get(new ExecutionKey(job, due)),
+          most > 0 && admitted > most,
           tables.holds.get(placement.name()));
     });
   }
@@ -78,7 +78,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
   }
 
   private static Stream<QueueTicket> next(Tables tables, Predicate<QueueTicket> which) {
-    return tables.turns.values().stream()
+    return tables.tickets.values().stream()
         .filter(which)
         .sorted(Comparator.comparingLong(QueueTicket::rank))
         .limit(QueueStore.Load.NEXT);
@@ -87,13 +87,13 @@ final class MemoryQueueReader implements QueueStore.Reader {
   @Override
   public boolean hasAdmitted(String queue, int minCount) {
     return store.committed(tables ->
-        MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.UP), minCount) >= minCount);
+        MemoryQueues.count(tables, MemoryQueues.in(queue, Stage.ADMITTED), minCount) >= minCount);
   }
 
   @Override
   public List<String> waiting() {
     return store.committed(tables ->
-        tables.turns.values().stream()
+        tables.tickets.values().stream()
             .filter(ticket -> ticket.stage() == Stage.QUEUE || ticket.stage() == Stage.READY)
             .map(ticket -> ticket.placement().name())
             .distinct()
@@ -105,7 +105,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
   public List<Queue> monitored(int limit) {
     return store.committed(tables -> {
       Stream<String> waiting =
-          tables.turns.values().stream()
+          tables.tickets.values().stream()
               .filter(ticket -> Stage.WAITING.contains(ticket.stage()))
               .map(ticket -> ticket.placement().name());
       Stream<String> leased =

@@ -4,7 +4,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.QueueStore;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -78,18 +78,18 @@ final class MemoryQueues implements QueueStore.Writer {
   }
 
   @Override
-  public @Nullable QueueTicket turn(long job, Instant due) {
-    return tables.turns.get(new Occurrence(job, due));
+  public @Nullable QueueTicket ticket(long job, Instant due) {
+    return tables.tickets.get(new ExecutionKey(job, due));
   }
 
   @Override
   public void put(QueueTicket ticket) {
-    writer.set(tables.turns, new Occurrence(ticket.job(), ticket.due()), ticket);
+    writer.set(tables.tickets, new ExecutionKey(ticket.job(), ticket.due()), ticket);
   }
 
   @Override
   public void remove(QueueTicket ticket) {
-    writer.set(tables.turns, new Occurrence(ticket.job(), ticket.due()), null);
+    writer.set(tables.tickets, new ExecutionKey(ticket.job(), ticket.due()), null);
   }
 
   @Override
@@ -105,7 +105,7 @@ final class MemoryQueues implements QueueStore.Writer {
 
   private static List<QueueTicket> first(
       Tables tables, Predicate<QueueTicket> which, Comparator<QueueTicket> order, int limit) {
-    return tables.turns.values().stream()
+    return tables.tickets.values().stream()
         .filter(which)
         .sorted(order.thenComparing(BY_NUMBER))
         .limit(limit)
@@ -114,7 +114,7 @@ final class MemoryQueues implements QueueStore.Writer {
 
   @Override
   public @Nullable String keyAfter(String queue, String key) {
-    return tables.turns.values().stream()
+    return tables.tickets.values().stream()
         .filter(ticket -> ticket.placement().name().equals(queue))
         .map(ticket -> ticket.placement().key())
         .filter(other -> other != null && other.compareTo(key) > 0)
@@ -135,7 +135,7 @@ final class MemoryQueues implements QueueStore.Writer {
   static int count(Tables tables, Predicate<QueueTicket> which, int limit) {
     // This runs for nearly every call, so it uses a loop, which is faster than a stream.
     int count = 0;
-    for (QueueTicket ticket : tables.turns.values()) {
+    for (QueueTicket ticket : tables.tickets.values()) {
       count += which.test(ticket) ? 1 : 0;
     }
     return Math.min(count, limit);

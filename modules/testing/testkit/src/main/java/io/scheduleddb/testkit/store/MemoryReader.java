@@ -1,13 +1,13 @@
 package io.scheduleddb.testkit.store;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.delivery.LedgerEntry;
-import io.scheduleddb.api.delivery.OccurrenceState.Timed;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -26,14 +26,14 @@ import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
-import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,8 +85,8 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
-  public NoticeStore.Reader notices() {
-    return new MemoryNotices.Committed(store);
+  public NotificationStore.Reader notifications() {
+    return new MemoryNotifications.Committed(store);
   }
 
   @Override
@@ -183,9 +183,9 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
-  public LedgerEntry.Page settled(
-      LedgerEntry.Filter filter, LedgerEntry.@Nullable Place after, int limit, long maxBytes) {
-    return store.committed(tables -> MemoryLedger.page(tables, filter, after, limit));
+  public HistoryEntry.Page settled(
+      HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit, long maxBytes) {
+    return store.committed(tables -> MemoryHistory.page(tables, filter, after, limit));
   }
 
   @Override
@@ -254,20 +254,20 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public @Nullable Outcome outcome(long job, Instant due) {
     return store.committed(tables -> {
-      Ending ending = tables.ledger.get(new Occurrence(job, due));
+      Ending ending = tables.history.get(new ExecutionKey(job, due));
       return ending == null ? null : ending.outcome();
     });
   }
 
   @Override
-  public boolean hasOpenOccurrenceBefore(long job, Instant due) {
-    return open(job, entry -> !isRepair(entry) && entry.due().isBefore(due));
+  public boolean hasOpenExecutionBefore(long job, Instant due) {
+    return open(job, entry -> !isRedeliveryOrBackfill(entry) && entry.due().isBefore(due));
   }
 
   @Override
-  public boolean hasOpenOccurrencesBefore(long job, Instant due, int count) {
+  public boolean hasOpenExecutionsBefore(long job, Instant due, int count) {
     return entries(job).stream()
-            .filter(entry -> !isRepair(entry) && entry.due().isBefore(due))
+            .filter(entry -> !isRedeliveryOrBackfill(entry) && entry.due().isBefore(due))
             .count()
         >= count;
   }
@@ -277,7 +277,7 @@ final class MemoryReader implements JobStore.Reader {
     return open(
         job,
         entry ->
-            isRepair(entry)
+            isRedeliveryOrBackfill(entry)
                 ? entry.due().isBefore(due)
                     && (entry.state() instanceof Timed || entry.state() == LEASED)
                 : !entry.at().isAfter(now) || entry.state() == LEASED);
@@ -288,8 +288,8 @@ final class MemoryReader implements JobStore.Reader {
         tables -> Tables.of(job, tables.pending).values().stream().anyMatch(which));
   }
 
-  private static boolean isRepair(SlotEntry entry) {
-    return entry.cause().origin().isRepair();
+  private static boolean isRedeliveryOrBackfill(SlotEntry entry) {
+    return entry.cause().origin().isRedeliveryOrBackfill();
   }
 
   @Override

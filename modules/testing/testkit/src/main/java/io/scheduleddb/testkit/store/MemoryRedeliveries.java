@@ -1,11 +1,11 @@
 package io.scheduleddb.testkit.store;
 
-import static io.scheduleddb.api.delivery.OccurrenceState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 record MemoryRedeliveries(Tables tables, MemoryWriter writer) implements RedeliveryStore {
   @Override
   public @Nullable Instant recordedAt(long job, Instant due) {
-    Ending ending = tables.ledger.get(new Occurrence(job, due));
+    Ending ending = tables.history.get(new ExecutionKey(job, due));
     return ending == null ? null : ending.recordedAt();
   }
 
   @Override
   public int reopen(long job, Instant due) {
-    writer.set(tables.ledger, new Occurrence(job, due), null);
+    writer.set(tables.history, new ExecutionKey(job, due), null);
     var attempts = tables.attempts(job, due, due);
     return attempts.isEmpty() ? 0 : attempts.lastKey().number();
   }
 
   private Stream<SlotEntry> entries(long job) {
     return Tables.of(job, tables.pending).values().stream()
-        .filter(entry -> entry.cause().origin().isRepair());
+        .filter(entry -> entry.cause().origin().isRedeliveryOrBackfill());
   }
 
   @Override

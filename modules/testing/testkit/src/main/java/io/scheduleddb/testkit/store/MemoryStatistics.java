@@ -60,7 +60,7 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
       return store.committed(tables -> {
         boolean allOutcomes =
             add(
-                Tables.of(job.number(), tables.ledger),
+                Tables.of(job.number(), tables.history),
                 Tables.Ending::recordedAt,
                 (period, ending) -> period.add(ending.outcome()),
                 series);

@@ -58,10 +58,10 @@ record MemoryUsage(Tables tables) {
                   pastSpecSizes(owned),
                   inputSizes(owned),
                   sizes(
-                      tables.ledger,
+                      tables.history,
                       it -> owned.test(it.job()),
                       end -> StoredSize.ofOutcome(end.reason())),
-                  sizes(tables.attempts, it -> owned.test(it.occurrence().job()), StoredSize::of))
+                  sizes(tables.attempts, it -> owned.test(it.execution().job()), StoredSize::of))
               .flatMap(sizes -> sizes);
       case CALENDARS -> sizes(tables.calendars, name::has, StoredSize::of);
       case SECRETS -> sizes(tables.secrets, name::has, StoredSize::of);

@@ -17,13 +17,13 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
-import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
-import io.scheduleddb.testkit.store.Tables.Occurrence;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import io.scheduleddb.testkit.store.Tables.Try;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,8 +89,8 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public NoticeStore.Writer notices() {
-    return new MemoryNotices(tables(), this);
+  public NotificationStore.Writer notifications() {
+    return new MemoryNotifications(tables(), this);
   }
 
   @Override
@@ -198,10 +198,10 @@ final class MemoryWriter implements JobStore.Writer {
   /// Removes a job but keeps its history.
   void forget(Job job) {
     entries(job.number()).forEach(this::remove);
-    List.copyOf(Tables.of(job.number(), tables.turns).keySet())
-        .forEach(occurrence -> set(tables.turns, occurrence, null));
+    List.copyOf(Tables.of(job.number(), tables.tickets).keySet())
+        .forEach(execution -> set(tables.tickets, execution, null));
     List.copyOf(Tables.of(job.number(), tables.leases).keySet())
-        .forEach(occurrence -> set(tables.leases, occurrence, null));
+        .forEach(execution -> set(tables.leases, execution, null));
     dependencies().removeAll(job.number());
     set(tables.jobs, job.number(), null);
     set(tables.ids, job.id().value(), null);
@@ -213,11 +213,10 @@ final class MemoryWriter implements JobStore.Writer {
 
   @Override
   public void put(SlotEntry entry) {
-    Occurrence occurrence = Occurrence.of(entry);
-    Invariant.check(
-        !tables().pending.containsKey(occurrence), "one entry for an occurrence", entry);
+    ExecutionKey execution = ExecutionKey.of(entry);
+    Invariant.check(!tables().pending.containsKey(execution), "one entry for an occurrence", entry);
     set(tables.entries, entry, entry);
-    set(tables.pending, occurrence, entry);
+    set(tables.pending, execution, entry);
   }
 
   @Override
@@ -225,14 +224,14 @@ final class MemoryWriter implements JobStore.Writer {
     boolean there = entry.equals(tables().entries.get(entry));
     if (there) {
       set(tables.entries, entry, null);
-      set(tables.pending, Occurrence.of(entry), null);
+      set(tables.pending, ExecutionKey.of(entry), null);
     }
     return there;
   }
 
   @Override
   public @Nullable SlotEntry entry(long job, Instant due) {
-    return tables().pending.get(new Occurrence(job, due));
+    return tables().pending.get(new ExecutionKey(job, due));
   }
 
   @Override
@@ -241,8 +240,10 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public boolean hasOpenOccurrences(long job, int count) {
-    return entries(job).stream().filter(entry -> !entry.cause().origin().isRepair()).count()
+  public boolean hasOpenExecutions(long job, int count) {
+    return entries(job).stream()
+            .filter(entry -> !entry.cause().origin().isRedeliveryOrBackfill())
+            .count()
         >= count;
   }
 
@@ -286,12 +287,12 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public void releaseGrants(long epoch) {
+  public void relinquishGrants(long epoch) {
     for (Grant grant : List.copyOf(tables().grants.values())) {
       if (grant.epoch() == epoch && grant.uncertainUntil() == null) {
         removeGrant(grant.slot());
       } else if (grant.epoch() == epoch) {
-        put(grant.released());
+        put(grant.relinquished());
       }
     }
   }
@@ -301,7 +302,7 @@ final class MemoryWriter implements JobStore.Writer {
     Duration lateness = Duration.ofMillis(attempt.lateness().toMillis());
     set(
         tables().attempts,
-        new Try(new Occurrence(job, due), attempt.number()),
+        new Try(new ExecutionKey(job, due), attempt.number()),
         new Attempt(
             attempt.number(),
             attempt.node(),
@@ -320,18 +321,18 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public boolean record(
       SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason) {
-    Occurrence occurrence = Occurrence.of(entry);
-    boolean first = !tables().ledger.containsKey(occurrence);
+    ExecutionKey execution = ExecutionKey.of(entry);
+    boolean first = !tables().history.containsKey(execution);
     if (first) {
       SlotEntry.Origin origin = entry.cause().origin();
-      set(tables.ledger, occurrence, new Ending(outcome, recordedAt, reason, origin));
+      set(tables.history, execution, new Ending(outcome, recordedAt, reason, origin));
     }
     return first;
   }
 
   @Override
   public @Nullable Outcome outcome(long job, Instant due) {
-    Ending ending = tables().ledger.get(new Occurrence(job, due));
+    Ending ending = tables().history.get(new ExecutionKey(job, due));
     return ending == null ? null : ending.outcome();
   }
 

@@ -5,13 +5,13 @@ import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
@@ -46,10 +46,10 @@ final class Tables {
   final NavigableMap<Long, String> prints = new TreeMap<>();
   final NavigableMap<Long, Boolean> deleted = new TreeMap<>();
   final NavigableMap<SlotEntry, SlotEntry> entries = new TreeMap<>();
-  final NavigableMap<Occurrence, SlotEntry> pending = new TreeMap<>();
+  final NavigableMap<ExecutionKey, SlotEntry> pending = new TreeMap<>();
   final NavigableMap<Long, Grant> grants = new TreeMap<>();
   final NavigableMap<Claim, Long> claims = new TreeMap<>();
-  final NavigableMap<Occurrence, Ending> ledger = new TreeMap<>();
+  final NavigableMap<ExecutionKey, Ending> history = new TreeMap<>();
   final NavigableMap<Try, Attempt> attempts = new TreeMap<>();
   final NavigableMap<String, Key> keys = new TreeMap<>();
   final NavigableMap<String, Calendar> calendars = new TreeMap<>();
@@ -63,12 +63,13 @@ final class Tables {
   final NavigableMap<String, Queue> queues = new TreeMap<>();
   final NavigableMap<String, Long> starts = new TreeMap<>();
   final NavigableMap<String, Instant> holds = new TreeMap<>();
-  final NavigableMap<Occurrence, QueueTicket> turns = new TreeMap<>();
-  final NavigableMap<Occurrence, StoredLease> leases = new TreeMap<>();
+  final NavigableMap<ExecutionKey, QueueTicket> tickets = new TreeMap<>();
+  final NavigableMap<ExecutionKey, StoredLease> leases = new TreeMap<>();
   final NavigableMap<String, String> leaseKey = new TreeMap<>();
   final NavigableMap<String, Long> leaseStarts = new TreeMap<>();
-  final NavigableMap<Notice.Place, Notice> notices = new TreeMap<>(MemoryNotices.ORDER);
-  final NavigableMap<String, JobNotices> noticeDefaults = new TreeMap<>();
+  final NavigableMap<Notification.Place, Notification> notifications =
+      new TreeMap<>(MemoryNotifications.ORDER);
+  final NavigableMap<String, JobNotifications> notificationDefaults = new TreeMap<>();
   final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
   final NavigableMap<MemoryStatistics.RollupKey, ExecutionTotals> rollups =
@@ -85,24 +86,24 @@ final class Tables {
   /// of the store's content.
   private final IdentityHashMap<JobSpec, Long> sizes = new IdentityHashMap<>();
 
-  /// An occurrence of a job.
-  record Occurrence(long job, Instant due) implements Comparable<Occurrence> {
-    static Occurrence of(SlotEntry entry) {
-      return new Occurrence(entry.job(), entry.due());
+  /// An execution of a job.
+  record ExecutionKey(long job, Instant due) implements Comparable<ExecutionKey> {
+    static ExecutionKey of(SlotEntry entry) {
+      return new ExecutionKey(entry.job(), entry.due());
     }
 
     @Override
-    public int compareTo(Occurrence other) {
+    public int compareTo(ExecutionKey other) {
       int order = Long.compare(job, other.job);
       return order != 0 ? order : due.compareTo(other.due);
     }
   }
 
-  /// An attempt of an occurrence.
-  record Try(Occurrence occurrence, int number) implements Comparable<Try> {
+  /// An attempt of an execution.
+  record Try(ExecutionKey execution, int number) implements Comparable<Try> {
     @Override
     public int compareTo(Try other) {
-      int order = occurrence.compareTo(other.occurrence);
+      int order = execution.compareTo(other.execution);
       return order != 0 ? order : Integer.compare(number, other.number);
     }
   }
@@ -110,7 +111,7 @@ final class Tables {
   /// A claimed attempt.
   record Claim(long slot, Try attempt) implements Comparable<Claim> {
     static Claim of(SlotEntry entry) {
-      return new Claim(entry.slot(), new Try(Occurrence.of(entry), entry.attempt()));
+      return new Claim(entry.slot(), new Try(ExecutionKey.of(entry), entry.attempt()));
     }
 
     @Override
@@ -120,7 +121,7 @@ final class Tables {
     }
   }
 
-  /// How an occurrence ended.
+  /// How an execution ended.
   record Ending(
       Outcome outcome, Instant recordedAt, @Nullable String reason, SlotEntry.Origin origin) {}
 
@@ -139,7 +140,7 @@ final class Tables {
         pending,
         grants,
         claims,
-        ledger,
+        history,
         attempts,
         keys,
         calendars,
@@ -153,7 +154,7 @@ final class Tables {
         queues,
         starts,
         holds,
-        turns,
+        tickets,
         dependencies.edges,
         dependencies.positions,
         dependencies.marks,
@@ -163,8 +164,8 @@ final class Tables {
         leases,
         leaseKey,
         leaseStarts,
-        notices,
-        noticeDefaults,
+        notifications,
+        notificationDefaults,
         newCluster,
         purgeMarks,
         rollups,
@@ -216,17 +217,17 @@ final class Tables {
   }
 
   /// Returns the rows of `table` that belong to `job`.
-  static <V> NavigableMap<Occurrence, V> of(long job, NavigableMap<Occurrence, V> table) {
+  static <V> NavigableMap<ExecutionKey, V> of(long job, NavigableMap<ExecutionKey, V> table) {
     return table.subMap(
-        new Occurrence(job, Instant.MIN), true, new Occurrence(job, Instant.MAX), true);
+        new ExecutionKey(job, Instant.MIN), true, new ExecutionKey(job, Instant.MAX), true);
   }
 
-  /// Returns the attempts of a job's occurrences that are due from `from` to `to`, inclusive.
+  /// Returns the attempts of a job's executions that are due from `from` to `to`, inclusive.
   NavigableMap<Try, Attempt> attempts(long job, Instant from, Instant to) {
     return attempts.subMap(
-        new Try(new Occurrence(job, from), 0),
+        new Try(new ExecutionKey(job, from), 0),
         true,
-        new Try(new Occurrence(job, to), Integer.MAX_VALUE),
+        new Try(new ExecutionKey(job, to), Integer.MAX_VALUE),
         true);
   }
 

@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.trial;
 
 import io.scheduleddb.testkit.checker.History.FinalJob;
-import io.scheduleddb.testkit.checker.History.Occurrence;
+import io.scheduleddb.testkit.checker.History.RecordedExecution;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Json;
@@ -59,24 +59,24 @@ final class FinalStates {
     String status = String.valueOf(Json.text(job, "status"));
     Instant createdAt = Instant.parse(String.valueOf(Json.text(job, "created_at")));
     StringBuilder responses = new StringBuilder(response.body());
-    List<Occurrence> occurrences = occurrences(id, responses);
-    return Optional.of(new FinalJob(status, createdAt, occurrences, responses.toString()));
+    List<RecordedExecution> executions = executions(id, responses);
+    return Optional.of(new FinalJob(status, createdAt, executions, responses.toString()));
   }
 
-  private List<Occurrence> occurrences(String id, StringBuilder responses)
+  private List<RecordedExecution> executions(String id, StringBuilder responses)
       throws IOException, InterruptedException {
-    List<Occurrence> occurrences = new ArrayList<>();
+    List<RecordedExecution> executions = new ArrayList<>();
     @Nullable String page = "/jobs/" + id + "/executions" + LOCAL;
     while (page != null) {
       Response response = accepted(api.get(page));
       responses.append(response.body());
       for (Map<String, @Nullable Object> execution : Json.objects(response.json(), "executions")) {
         Instant due = Instant.parse(String.valueOf(Json.text(execution, "scheduled_at")));
-        occurrences.add(new Occurrence(due, Json.text(execution, "outcome")));
+        executions.add(new RecordedExecution(due, Json.text(execution, "outcome")));
       }
       page = response.next();
     }
-    return occurrences;
+    return executions;
   }
 
   private static Response accepted(Response response) {

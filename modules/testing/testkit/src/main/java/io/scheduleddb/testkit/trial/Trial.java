@@ -63,7 +63,7 @@ public final class Trial implements AutoCloseable {
   /// @param retries whether clients retry once on another node
   /// @param avoid how long clients avoid a node that failed
   /// @param timeout the request timeout
-  /// @param quiet how long to wait at the end for due occurrences to finish
+  /// @param quiet how long to wait at the end for due executions to finish
   /// @param seed the seed of all random choices
   public record Options(
       int clients,
@@ -187,7 +187,7 @@ public final class Trial implements AutoCloseable {
     faults.add(new Fault(kind, node.node(), requestedAt, Instant.now(), leads, index));
   }
 
-  /// Stops the clients, waits until all due occurrences have finished or the wait times out, and
+  /// Stops the clients, waits until all due executions have finished or the wait times out, and
   /// checks every running node.
   public TrialReport finish() throws InterruptedException, ExecutionException, TimeoutException {
     over.countDown();

@@ -48,7 +48,7 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
 
   /// Formats the counts, followed by one line per fault, client error and violation.
   public String text() {
-    long occurrences = history.deliveries().stream().map(Received::webhookId).distinct().count();
+    long executions = history.deliveries().stream().map(Received::webhookId).distinct().count();
     StringBuilder text = new StringBuilder();
     for (History.Kind kind : History.Kind.values()) {
       long count = history.creates().stream().filter(c -> c.kind() == kind).count();
@@ -56,7 +56,7 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
     }
     text.append(history.cancels().size()).append(" cancels, ");
     text.append(history.reads().size()).append(" reads, ");
-    text.append(history.deliveries().size()).append(" deliveries of ").append(occurrences);
+    text.append(history.deliveries().size()).append(" deliveries of ").append(executions);
     text.append(" occurrences, the latest ").append(latest()).append(" late, ");
     text.append(history.faults().size()).append(" faults, ");
     text.append(violations.size()).append(" violations\n");

@@ -7,7 +7,7 @@ import io.scheduleddb.testkit.checker.History.Cancel;
 import io.scheduleddb.testkit.checker.History.Create;
 import io.scheduleddb.testkit.checker.History.FinalJob;
 import io.scheduleddb.testkit.checker.History.Kind;
-import io.scheduleddb.testkit.checker.History.Occurrence;
+import io.scheduleddb.testkit.checker.History.RecordedExecution;
 import io.scheduleddb.testkit.receiver.Received;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,12 +59,12 @@ class DeliveryCheckerTest {
         new Received(at, "/", "j", "j." + due, due, attempt, fence, Map.of(), "", status));
   }
 
-  private void settle(Occurrence... occurrences) {
-    jobs.put("j", new FinalJob("completed", DUE.minusSeconds(60), List.of(occurrences), ""));
+  private void settle(RecordedExecution... executions) {
+    jobs.put("j", new FinalJob("completed", DUE.minusSeconds(60), List.of(executions), ""));
   }
 
-  private static Occurrence completed(Instant due) {
-    return new Occurrence(due, "completed");
+  private static RecordedExecution completed(Instant due) {
+    return new RecordedExecution(due, "completed");
   }
 
   private void goodJob() {
@@ -113,20 +113,20 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void findsADueOccurrenceWithoutAnOutcome() {
+  void findsADueExecutionWithoutAnOutcome() {
     create(Kind.OK);
-    settle(new Occurrence(DUE, null));
+    settle(new RecordedExecution(DUE, null));
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
     settle();
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
   }
 
   @Test
-  void aMissingOccurrenceIsReportedWithItsJobsTimeline() {
+  void aMissingExecutionIsReportedWithItsJobsTimeline() {
     create(DUE, INTERVAL, Kind.OK);
     Instant asked = DUE.plusSeconds(1);
     cancels.add(new Cancel("j", asked, asked, Kind.OK, true));
-    Occurrence other = new Occurrence(DUE.plus(INTERVAL), "cancelled");
+    RecordedExecution other = new RecordedExecution(DUE.plus(INTERVAL), "cancelled");
     jobs.put("j", new FinalJob("cancelled", DUE.minusMillis(6), List.of(other), ""));
     String text = violations().toString();
     for (Object part : List.of(creates.getFirst(), DUE.minusMillis(6), cancels, other)) {
@@ -137,12 +137,12 @@ class DeliveryCheckerTest {
   @Test
   void findsTwoOutcomes() {
     goodJob();
-    settle(completed(DUE), new Occurrence(DUE, "failed"));
+    settle(completed(DUE), new RecordedExecution(DUE, "failed"));
     assertEquals(List.of(Violation.Kind.SETTLED_TWICE), found());
   }
 
   @Test
-  void findsAnOccurrenceThatWasNotDue() {
+  void findsAnExecutionThatWasNotDue() {
     goodJob();
     receive(DUE.plusSeconds(1), 1, 1, 200);
     settle(completed(DUE), completed(DUE.plusSeconds(1)));
@@ -231,7 +231,7 @@ class DeliveryCheckerTest {
   @Test
   void findsADeliveryAfterCancel() {
     create(Kind.OK);
-    settle(new Occurrence(DUE, "cancelled"));
+    settle(new RecordedExecution(DUE, "cancelled"));
     receive(DUE, 1, 1, 200);
     Instant responded = DUE.minusSeconds(1);
     cancels.add(new Cancel("j", responded.minusMillis(5), responded, Kind.OK, true));
@@ -262,7 +262,7 @@ class DeliveryCheckerTest {
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
     settle(
         completed(DUE),
-        new Occurrence(DUE.plusSeconds(2), "missed"),
+        new RecordedExecution(DUE.plusSeconds(2), "missed"),
         completed(DUE.plusSeconds(4)));
     assertEquals(List.of(), found());
   }
@@ -271,10 +271,10 @@ class DeliveryCheckerTest {
   void expectsNoOutcomesBeforeAJobWasStored() {
     create(DUE, Duration.ofSeconds(4), Kind.OK);
     receive(DUE.plusSeconds(4), 1, 1, 200);
-    List<Occurrence> ledger = List.of(completed(DUE.plusSeconds(4)));
-    jobs.put("j", new FinalJob("pending", DUE.minusMillis(1), ledger, ""));
+    List<RecordedExecution> executions = List.of(completed(DUE.plusSeconds(4)));
+    jobs.put("j", new FinalJob("pending", DUE.minusMillis(1), executions, ""));
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
-    jobs.put("j", new FinalJob("pending", DUE.plusMillis(1), ledger, ""));
+    jobs.put("j", new FinalJob("pending", DUE.plusMillis(1), executions, ""));
     assertEquals(List.of(), found());
   }
 }

@@ -8,7 +8,7 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
@@ -23,8 +23,8 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.ManualRunCommand.CancelOccurrence;
-import io.scheduleddb.api.log.ManualRunCommand.RedeliverOccurrence;
+import io.scheduleddb.api.log.ManualRunCommand.CancelExecution;
+import io.scheduleddb.api.log.ManualRunCommand.RedeliverExecution;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
@@ -52,7 +52,8 @@ class LeaseLimitsHoldTest {
   @BeforeEach
   void startFirstCall() {
     model.jobs.put(job.number(), job);
-    model.queues.put(QUEUE, new Queue(QUEUE, null, 1, 1, false, null, null, JobNotices.NONE, null));
+    model.queues.put(
+        QUEUE, new Queue(QUEUE, null, 1, 1, false, null, null, JobNotifications.NONE, null));
     call(FIRST);
   }
 
@@ -80,9 +81,9 @@ class LeaseLimitsHoldTest {
   }
 
   private void cancelAndRedeliver() {
-    apply(new CancelOccurrence(ID, FIRST, "cancelled", List.of(FIRST)), new Reply.Done());
+    apply(new CancelExecution(ID, FIRST, "cancelled", List.of(FIRST)), new Reply.Done());
     apply(
-        new RedeliverOccurrence(ID, FIRST, null, null),
+        new RedeliverExecution(ID, FIRST, null, null),
         new Reply.Placed(job, FIRST, Origin.REDELIVERED));
   }
 
@@ -105,12 +106,12 @@ class LeaseLimitsHoldTest {
             new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE),
             new Target.Http(
                 "http://receiver.test/", "POST", List.of(), null, Target.Body.ENVELOPE, CALL_TIME),
-            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT,
             JobMetadata.NONE,
             null,
             JobExclusions.NOTHING,
             new QueuePlacement(QUEUE, QueuePlacement.USUAL_PRIORITY, null),
-            JobNotices.NONE);
+            JobNotifications.NONE);
     return new Job(
         1, spec, JobStatus.PENDING, FIRST, 1, FIRST, FIRST, 1, null, null, null, Streak.NONE);
   }

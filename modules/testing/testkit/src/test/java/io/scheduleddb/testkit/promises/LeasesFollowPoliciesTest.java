@@ -128,7 +128,7 @@ class LeasesFollowPoliciesTest {
             Bounds.NONE,
             new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             target,
-            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT,
             new TreeMap<>(),
             null);
     return new Job(

@@ -12,7 +12,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
-import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -28,7 +28,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.CalendarCommand.RescheduleJob;
 import io.scheduleddb.api.log.JobCommand.CancelJob;
 import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.QueueCommand.LineUp;
+import io.scheduleddb.api.log.QueueCommand.Enqueue;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
@@ -83,7 +83,7 @@ class NeitherSkippedNorDoubledTest {
   }
 
   @Test
-  void countsAnOccurrenceThatRanBeforeTheJobFellBehind() {
+  void countsAnExecutionThatRanBeforeTheJobFellBehind() {
     assertExceedsLimit(check(Misfire.FIRE_LAST, COMPLETED, MISSED, MISSED, CANCELLED, CANCELLED));
   }
 
@@ -93,14 +93,14 @@ class NeitherSkippedNorDoubledTest {
     assertExceedsLimit(check(job, CANCELLED, CANCELLED, CANCELLED, CANCELLED, CANCELLED));
   }
 
-  /// The only occurrence wasn't a misfire yet, so the command lists no later due time.
+  /// The only execution wasn't a misfire yet, so the command lists no later due time.
   @Test
-  void expectsNoReplacementForAnOccurrenceThatWasMissedWhileTheCancelWasInFlight() {
+  void expectsNoReplacementForAnExecutionThatWasMissedWhileTheCancelWasInFlight() {
     assertDoesNotThrow(checkSlowCancel(due(0).plusSeconds(7)));
   }
 
   @Test
-  void expectsAReplacementForAnOccurrenceThatWasAMisfireBeforeTheCancel() {
+  void expectsAReplacementForAnExecutionThatWasAMisfireBeforeTheCancel() {
     assertSkipped(checkSlowCancel(due(0).plusSeconds(14)));
   }
 
@@ -115,7 +115,7 @@ class NeitherSkippedNorDoubledTest {
     assertSkipped(checkMissedInQueue(due(4)));
   }
 
-  /// Returns the final check of a job whose only occurrence is missed in a queue before the cancel.
+  /// Returns the final check of a job whose only execution is missed in a queue before the cancel.
   ///
   /// @param replacement the due time that the job gets in between, or null if it gets none
   private static Executable checkMissedInQueue(Instant replacement) {
@@ -124,8 +124,8 @@ class NeitherSkippedNorDoubledTest {
     Job job = job(Misfire.FIRE_LAST, new QueuePlacement("main", 5, null));
     JobHistory history = new JobHistory(ID, new NaiveCalendars());
     history.store(job, asked.plusSeconds(60));
-    LineUp lineUp = new LineUp(new SlotEntry(1, FIRST, job.number(), FIRST, 1), 1, null);
-    history.log(new LoggedCommand(lineUp, new Reply.Done(), new LogPosition(1, 1), FIRST));
+    Enqueue enqueue = new Enqueue(new SlotEntry(1, FIRST, job.number(), FIRST, 1), 1, null);
+    history.log(new LoggedCommand(enqueue, new Reply.Done(), new LogPosition(1, 1), FIRST));
     if (replacement != null) {
       RescheduleJob move = new RescheduleJob(ID, null, replacement, List.of());
       Reply moved = new Reply.Rescheduled(job.number(), true);
@@ -133,13 +133,13 @@ class NeitherSkippedNorDoubledTest {
     }
     history.requests().askCancel(asked);
     Job cancelled = job.moved(JobStatus.CANCELLED, null, asked);
-    List<Execution> ledger = List.of(execution(0, MISSED, missed));
-    FinalJobState ending = new FinalJobState(cancelled, cancelled, ledger, asked);
+    List<Execution> executions = List.of(execution(0, MISSED, missed));
+    FinalJobState ending = new FinalJobState(cancelled, cancelled, executions, asked);
     return () -> new NeitherSkippedNorDoubled().ended(ending, history);
   }
 
   /// Returns the final check of a job whose cancel command lists no due time, and whose first
-  /// occurrence is recorded as missed when that command is applied.
+  /// execution is recorded as missed when that command is applied.
   private static Executable checkSlowCancel(Instant asked) {
     Instant applied = due(0).plusSeconds(15);
     Job job = job(Misfire.FIRE_LAST);
@@ -147,8 +147,8 @@ class NeitherSkippedNorDoubledTest {
     history.store(job, applied.plusSeconds(60));
     history.requests().askCancel(asked);
     Job cancelled = job.moved(JobStatus.CANCELLED, null, applied);
-    List<Execution> ledger = List.of(execution(0, MISSED, applied));
-    FinalJobState ending = new FinalJobState(cancelled, cancelled, ledger, applied);
+    List<Execution> executions = List.of(execution(0, MISSED, applied));
+    FinalJobState ending = new FinalJobState(cancelled, cancelled, executions, applied);
     return () -> new NeitherSkippedNorDoubled().ended(ending, history);
   }
 
@@ -187,9 +187,9 @@ class NeitherSkippedNorDoubledTest {
             now),
         history);
 
-    List<Execution> ledger =
+    List<Execution> executions =
         IntStream.range(0, outcomes.length).mapToObj(i -> execution(i, outcomes[i], now)).toList();
-    return () -> checker.ended(new FinalJobState(cancelled, cancelled, ledger, now), history);
+    return () -> checker.ended(new FinalJobState(cancelled, cancelled, executions, now), history);
   }
 
   private static Job job(Misfire misfire) {
@@ -204,12 +204,12 @@ class NeitherSkippedNorDoubledTest {
             new Bounds(null, null, 1),
             new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             TARGET,
-            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT,
             JobMetadata.NONE,
             null,
             JobExclusions.NOTHING,
             placement,
-            JobNotices.NONE);
+            JobNotifications.NONE);
     return new Job(
         1, spec, JobStatus.PENDING, FIRST, 1, FIRST, FIRST, 1, null, null, null, Streak.NONE);
   }

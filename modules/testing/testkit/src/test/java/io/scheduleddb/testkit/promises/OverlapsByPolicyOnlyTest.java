@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -20,10 +20,10 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand.RecordAttempt;
+import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.ManualRunCommand.CancelOccurrence;
-import io.scheduleddb.api.log.OccurrenceCommand.RecordAttempt;
-import io.scheduleddb.api.log.OccurrenceCommand.Verdict;
+import io.scheduleddb.api.log.ManualRunCommand.CancelExecution;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The receiver is still handling the first call when a later one arrives. The history has no
-/// outcome for the first call, as is the case if many newer occurrences were skipped.
+/// outcome for the first call, as is the case if many newer executions were skipped.
 class OverlapsByPolicyOnlyTest {
   private static final JobId ID = new JobId("job");
   private static final Instant FIRST = Instant.parse("2026-06-01T12:00:00Z");
@@ -65,7 +65,7 @@ class OverlapsByPolicyOnlyTest {
             Bounds.NONE,
             new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             TARGET,
-            RetryPolicy.DEFAULT,
+            RetryPolicy.SHORT,
             new TreeMap<>(),
             null);
     history.store(
@@ -114,7 +114,7 @@ class OverlapsByPolicyOnlyTest {
   }
 
   private void cancelFirstCall() {
-    log(new CancelOccurrence(ID, FIRST, "cancelled on request", List.of(FIRST)));
+    log(new CancelExecution(ID, FIRST, "cancelled on request", List.of(FIRST)));
   }
 
   private void recordAbort() {

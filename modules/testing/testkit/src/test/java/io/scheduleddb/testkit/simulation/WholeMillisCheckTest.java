@@ -12,7 +12,7 @@ class WholeMillisCheckTest {
   private static final Instant WHOLE = Instant.parse("2026-06-01T12:00:00.001Z");
 
   private static Command releasing(Instant until) {
-    return new SlotCommand.ReleaseGrants(1, List.of(new SlotCommand.InFlight(7, until)));
+    return new SlotCommand.RelinquishGrants(1, List.of(new SlotCommand.InFlight(7, until)));
   }
 
   @Test

@@ -1,0 +1,121 @@
+package io.scheduleddb.api.delivery;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.Outcome;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Locale;
+
+/// A pending notification about the outcome of an execution.
+///
+/// @param place its position among the pending notifications
+/// @param failures the job's consecutive failures; for [Kind#RECOVERED], the number before the
+///   recovery
+/// @param at when the event happened
+public record Notification(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
+  private static final String OVERFLOW_JOB = "notice-overflow";
+
+  /// The header in which a notification job stores PagerDuty's routing key. Using a header lets the
+  /// key be masked and refer to a stored secret. The key is moved into the body before the call.
+  /// Users can't set this header.
+  public static final String ROUTING_KEY_HEADER = "Scheduled-Routing-Key";
+
+  /// Returns a job name that [JobId#isNotification] recognizes. The time is padded to 13 digits, so
+  /// that the name can't be confused with a user's job name such as `notice-2030-01-31`.
+  public static String jobName(long index, long job, Instant due) {
+    return String.format(Locale.ROOT, "notice-%d-%d-%013d", index, job, due.toEpochMilli());
+  }
+
+  /// Returns the name of the job that delivers this notification, which is the same on every
+  /// leader.
+  public String jobName() {
+    String name = jobName(place.index(), place.job(), place.due());
+    return place.isAboutFailures() ? name : name + "-ok";
+  }
+
+  /// Returns the ID of the overflow job: the single job that delivers a namespace's notifications
+  /// while the namespace is at a limit.
+  public static JobId overflowJob(NamespaceName namespace) {
+    return new JobId(namespace.qualify(OVERFLOW_JOB));
+  }
+
+  /// Returns the number of notifications that this notification represents.
+  public int count() {
+    return kind == Kind.MERGED ? failures : 1;
+  }
+
+  /// The event that a notification reports.
+  public enum Kind {
+    /// An execution failed.
+    FAILED,
+    /// An execution should have been delivered and wasn't.
+    MISSED,
+    /// An execution completed after earlier failures.
+    RECOVERED,
+    /// The job was paused after too many consecutive failures.
+    PAUSED,
+    /// An execution completed.
+    COMPLETED,
+    /// Several notifications were merged while a limit delayed them. `failures` holds their number.
+    MERGED;
+
+    /// Returns the name used in the API.
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// The key of a notification. Notifications for the same URL are sorted in log order.
+  ///
+  /// @param url the text of the destination. If the destination comes from a namespace and not from
+  ///   the cluster's settings, the text is prefixed with that namespace and a slash, because
+  ///   secrets are resolved per namespace.
+  /// @param alarm whether notifications of its kind may be summarized when there are many
+  /// @param index the index of the log entry that caused it
+  /// @param job the job's number
+  /// @param due the scheduled time of the execution
+  public record Place(String url, boolean alarm, long index, long job, Instant due) {
+    private static final Comparator<Place> ORDER =
+        Comparator.comparingLong(Place::index)
+            .thenComparingLong(Place::job)
+            .thenComparing(Place::due);
+
+    /// Returns the namespace that configured the recipient.
+    public NamespaceName namespace() {
+      return hasNamespace() ? NamespaceName.of(url) : NamespaceName.DEFAULT;
+    }
+
+    /// Returns the namespace of the job that delivers the notification. Anyone who can read that
+    /// namespace can see the destination's address. A destination from the cluster's `settings` is
+    /// therefore delivered from the default namespace, even if a team's rule inherited it. Only
+    /// plain destinations are compared with `settings`, because other destinations have a namespace
+    /// prefix only if the team configured them.
+    public NamespaceName owner(JobNotifications settings) {
+      NotificationDestination destination = destination();
+      boolean isOfSettings = destination.isPlain() && settings.destinations().contains(destination);
+      return isOfSettings ? NamespaceName.DEFAULT : namespace();
+    }
+
+    /// Returns the recipient.
+    public NotificationDestination destination() {
+      return NotificationDestination.parse(hasNamespace() ? NamespaceName.local(url) : url);
+    }
+
+    /// Returns whether the notification comes from an `on_failure` rule.
+    public boolean isAboutFailures() {
+      return alarm || destination().format().opensAlerts();
+    }
+
+    private boolean hasNamespace() {
+      return NamespaceName.isValid(url.substring(0, Math.max(0, url.indexOf('/'))));
+    }
+
+    /// Returns whether this notification comes after another one for the same recipient.
+    public boolean isBehind(Place other) {
+      return ORDER.compare(this, other) > 0;
+    }
+  }
+}

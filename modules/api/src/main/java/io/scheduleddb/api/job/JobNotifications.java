@@ -1,0 +1,63 @@
+package io.scheduleddb.api.job;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The notification rules of a job, a queue, a namespace or the cluster. The most specific rule
+/// applies.
+///
+/// @param onFailure the rule for failures, missed executions and recoveries; null to inherit
+/// @param onSuccess the rule for completed executions; null to inherit
+public record JobNotifications(
+    @Nullable NotificationRule onFailure, @Nullable NotificationRule onSuccess) {
+  public static final JobNotifications NONE = new JobNotifications(null, null);
+
+  /// Disables all notifications, overriding inherited rules.
+  public static final JobNotifications SILENT =
+      new JobNotifications(
+          new NotificationRule(NotificationRule.NOBODY),
+          new NotificationRule(NotificationRule.NOBODY));
+
+  /// Returns the given rules, or [#NONE] if both are null.
+  public static JobNotifications of(
+      @Nullable NotificationRule onFailure, @Nullable NotificationRule onSuccess) {
+    return onFailure == null && onSuccess == null
+        ? NONE
+        : new JobNotifications(onFailure, onSuccess);
+  }
+
+  /// Returns the effective rules, inheriting unset values from `outer`.
+  public JobNotifications within(JobNotifications outer) {
+    return of(within(onFailure, outer.onFailure), within(onSuccess, outer.onSuccess));
+  }
+
+  private static @Nullable NotificationRule within(
+      @Nullable NotificationRule own, @Nullable NotificationRule outer) {
+    if (own == null || own.url() != null) {
+      return own == null ? outer : own;
+    }
+    return outer == null ? null : new NotificationRule(own.after(), outer.destination());
+  }
+
+  /// Returns the destinations that are set explicitly in these rules, not inherited ones.
+  public List<NotificationDestination> destinations() {
+    return Stream.of(onFailure, onSuccess)
+        .flatMap(rule -> Stream.ofNullable(rule == null ? null : rule.destination()))
+        .toList();
+  }
+
+  /// Returns whether all destinations are plain, so that release 1.0 can read them.
+  public boolean isPlain() {
+    return destinations().stream().allMatch(NotificationDestination::isPlain);
+  }
+
+  /// Returns the approximate size, in characters.
+  int length() {
+    return length(onFailure) + length(onSuccess);
+  }
+
+  private static int length(@Nullable NotificationRule rule) {
+    return rule == null ? 0 : rule.text().length();
+  }
+}

@@ -1,0 +1,343 @@
+package io.scheduleddb.scheduler.explain;
+
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.Grant;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.service.Explanation.Code;
+import io.scheduleddb.api.service.Explanation.Reason;
+import io.scheduleddb.api.service.Explanation.Verdict;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.InFlightCalls;
+import io.scheduleddb.scheduler.policy.DispatchRules;
+import io.scheduleddb.scheduler.policy.DueTimes;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Determines the verdict for a past or future execution, and collects the reasons for it.
+public final class ExecutionExplainer {
+  /// The maximum number of future executions that are computed to check `max_occurrences`.
+  private static final int MAX_LOOKAHEAD = 10_000;
+
+  private final SchedulerOptions options;
+  private final JobStore.Reader reader;
+  private final DueTimes dueTimes;
+  private final InFlightCalls calls;
+  private final QueueExplainer queueExplainer;
+
+  public ExecutionExplainer(
+      SchedulerOptions options, JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls) {
+    this.options = options;
+    this.reader = reader;
+    this.dueTimes = dueTimes;
+    this.calls = calls;
+    this.queueExplainer = new QueueExplainer(reader.queues());
+  }
+
+  /// Explains an execution that has an outcome. A cancelled execution can have an outcome before it
+  /// is due.
+  Verdict settled(
+      Job job, Execution execution, Outcome outcome, Instant now, List<Reason> reasons) {
+    queueExplainer.addPastWait(job, execution, reasons);
+    attempted(execution, reasons);
+    Reason reason =
+        Reason.of(code(outcome), ended(job, execution, outcome)).with("outcome", outcome.text());
+    if (outcome == Outcome.SKIPPED
+        && job.spec().schedule() instanceof Schedule.After after
+        && new DependencyExplainer(reader).wasSkipped(job, execution.due())) {
+      reason =
+          new Reason(Code.DEPENDENCY, reason.text(), reason.parameters())
+              .with("after_outcome", after.outcome().text());
+    } else {
+      reason = policy(job, outcome, reason);
+    }
+    reasons.add(reason.with("recorded_at", execution.recordedAt()));
+    return switch (outcome) {
+      case COMPLETED -> Verdict.RAN;
+      case FAILED, TIMEOUT -> Verdict.FAILED;
+      case UNKNOWN -> Verdict.UNKNOWN;
+      case CANCELLED, SKIPPED, MISSED ->
+          !execution.attempts().isEmpty()
+              ? Verdict.FAILED
+              : execution.due().isAfter(now) ? Verdict.WILL_NOT_RUN : Verdict.DID_NOT_RUN;
+    };
+  }
+
+  private static Code code(Outcome outcome) {
+    return switch (outcome) {
+      case COMPLETED, FAILED, TIMEOUT -> Code.OUTCOME;
+      case CANCELLED -> Code.CANCELLED;
+      case SKIPPED -> Code.OVERLAP;
+      case MISSED -> Code.MISFIRE;
+      case UNKNOWN -> Code.UNCERTAIN;
+    };
+  }
+
+  private static String ended(Job job, Execution execution, Outcome outcome) {
+    if (execution.reason() != null) {
+      return outcome.text() + ": " + execution.reason();
+    }
+    return switch (outcome) {
+      case COMPLETED ->
+          execution.attempts().isEmpty()
+              ? "the job has no webhook_url, so no call was made"
+              : "it was delivered";
+      case FAILED, TIMEOUT ->
+          execution.attempts().size() < job.spec().retry().maxAttempts()
+              ? "it was not retried"
+              : "that was the last attempt";
+      case CANCELLED, SKIPPED, MISSED, UNKNOWN -> outcome.text();
+    };
+  }
+
+  private static Reason policy(Job job, Outcome outcome, Reason reason) {
+    return switch (outcome) {
+      case SKIPPED -> reason.with("overlap_policy", apiName(job.spec().policies().overlap()));
+      case MISSED -> reason.with("misfire_policy", apiName(job.spec().policies().misfire()));
+      case UNKNOWN -> reason.with("delivery", apiName(job.spec().policies().delivery()));
+      case COMPLETED, FAILED, TIMEOUT, CANCELLED -> reason;
+    };
+  }
+
+  private static String apiName(Enum<?> policy) {
+    return policy.name().toLowerCase(Locale.ROOT);
+  }
+
+  /// Adds a reason that describes the last attempt, if there is one. Earlier attempts aren't
+  /// described.
+  private static void attempted(@Nullable Execution execution, List<Reason> reasons) {
+    if (execution == null || execution.attempts().isEmpty()) {
+      return;
+    }
+    Attempt last = execution.attempts().getLast();
+    Attempt.Result result = last.result();
+    String ending = LeaseExplainer.ending(result);
+    if (ending == null) {
+      ending =
+          result.httpStatus() != 0
+              ? "received HTTP " + result.httpStatus()
+              : "ended with " + Objects.requireNonNull(result.errorType()).text();
+    }
+    reasons.add(
+        Reason.of(
+                Code.ATTEMPT, "attempt %d from %s %s".formatted(last.number(), last.node(), ending))
+            .with("attempt", last.number())
+            .with("node_id", last.node())
+            .with("fence", last.fence())
+            .with("started_at", result.startedAt())
+            .with("http_status", result.httpStatus() == 0 ? null : result.httpStatus())
+            .with("error_type", result.errorType() == null ? null : result.errorType().text()));
+  }
+
+  /// Explains an execution that has an entry, and therefore no outcome yet.
+  Verdict open(
+      Job job, SlotEntry entry, @Nullable Execution execution, Instant now, List<Reason> reasons) {
+    queueExplainer.addPastWait(job, execution, reasons);
+    attempted(execution, reasons);
+    StoredLease lease = reader.leases().lease(entry.job(), entry.due());
+    if (lease != null && lease.phase().isOpen()) {
+      reasons.add(LeaseExplainer.open(lease));
+      return Verdict.OPEN;
+    }
+    boolean deliveriesPaused =
+        !calls.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
+    if (entry.state() == PARKED) {
+      boolean held = job.status() == JobStatus.PAUSED;
+      reasons.add(
+          held
+              ? withJobReason(Code.PAUSED, "it is waiting for the job to be resumed", job)
+              : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
+      return Verdict.OPEN;
+    }
+    if (entry.state() == QUEUED) {
+      queueExplainer.inLine(job, entry, now, reasons);
+      return Verdict.OPEN;
+    }
+    boolean first = entry.isFirst();
+    if (entry.at().isAfter(now)) {
+      String text = first ? "it will start at " : "attempt " + entry.attempt() + " will start at ";
+      reasons.add(
+          Reason.of(first ? Code.SCHEDULED : Code.RETRY, text + entry.at())
+              .with("attempt", entry.attempt())
+              .with("starts_at", entry.at()));
+      queueExplainer.ahead(job, reasons);
+      return first ? Verdict.WILL_RUN : Verdict.OPEN;
+    }
+    if (!deliveriesPaused) {
+      delivering(job, entry, reasons);
+    }
+    return Verdict.OPEN;
+  }
+
+  /// Adds the cluster-wide pause to `reasons`; returns false if there is none.
+  private boolean addDeliveryPause(List<Reason> reasons) {
+    if (!(reader.deliveryState() instanceof DeliveryState.Paused pause)) {
+      return false;
+    }
+    String text = "all deliveries have been paused since " + pause.since();
+    reasons.add(
+        Reason.of(
+                Code.DELIVERIES_PAUSED,
+                pause.reason() == null ? text : text + ": " + pause.reason())
+            .with("since", pause.since())
+            .with("reason", pause.reason()));
+    return true;
+  }
+
+  /// Explains an entry that is due: which node delivers it, and under which grant.
+  private void delivering(Job job, SlotEntry entry, List<Reason> reasons) {
+    Grant grant =
+        reader.grants().stream()
+            .filter(each -> each.slot() == entry.slot())
+            .findFirst()
+            .orElse(null);
+    if (grant == null || grant.owners().isEmpty()) {
+      reasons.add(
+          Reason.of(
+              Code.GRANT,
+              "it isn't assigned to a node yet, possibly because of a leader election"));
+      return;
+    }
+    String owner = grant.owners().getFirst();
+    reasons.add(
+        Reason.of(
+                Code.GRANT,
+                "%s is delivering it (assigned at log index %d)".formatted(owner, grant.fence()))
+            .with("node_id", owner)
+            .with("fence", grant.fence())
+            .with("epoch", grant.epoch()));
+    if (DispatchRules.earlierHolderMayHaveCalled(reader, entry, job, grant)) {
+      reasons.add(
+          Reason.of(Code.UNCERTAIN, "a previous leader may already have made the call")
+              .with("uncertain_until", grant.uncertainUntil()));
+    }
+    queueExplainer.addPastWait(job, entry, reasons);
+    reasons.add(Reason.of(Code.UNDER_WAY, progress(job, entry, owner)));
+  }
+
+  private String progress(Job job, SlotEntry entry, String owner) {
+    if (calls.isInFlight(job.id(), entry.due())) {
+      return "its call is in flight";
+    }
+    return owner.equals(options.node())
+        ? "it is waiting because its host is at the concurrency limit or on-time calls go first"
+        : "its call is in flight or waiting to start (only " + owner + " knows which)";
+  }
+
+  /// Explains a due instant that has neither an entry nor an outcome.
+  Verdict withoutRecord(Job job, Instant at, Instant now, List<Reason> reasons) {
+    if (at.isBefore(job.createdAt())) {
+      reasons.add(
+          Reason.of(Code.CREATION, "the job was created later, at " + job.createdAt())
+              .with("created_at", job.createdAt()));
+      return Verdict.DID_NOT_RUN;
+    }
+    Reason stopped = stopped(job, at);
+    if (stopped != null) {
+      reasons.add(stopped);
+      return at.isAfter(now) ? Verdict.WILL_NOT_RUN : Verdict.DID_NOT_RUN;
+    }
+    Instant next = job.nextDue();
+    if (next != null && at.isAfter(next)) {
+      return ahead(job, next, at, now, reasons);
+    }
+    if (at.isAfter(now)) {
+      reasons.add(next == null ? exhausted(job) : notNext(next));
+      return Verdict.WILL_NOT_RUN;
+    }
+    reasons.add(unrecorded(at, now));
+    return Verdict.UNKNOWN;
+  }
+
+  /// Explains an instant for which this node can't evaluate the schedule. The verdict is known only
+  /// if the job is paused or finished.
+  Verdict unknownSchedule(Job job, Instant at, Instant now, List<Reason> reasons) {
+    Reason stopped = stopped(job, at);
+    if (stopped == null) {
+      return Verdict.UNKNOWN;
+    }
+    reasons.add(stopped);
+    return at.isAfter(now) ? Verdict.WILL_NOT_RUN : Verdict.DID_NOT_RUN;
+  }
+
+  private static Reason exhausted(Job job) {
+    long limit = job.spec().bounds().maxOccurrences();
+    return limit > 0 && job.executions() >= limit
+        ? Reason.of(Code.MAX_OCCURRENCES, "the job has reached max_occurrences (" + limit + ")")
+            .with("max_occurrences", limit)
+        : Reason.of(Code.OVER, "the job has no more scheduled times");
+  }
+
+  private static Reason notNext(Instant next) {
+    String text = "the job's next execution was already scheduled for " + next;
+    return Reason.of(Code.RECKONED_OTHERWISE, text).with("next_due", next);
+  }
+
+  /// Returns the reason why a paused or finished job doesn't run at `at`, or null if the job's
+  /// status allows it to run then.
+  private static @Nullable Reason stopped(Job job, Instant at) {
+    Instant since = job.updatedAt();
+    if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !at.isBefore(job.nextDue())) {
+      return withJobReason(Code.PAUSED, "the job is paused", job).with("since", since);
+    }
+    if (!job.status().isFinal() || at.isBefore(since)) {
+      return null;
+    }
+    return job.status() == JobStatus.CANCELLED
+        ? withJobReason(Code.CANCELLED, "the job was cancelled at " + since, job)
+            .with("since", since)
+        : withJobReason(Code.OVER, "the job finished at " + since, job).with("since", since);
+  }
+
+  private static Reason withJobReason(Code code, String text, Job job) {
+    String reason = job.reason();
+    return Reason.of(code, reason == null ? text : text + ": " + reason).with("reason", reason);
+  }
+
+  private Verdict ahead(Job job, Instant next, Instant at, Instant now, List<Reason> reasons) {
+    long limit = job.spec().bounds().maxOccurrences();
+    long left = limit - job.executions();
+    if (limit > 0 && left < MAX_LOOKAHEAD && isBeyond(job, next, at, (int) left)) {
+      reasons.add(
+          Reason.of(
+                  Code.MAX_OCCURRENCES, "the job will reach max_occurrences (" + limit + ") first")
+              .with("max_occurrences", limit)
+              .with("occurrences", job.executions()));
+      return Verdict.WILL_NOT_RUN;
+    }
+    var _ = addDeliveryPause(reasons);
+    reasons.add(
+        Reason.of(Code.AHEAD, "it follows the job's next scheduled time, " + next)
+            .with("next_due", next));
+    queueExplainer.ahead(job, reasons);
+    return at.isAfter(now) ? Verdict.WILL_RUN : Verdict.OPEN;
+  }
+
+  private boolean isBeyond(Job job, Instant next, Instant at, int left) {
+    List<Instant> rest = left <= 0 ? List.of() : dueTimes.next(job.spec(), next, left);
+    return rest.isEmpty() || rest.getLast().isBefore(at);
+  }
+
+  private Reason unrecorded(Instant at, Instant now) {
+    boolean old = at.isBefore(now.minus(options.retention()));
+    return old
+        ? Reason.of(Code.NO_RECORD, "history is kept for only " + options.retention())
+            .with("retention", options.retention().toString())
+        : Reason.of(
+            Code.NO_RECORD,
+            "the history has no record of it: the job was paused or had a different schedule");
+  }
+}

@@ -1,0 +1,136 @@
+package io.scheduleddb.scheduler.notification;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.JobExclusions;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NotificationStore.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the jobs that deliver notifications.
+///
+/// @param overflow whether to create overflow jobs. All overflow jobs of a namespace use the same
+///   ID
+public record NotificationJobFactory(
+    JobStore.Reader reader, NotificationOrigin origin, boolean overflow) {
+  /// The label that links a notification job to the job that it reports on.
+  public static final String LABEL = "notice_of";
+
+  /// The label that holds the namespace of the job that the notification is about.
+  private static final String NAMESPACE_LABEL = "notice_namespace";
+
+  /// The label that selects all notification jobs, including digests.
+  private static final String MARKER_LABEL = "notice";
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /// Retries end after two hours, because a failure notification is useless days later.
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(
+          20, Duration.ofSeconds(1), 2, Duration.ofMinutes(10), true, Duration.ofHours(2));
+
+  private static final int MAX_JOBS_IN_DIGEST = 10;
+
+  /// Returns the job for one notification, or null if the job that the notification is about no
+  /// longer exists.
+  public JobCommand.@Nullable CreateJob create(Notification notification, Instant now) {
+    Job job = reader.job(notification.place().job());
+    if (job == null) {
+      return null;
+    }
+    Execution execution = reader.execution(job.number(), notification.place().due());
+    NotificationText text = NotificationText.of(notification, job, execution);
+    NotificationMessage message =
+        new NotificationMessageFactory(origin).of(notification, job, execution, text.text(), now);
+    boolean isOwn = owner(notification).equals(job.id().namespace());
+    String signingSecret = isOwn ? job.spec().target().proof().secret() : null;
+    return job(notification, message, text.title(), signingSecret, now);
+  }
+
+  /// Returns one job that summarizes all pending notifications of a recipient.
+  ///
+  /// @param first the oldest of the pending notifications
+  public JobCommand.CreateJob digest(List<Notification> first, Waiting all, Instant now) {
+    Set<String> ids = new LinkedHashSet<>();
+    for (Notification notification : first) {
+      Job job = ids.size() < MAX_JOBS_IN_DIGEST ? reader.job(notification.place().job()) : null;
+      if (job != null) {
+        ids.add(job.id().name());
+      }
+    }
+    NotificationText text = NotificationText.digest(all.count(), first.getFirst().at(), ids);
+    NotificationMessage message =
+        new NotificationMessageFactory(origin).digest(first.getFirst(), all, text.text(), now);
+    return job(first.getFirst(), message, text.title(), null, now);
+  }
+
+  private NamespaceName owner(Notification notification) {
+    return notification.place().owner(reader.notifications().defaults());
+  }
+
+  private JobCommand.CreateJob job(
+      Notification notification,
+      NotificationMessage message,
+      String title,
+      @Nullable String signingSecret,
+      Instant now) {
+    NamespaceName owner = owner(notification);
+    NotificationDestination destination = notification.place().destination();
+    SortedMap<String, String> labels = new TreeMap<>();
+    labels.put(MARKER_LABEL, "true");
+    labels.put(NAMESPACE_LABEL, message.namespace().value());
+    if (message.job() != null) {
+      labels.put(LABEL, message.job().name());
+    }
+    boolean ordered = message.job() != null && destination.format().opensAlerts();
+    // The key goes to the earliest due time, and unlike the clock, the log's time never decreases.
+    Instant due = ordered && !overflow && !notification.place().alarm() ? notification.at() : now;
+    JobSpec spec =
+        new JobSpec(
+            overflow ? Notification.overflowJob(owner) : new JobId(owner.qualify(message.id())),
+            new Schedule.Once(due),
+            Bounds.NONE,
+            new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
+            new NotificationRequests(origin, TIMEOUT).of(message, destination, signingSecret),
+            RETRIES,
+            new JobMetadata(title, null, labels),
+            null,
+            JobExclusions.NOTHING,
+            ordered ? inOrder(notification, owner) : QueuePlacement.NONE,
+            JobNotifications.SILENT);
+    return new JobCommand.CreateJob(spec, due, null, null);
+  }
+
+  /// Gives the notifications about one job the same concurrency key. Otherwise a failure
+  /// notification that is being retried could arrive after the recovery notification and reopen the
+  /// alert.
+  private static QueuePlacement inOrder(Notification notification, NamespaceName owner) {
+    return new QueuePlacement(
+        owner.isDefault() ? null : owner.qualify(""),
+        QueuePlacement.USUAL_PRIORITY,
+        "notice-of-" + notification.place().job());
+  }
+}

@@ -1,0 +1,135 @@
+package io.scheduleddb.scheduler.notification;
+
+import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.service.NotificationService.TestEvent;
+import io.scheduleddb.api.store.NotificationStore.Waiting;
+import io.scheduleddb.scheduler.notification.NotificationMessage.Alert;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the message for an event, a digest or a test.
+record NotificationMessageFactory(NotificationOrigin origin) {
+  /// How long the alert for a recurring job stays open after the job's next due time. A failure is
+  /// reported only once, so the alert must stay open until the recovery, but not forever if the job
+  /// is deleted.
+  private static final Duration RECURRING_ALERT = Duration.ofDays(30);
+
+  /// The lifetime of an alert for a one-time job or a digest, which no recovery notification
+  /// resolves.
+  private static final Duration SINGLE_ALERT = Duration.ofDays(1);
+
+  private static final Duration TEST_ALERT = Duration.ofMinutes(5);
+
+  /// The latest time that RFC 3339 can express.
+  private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+
+  NotificationMessage of(
+      Notification notification, Job job, @Nullable Execution execution, String text, Instant now) {
+    NamespaceName namespace = job.id().namespace();
+    String event = notification.kind().text();
+    String link = origin.link(namespace, "jobs/" + job.id().name());
+    JsonText details =
+        new JsonText()
+            .with("text", text)
+            .with("event", event)
+            .with("job_id", job.id().name())
+            .with("namespace", namespace.isDefault() ? null : namespace.value())
+            .with("name", job.spec().name())
+            .with("scheduled_at", notification.place().due())
+            .with("outcome", notification.outcome().text())
+            .with(
+                "consecutive_failures",
+                notification.failures() == 0 ? null : notification.failures());
+    addExecution(execution, details);
+    details
+        .with("next_due", job.status() == JobStatus.PAUSED ? null : job.nextDue())
+        .with("queue", queue(job.spec().placement()))
+        .with("labels", job.spec().labels().isEmpty() ? null : JsonText.of(job.spec().labels()))
+        .with("link", link);
+    Instant expiresAt =
+        notification.kind() == Notification.Kind.RECOVERED ? null : expiry(job, now);
+    Alert alert = new Alert(Alert.Kind.JOB, job.id().value(), expiresAt);
+    return new NotificationMessage(
+        notification.jobName(),
+        event,
+        namespace,
+        job.id(),
+        notification.at(),
+        text,
+        details,
+        link,
+        alert);
+  }
+
+  private static void addExecution(@Nullable Execution execution, JsonText details) {
+    if (execution == null) {
+      return;
+    }
+    details.with("reason", execution.reason());
+    if (!execution.attempts().isEmpty()) {
+      Attempt last = execution.attempts().getLast();
+      int status = last.result().httpStatus();
+      details
+          .with("attempts", last.number())
+          .with("http_status", status == 0 ? null : status)
+          .with("error", last.result().errorMessage());
+    }
+  }
+
+  private static @Nullable String queue(QueuePlacement placement) {
+    return placement.isNamed() ? NamespaceName.local(placement.name()) : null;
+  }
+
+  private static Instant expiry(Job job, Instant now) {
+    if (!job.spec().schedule().recurring()) {
+      return now.plus(SINGLE_ALERT);
+    }
+    Instant next = job.nextDue();
+    Instant end = (next == null || next.isBefore(now) ? now : next).plus(RECURRING_ALERT);
+    return end.isAfter(LATEST) ? LATEST : end;
+  }
+
+  NotificationMessage digest(Notification first, Waiting all, String text, Instant now) {
+    NamespaceName namespace = all.last().namespace();
+    String link = origin.link(namespace, all.last().isAboutFailures() ? "failures" : "jobs");
+    JsonText details =
+        new JsonText()
+            .with("text", text)
+            .with("event", "digest")
+            .with("count", all.count())
+            .with("from", first.at())
+            .with("link", link);
+    Alert alert = new Alert(Alert.Kind.DIGEST, namespace.value(), now.plus(SINGLE_ALERT));
+    return new NotificationMessage(
+        first.jobName(), "digest", namespace, null, first.at(), text, details, link, alert);
+  }
+
+  /// Creates a test message. It has an event name of its own, so that no program mistakes it for a
+  /// real failure.
+  NotificationMessage test(String id, NamespaceName namespace, TestEvent event, Instant now) {
+    String text =
+        switch (event) {
+          case FAILED -> "This is a test of the failure notifications from Scheduled-DB";
+          case RECOVERED -> "This is a test of the recovery notifications from Scheduled-DB";
+          case COMPLETED -> "This is a test of the success notifications from Scheduled-DB";
+        };
+    String link = origin.link(namespace, "jobs");
+    JsonText details =
+        new JsonText()
+            .with("text", text)
+            .with("event", "test")
+            .with("namespace", namespace.isDefault() ? null : namespace.value())
+            .with("link", link);
+    Instant expiresAt = event == TestEvent.FAILED ? now.plus(TEST_ALERT) : null;
+    Alert alert = new Alert(Alert.Kind.TEST, namespace.value(), expiresAt);
+    return new NotificationMessage(id, "test", namespace, null, now, text, details, link, alert);
+  }
+}

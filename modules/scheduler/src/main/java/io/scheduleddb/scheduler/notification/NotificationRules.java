@@ -1,0 +1,68 @@
+package io.scheduleddb.scheduler.notification;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.namespace.Namespace;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which notification rule applies to a job. The state machine depends on the result.
+///
+/// @param levels the rules that were set within the namespace, most specific first
+/// @param cluster the rules from the server's settings
+public record NotificationRules(
+    NamespaceName namespace, List<JobNotifications> levels, JobNotifications cluster) {
+
+  /// @param queue the job's queue, or null if it has none or the queue has no settings
+  /// @param settings the namespace, or null if it has no settings
+  public static NotificationRules of(
+      NamespaceName namespace,
+      JobNotifications job,
+      @Nullable Queue queue,
+      @Nullable Namespace settings,
+      JobNotifications cluster) {
+    JobNotifications ofQueue = queue == null ? JobNotifications.NONE : queue.notifications();
+    JobNotifications ofNamespace =
+        settings == null ? JobNotifications.NONE : settings.notifications();
+    return new NotificationRules(namespace, List.of(job, ofQueue, ofNamespace), cluster);
+  }
+
+  /// Returns the effective `on_failure` or `on_success`, or null if no level sets it.
+  public @Nullable NotificationRule rule(boolean failures) {
+    JobNotifications effective = cluster;
+    for (JobNotifications level : levels.reversed()) {
+      effective = level.within(effective);
+    }
+    return select(effective, failures);
+  }
+
+  /// Returns the recipient in the form of `Notification.Place.url`, or null if there is none.
+  public @Nullable String address(boolean failures) {
+    NotificationRule rule = rule(failures);
+    NotificationDestination destination =
+        rule == null || !rule.isCalled() ? null : rule.destination();
+    if (rule == null || destination == null) {
+      return null;
+    }
+    // Release 1.0 treats a rule as the cluster's if it equals the cluster's rule. That test is
+    // wrong for a destination with options, because a team's PagerDuty rule can equal the cluster's
+    // rule and still refer to the team's own secret.
+    boolean isOfCluster =
+        destination.isPlain() ? rule.equals(select(cluster, failures)) : isInherited(failures);
+    return isOfCluster ? destination.text() : namespace.qualify(destination.text());
+  }
+
+  private boolean isInherited(boolean failures) {
+    return levels.stream()
+        .map(level -> select(level, failures))
+        .allMatch(rule -> rule == null || rule.destination() == null);
+  }
+
+  private static @Nullable NotificationRule select(
+      JobNotifications notifications, boolean failures) {
+    return failures ? notifications.onFailure() : notifications.onSuccess();
+  }
+}

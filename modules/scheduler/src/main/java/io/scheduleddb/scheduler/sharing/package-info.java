@@ -1,2 +1,0 @@
-/// Delegation of calls from the leader to other nodes.
-package io.scheduleddb.scheduler.sharing;

@@ -1,0 +1,97 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The events that the current command has raised, and their subscribers.
+///
+/// Subscribers run in the command's transaction, but only where no transition is holding an
+/// unwritten copy of a job: after [ExecutionTransitions#end], and after the command. They may end
+/// further executions, whose events are published in the same loop.
+final class ExecutionEvents {
+  /// An execution has received its outcome.
+  ///
+  /// @param concluded true if an attempt or a policy decided on this very execution, and false if
+  ///   it was dropped by an operation on its job, or skipped together with others
+  record Ended(
+      long job,
+      Instant due,
+      SlotEntry.Cause cause,
+      Outcome outcome,
+      @Nullable String reason,
+      boolean concluded) {}
+
+  private static final List<BiConsumer<Ended, ApplyContext>> SUBSCRIBERS =
+      List.of(
+          RedeliveryTransitions::ended,
+          NotificationTransitions::ended,
+          DependencyTransitions::ended);
+
+  final Deque<Ended> ended = new ArrayDeque<>();
+
+  /// The entries that were removed, with or without an outcome. Some may have been restored.
+  final Deque<SlotEntry> removed = new ArrayDeque<>();
+
+  /// The queues and keys in which an execution may be promoted.
+  final Deque<QueuePlacement> freed = new ArrayDeque<>();
+
+  /// The queues in which the log entry may have made a lease possible.
+  final Set<String> offered = new HashSet<>();
+
+  private Instant earliestDeadline = Instant.MAX;
+  private boolean publishing;
+
+  /// The signals that were raised for dependent jobs.
+  final Deque<OutcomeSignal> signals = new ArrayDeque<>();
+
+  /// How much more work the log entry may do for dependent jobs.
+  int steps = SignalTransitions.STEPS_PER_ENTRY;
+
+  /// Notes that a lease, or the wait for one, ends at `deadline`.
+  void expiresAt(Instant deadline) {
+    earliestDeadline = deadline.isBefore(earliestDeadline) ? deadline : earliestDeadline;
+  }
+
+  /// Passes the [Ended] events to their subscribers.
+  void publish(ApplyContext context) {
+    if (!publishing) {
+      publishing = true;
+      for (Ended event = ended.poll(); event != null; event = ended.poll()) {
+        for (BiConsumer<Ended, ApplyContext> subscriber : SUBSCRIBERS) {
+          subscriber.accept(event, context);
+        }
+      }
+      publishing = false;
+    }
+  }
+
+  /// Called after each command. Publishes its remaining events and frees queue capacity.
+  void finish(ApplyContext context) {
+    do {
+      publish(context);
+      SignalTransitions.passRaised(context);
+      QueueTicketTransitions.removeEndedTickets(context);
+    } while (!ended.isEmpty());
+  }
+
+  /// Called after the last command of a log entry.
+  void finishEntry(ApplyContext context) {
+    if (!offered.isEmpty()) {
+      WorkerTransitions.announce(offered, context);
+    }
+    if (!earliestDeadline.equals(Instant.MAX)) {
+      context.effects().add(new Inbox.Message.LeaseDeadline(earliestDeadline, context.now()));
+    }
+  }
+}

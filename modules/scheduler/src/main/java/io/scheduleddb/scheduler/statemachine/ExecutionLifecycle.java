@@ -1,0 +1,136 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
+import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.delivery.SlotEntry.Cause;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.ExecutionEvents.Ended;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The only writer of slot entries and outcomes. It checks every change of an [ExecutionState],
+/// keeps the dispatcher and the queues informed, and raises an [Ended] event for every outcome.
+record ExecutionLifecycle(ApplyContext context) {
+  /// The dispatcher isn't notified of an entry whose slot starts more than this far in the future.
+  /// That is safe because the dispatcher opens a slot only two seconds before the slot starts, and
+  /// a leader is never minutes behind in applying the log.
+  private static final Duration NEAR = Duration.ofMinutes(10);
+
+  /// Opens a scheduled execution.
+  void schedule(Job job, Instant due) {
+    open(job, due, Cause.SCHEDULE, new Timed(job.spec().startOf(due)));
+  }
+
+  /// Opens the scheduled execution that a pause withdrew. If a worker had released it, the rest of
+  /// the release's delay still applies.
+  void resume(Job job, Instant due) {
+    StoredLease lease = context.writer().leases().lease(job.number(), due);
+    if (lease != null && lease.phase() == StoredLease.Phase.RELEASED) {
+      open(job, due, Cause.SCHEDULE, new Timed(lease.timing().expiresAt()));
+    } else {
+      schedule(job, due);
+    }
+  }
+
+  /// Opens an execution that has no entry. Attempt numbers continue after `cause.before()`.
+  void open(Job job, Instant due, Cause cause, ExecutionState state) {
+    SlotEntry entry = store(job, due, cause.before() + 1, cause, state);
+    QueueTicketTransitions.opened(job, entry, context);
+  }
+
+  /// Moves an open execution to another state.
+  void move(Job job, SlotEntry entry, ExecutionState next) {
+    remove(entry);
+    restore(job, entry, entry.attempt(), next);
+  }
+
+  /// Moves an open execution to just after now. With a new start time, a late command about an
+  /// earlier entry of the execution doesn't match the new one.
+  void start(Job job, SlotEntry entry) {
+    move(job, entry, new Timed(context.now().plusMillis(1)));
+  }
+
+  /// Moves a queued execution to `LEASED`. Neither the dispatcher nor the queue has to react.
+  void handOver(Job job, SlotEntry queued) {
+    context.writer().remove(queued);
+    restore(job, queued, queued.attempt(), LEASED);
+  }
+
+  /// Stores the successor of an entry that the current command has removed.
+  void restore(Job job, SlotEntry removed, int attempt, ExecutionState next) {
+    Invariant.check(removed.state().leadsTo(next), "invalid transition", removed);
+    store(job, removed.due(), attempt, removed.cause(), next);
+  }
+
+  /// Stores an entry. A start time in the past becomes now, so that no entry is added to a slot
+  /// that has ended.
+  private SlotEntry store(Job job, Instant due, int attempt, Cause cause, ExecutionState state) {
+    Instant at = state.encoded().isBefore(context.now()) ? context.now() : state.encoded();
+    SlotEntry entry = context.slots().entry(at, job.number(), due, attempt, cause);
+    context.writer().put(entry);
+    if (state instanceof Timed) {
+      QueueTicketTransitions.expect(job, entry, false, context);
+      if (context.slots().start(entry.slot()).isBefore(context.now().plus(NEAR))) {
+        context.effects().add(Inbox.Message.Added.of(entry, job));
+      }
+    }
+    return entry;
+  }
+
+  /// Removes an entry; returns false if it doesn't exist. Unless the caller restores or ends the
+  /// execution, it is withdrawn without an outcome.
+  boolean remove(SlotEntry entry) {
+    boolean removed = context.writer().remove(entry);
+    if (removed) {
+      context.effects().add(new Inbox.Message.Removed(entry));
+      context.events().removed.add(entry);
+    }
+    return removed;
+  }
+
+  /// Ends an open execution as part of an operation on its job, which updates the job itself.
+  void drop(SlotEntry entry, Outcome outcome, @Nullable String reason) {
+    remove(entry);
+    end(entry, outcome, reason, false);
+  }
+
+  /// Records the outcome of an execution whose entry has been removed, unless it already has one.
+  void end(SlotEntry removed, Outcome outcome, @Nullable String reason, boolean concluded) {
+    context.writer().leases().remove(removed.job(), removed.due());
+    Cause cause = removed.cause();
+    String why = reason == null ? cause.reason() : reason;
+    boolean recorded = context.writer().record(removed, outcome, context.now(), why);
+    raise(new Ended(removed.job(), removed.due(), cause, outcome, reason, concluded), recorded);
+  }
+
+  /// Records the outcome of a scheduled execution that never got an entry. An existing outcome is
+  /// kept. If the execution does have an entry, that entry will record the outcome. This happens
+  /// when an execution was cancelled before it was due and is now being redelivered.
+  void pass(long job, Instant due, Outcome outcome, @Nullable String reason) {
+    if (!context.has(LogFeature.REOPENED_EXECUTIONS) || context.writer().entry(job, due) == null) {
+      boolean recorded = context.writer().record(job, due, outcome, context.now(), reason);
+      raise(new Ended(job, due, Cause.SCHEDULE, outcome, reason, false), recorded);
+    }
+  }
+
+  private void raise(Ended event, boolean recorded) {
+    if (recorded) {
+      context.telemetry().recorded(event.outcome(), 1);
+      if (context.has(LogFeature.STATISTICS)) {
+        context.writer().statistics().count(event.job(), context.now(), event.outcome());
+      }
+    }
+    if (recorded || event.concluded()) {
+      context.events().ended.add(event);
+    }
+  }
+}

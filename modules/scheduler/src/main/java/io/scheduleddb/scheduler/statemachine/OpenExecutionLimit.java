@@ -1,0 +1,35 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.OverlapRules;
+
+/// Applies [OverlapRules#MAX_OPEN] to the commands that open an execution outside a schedule.
+final class OpenExecutionLimit {
+  private OpenExecutionLimit() {}
+
+  static boolean isReached(Job job, ApplyContext context) {
+    return has(OverlapRules.MAX_OPEN, job, context);
+  }
+
+  /// Returns whether a job must not get another recurring schedule. A job at the limit may, because
+  /// the new schedule is limited too. But each replacement keeps the overdue executions of the old
+  /// schedule, so repeated replacements need a limit of their own.
+  static boolean isFarExceeded(Job job, ApplyContext context) {
+    return has(2 * OverlapRules.MAX_OPEN, job, context);
+  }
+
+  private static boolean has(int count, Job job, ApplyContext context) {
+    return context.has(LogFeature.OPEN_EXECUTION_LIMIT)
+        && context.writer().hasOpenExecutions(job.number(), count);
+  }
+
+  static Reply refusal(Job job) {
+    return JobTransitions.refused(
+        Problem.Kind.CONFLICT,
+        "job \"%s\" has reached the limit of %d open executions; retry when some have ended"
+            .formatted(job.id(), OverlapRules.MAX_OPEN));
+  }
+}

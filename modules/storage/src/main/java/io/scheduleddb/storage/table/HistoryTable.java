@@ -1,0 +1,224 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.PartialPage;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Outcomes and attempts. An open execution has no outcome, but may have attempts.
+public final class HistoryTable {
+  private static final String RECORD = "INSERT OR IGNORE " + CheckedTables.HISTORY.into();
+  private static final String OUTCOME =
+      CheckedTables.HISTORY.select() + "WHERE job = ? AND due = ?";
+  private static final String RECORD_ATTEMPT = "INSERT OR IGNORE " + CheckedTables.ATTEMPT.into();
+
+  /// Selects a page of a job's executions. The query merges ranges that are already in key order,
+  /// so its cost is proportional to the page size. Backfills and redeliveries are listed even if
+  /// their first attempt hasn't been made yet. The history of a deleted job is hidden.
+  private static final String EXECUTIONS =
+      """
+      SELECT o.due, outcome, recorded_at, ledger.reason, coalesce(ledger.origin, e.origin, 0)
+      FROM (
+        SELECT due FROM ledger WHERE job = ?1 AND due < ?2
+        UNION
+        SELECT due FROM attempt WHERE job = ?1 AND due < ?2
+        UNION
+        SELECT due FROM slot_entry WHERE job = ?1 AND due < ?2 AND origin >= 2
+        ORDER BY due DESC LIMIT ?3) o
+      LEFT JOIN ledger ON ledger.job = ?1 AND ledger.due = o.due
+      LEFT JOIN slot_entry e ON e.job = ?1 AND e.due = o.due
+      WHERE EXISTS (SELECT 1 FROM job WHERE number = ?1)
+      ORDER BY o.due DESC\
+      """;
+
+  private static final String ATTEMPTS =
+      """
+      SELECT due, number, node, fence, lateness_ms,
+        started_at, ended_at, http_status, excerpt, error_type, error_message,
+        retry_after_ms, waited_ms
+      FROM attempt WHERE job = ? AND due BETWEEN ? AND ? ORDER BY due DESC, number DESC\
+      """;
+
+  private static final String LAST_ENDED =
+      "SELECT due FROM ledger WHERE job = ? ORDER BY +recorded_at DESC, due DESC LIMIT 1";
+  private static final String LAST_RESPONSE =
+      "SELECT excerpt FROM attempt WHERE job = ? AND due = ? ORDER BY number DESC LIMIT 1";
+
+  private final Session session;
+
+  public HistoryTable(Session session) {
+    this.session = session;
+  }
+
+  public boolean record(
+      SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason) {
+    return session
+            .sql(RECORD)
+            .number(entry.job())
+            .instant(entry.due())
+            .number(EnumCodes.OUTCOME.of(outcome))
+            .instant(recordedAt)
+            .text(reason)
+            .number(EnumCodes.ORIGIN.of(entry.cause().origin()))
+            .checksum(CheckedTables.HISTORY)
+            .run()
+        > 0;
+  }
+
+  public @Nullable Outcome outcome(long job, Instant due) {
+    return session
+        .sql(OUTCOME)
+        .number(job)
+        .instant(due)
+        .first(row -> EnumCodes.OUTCOME.word(row.verify(CheckedTables.HISTORY).skip(2).code()));
+  }
+
+  /// Stores an attempt. Returns false and changes nothing if the execution already has an attempt
+  /// with this number.
+  public boolean record(long job, Instant due, Attempt attempt) {
+    Attempt.Result result = attempt.result();
+    SqlStatement insert =
+        session
+            .sql(RECORD_ATTEMPT)
+            .number(job)
+            .instant(due)
+            .number(attempt.number())
+            .text(attempt.node())
+            .number(attempt.fence())
+            .number(attempt.lateness().toMillis())
+            .instant(result.startedAt())
+            .instant(result.endedAt())
+            .number(result.httpStatus())
+            .text(result.excerpt());
+    ErrorType error = result.errorType();
+    return (error == null ? insert.nothing() : insert.number(EnumCodes.ERROR.of(error)))
+            .text(result.errorMessage())
+            .millis(attempt.waited().isZero() ? null : attempt.waited())
+            .millis(result.retryAfter())
+            .checksum(CheckedTables.ATTEMPT)
+            .run()
+        > 0;
+  }
+
+  /// Implements [io.scheduleddb.api.store.JobStore.Reader#executions].
+  public PartialPage<Execution, Instant> executions(
+      long job, @Nullable Instant before, int limit, long maxBytes) {
+    long below = before == null ? Long.MAX_VALUE : before.toEpochMilli();
+    List<Execution> found =
+        session
+            .sql(EXECUTIONS)
+            .number(job)
+            .number(below)
+            .number(limit)
+            .all(HistoryTable::readExecution);
+    if (found.isEmpty()) {
+      return PartialPage.complete(found);
+    }
+    AttemptCollector tries = tries(job, found.getLast().due(), found.getFirst().due(), maxBytes);
+    List<Execution> whole = new ArrayList<>();
+    for (Execution execution : found) {
+      if (tries.has(execution.due())) {
+        whole.add(execution.with(tries.of(execution.due())));
+      }
+    }
+    return new PartialPage<>(whole, found.stream().skip(whole.size()).map(Execution::due).toList());
+  }
+
+  public @Nullable Instant lastEnded(long job) {
+    return session.sql(LAST_ENDED).number(job).first(Row::instant);
+  }
+
+  public @Nullable String lastResponse(long job, Instant due) {
+    return session.sql(LAST_RESPONSE).number(job).instant(due).first(Row::textOrNull);
+  }
+
+  /// Returns the attempts of one execution.
+  public List<Attempt> attempts(long job, Instant due) {
+    return tries(job, due, due, Long.MAX_VALUE).of(due);
+  }
+
+  private AttemptCollector tries(long job, Instant from, Instant to, long maxBytes) {
+    AttemptCollector tries = new AttemptCollector(maxBytes);
+    session.sql(ATTEMPTS).number(job).instant(from).instant(to).each(tries::take);
+    return tries;
+  }
+
+  /// Collects attempts by execution, newest first, until the byte budget is exhausted.
+  private static final class AttemptCollector {
+    private final Map<Instant, Deque<Attempt>> byDue = new HashMap<>();
+    private long room;
+    private @Nullable Instant left;
+
+    AttemptCollector(long room) {
+      this.room = room;
+    }
+
+    /// Adds an attempt. Attempts arrive in descending order.
+    boolean take(Row row) {
+      Instant due = row.instant();
+      if (room <= 0 && !byDue.containsKey(due)) {
+        left = due;
+        return false;
+      }
+      Attempt attempt = readAttempt(row);
+      byDue.computeIfAbsent(due, _ -> new ArrayDeque<>()).addFirst(attempt);
+      room -= attempt.length();
+      return true;
+    }
+
+    /// Returns whether all attempts of an execution were collected.
+    boolean has(Instant due) {
+      return left == null || due.isAfter(left);
+    }
+
+    List<Attempt> of(Instant due) {
+      Deque<Attempt> attempts = byDue.get(due);
+      return attempts == null ? List.of() : List.copyOf(attempts);
+    }
+  }
+
+  private static Execution readExecution(Row row) {
+    Instant due = row.instant();
+    Long outcome = row.numberOrNull();
+    return new Execution(
+        due,
+        outcome == null ? null : EnumCodes.OUTCOME.word(outcome.intValue()),
+        row.instantOrNull(),
+        row.textOrNull(),
+        List.of(),
+        EnumCodes.ORIGIN.word(row.code()));
+  }
+
+  private static Attempt readAttempt(Row row) {
+    int number = row.code();
+    String node = row.text();
+    long fence = row.number();
+    Duration lateness = row.millis();
+    return new Attempt(number, node, fence, lateness, readResult(row), row.millis());
+  }
+
+  private static Attempt.Result readResult(Row row) {
+    Instant startedAt = row.instant();
+    Instant endedAt = row.instant();
+    int httpStatus = row.code();
+    String excerpt = row.textOrNull();
+    Long error = row.numberOrNull();
+    ErrorType errorType = error == null ? null : EnumCodes.ERROR.word(error.intValue());
+    return new Attempt.Result(
+        startedAt, endedAt, httpStatus, excerpt, errorType, row.textOrNull(), row.millisOrNull());
+  }
+}

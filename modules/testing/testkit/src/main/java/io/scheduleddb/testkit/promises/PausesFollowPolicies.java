@@ -1,0 +1,139 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.FinalJobState;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Executions that fall within a pause are delivered or missed according to the requested misfire
+/// policy, and a job whose pause has an end time is resumed at that time.
+final class PausesFollowPolicies extends Promise {
+  /// Text that appears in the reason of an execution that expired while waiting in its queue.
+  private static final String WAITED = "after waiting for";
+
+  private final Map<Long, Misfire> requestedPolicies = new HashMap<>();
+  private final Map<Long, Ended> ended = new HashMap<>();
+
+  /// A finished pause that covered the due times from `from` to `until`. The checker doesn't track
+  /// a pause that ends while an execution is in flight, because that execution then determines how
+  /// the job continues.
+  private record Ended(Instant from, Instant until, Misfire misfire) {
+    boolean covers(Instant due) {
+      return !due.isBefore(from) && !due.isAfter(until);
+    }
+  }
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt record
+        && history.mayPause(logged)) {
+      // This attempt may pause the job again while the job is still delivering the executions from
+      // the previous pause.
+      ended.remove(record.entry().job());
+    }
+    if (!(logged.reply() instanceof Reply.Changed(Job job))) {
+      return;
+    }
+    if (logged.command() instanceof PauseCommand.PauseJob pause) {
+      ended.remove(job.number());
+      @Nullable Misfire misfire = pause.pause() == null ? null : pause.pause().misfire();
+      requestedPolicies.put(job.number(), misfire);
+    } else if (logged.command() instanceof PauseCommand.EndPause end
+        && job.status() != JobStatus.PAUSED) {
+      end(end, job, logged.time());
+    }
+  }
+
+  private void end(PauseCommand.EndPause end, Job job, Instant time) {
+    // A misfire policy that was given with the pause applies only to that pause.
+    @Nullable Misfire before = requestedPolicies.remove(job.number());
+    if (job.status() == JobStatus.PENDING
+        && job.updatedAt().equals(time)
+        && job.nextDue() != null
+        && job.pause() != null
+        // A repeated resume command changes nothing, but can have the same timestamp as the command
+        // that did end the pause.
+        && job.pause().until().equals(time.minus(job.spec().offset()))) {
+      Misfire standard = job.spec().schedule().recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
+      Misfire misfire =
+          end.misfire() != null ? end.misfire() : Objects.requireNonNullElse(before, standard);
+      Instant until = job.pause().until();
+      Ended known = ended.get(job.number());
+      if (known == null || !known.until.equals(until)) {
+        // If `until` is unchanged, an earlier command in the same log entry ended the pause.
+        ended.put(job.number(), new Ended(job.nextDue(), until, misfire));
+      }
+    }
+  }
+
+  @Override
+  void recorded(Job job, List<Execution> newest, JobHistory history) {
+    Ended pause = ended.get(job.number());
+    if (pause == null || history.requests().replaced() || history.requests().mayBeCancelled()) {
+      return;
+    }
+    for (Execution execution : newest) {
+      Instant due = execution.due();
+      boolean inPause = execution.origin() == Origin.SCHEDULED && pause.covers(due);
+      // A calendar may now exclude an execution that was scheduled before the pause.
+      boolean excluded = execution.outcome() == Outcome.SKIPPED && history.mayBeExcluded(due);
+      boolean fresh =
+          execution.outcome() != null && !history.attempts().outcomes().containsKey(due);
+      if (inPause && fresh && !excluded) {
+        // After a failover, the outcome of an at-most-once execution can be unknown.
+        boolean right =
+            execution.outcome() == Outcome.UNKNOWN || followsPolicy(pause, execution, history);
+        check(
+            right, "the outcome contradicts the pause's misfire policy", pause, execution, history);
+        check(execution.outcome() != Outcome.SKIPPED, "skipped after a pause", execution, history);
+      }
+    }
+  }
+
+  private static boolean followsPolicy(Ended pause, Execution execution, JobHistory history) {
+    boolean missed = execution.outcome() == Outcome.MISSED;
+    String reason = Objects.requireNonNullElse(execution.reason(), "");
+    if (missed && history.mayWait() && reason.contains(WAITED) && pause.misfire != Misfire.SKIP) {
+      return true;
+    }
+    boolean last = history.dues().between(execution.due().plusMillis(1), pause.until).isEmpty();
+    if (missed && last && history.recurring() && history.mayWait()) {
+      // The job has already advanced past this execution, so the execution may have been missed
+      // because it expired in its queue.
+      return pause.misfire == Misfire.SKIP || !Pause.REASON.equals(execution.reason());
+    }
+    return switch (pause.misfire) {
+      case FIRE_ALL -> !missed;
+      case SKIP -> missed;
+      case FIRE_LAST -> {
+        // Calendars may have excluded the later due times when the decision was made.
+        List<Instant> later = history.dues().between(execution.due().plusMillis(1), pause.until);
+        yield missed ? !later.isEmpty() : later.stream().allMatch(history::mayBeExcluded);
+      }
+    };
+  }
+
+  @Override
+  void ended(FinalJobState ending, JobHistory history) {
+    if (ending.stored() != null && ending.job().status() == JobStatus.PAUSED) {
+      boolean lasts =
+          ending.job().pause() == null || ending.job().pause().until().isAfter(ending.now());
+      check(lasts, "the job is still paused after the pause's end time", ending, history);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.scheduleddb.testkit.store;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.testkit.store.Tables.Ending;
+import io.scheduleddb.testkit.store.Tables.ExecutionKey;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Lists the finished executions of all jobs, most recently recorded first.
+final class MemoryHistory {
+  private static final Comparator<HistoryEntry.Place> ORDER =
+      Comparator.comparing(HistoryEntry.Place::recordedAt)
+          .thenComparingLong(HistoryEntry.Place::job)
+          .thenComparing(HistoryEntry.Place::due);
+
+  private MemoryHistory() {}
+
+  static HistoryEntry.Page page(
+      Tables tables, HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit) {
+    List<HistoryEntry> found =
+        tables.history.entrySet().stream()
+            .filter(each -> shows(tables, filter, each))
+            .filter(each -> after == null || ORDER.compare(place(each), after) < 0)
+            .sorted(Comparator.comparing(MemoryHistory::place, ORDER).reversed())
+            .limit(limit + 1L)
+            .map(each -> settled(tables, each.getKey()))
+            .toList();
+    return found.size() <= limit
+        ? new HistoryEntry.Page(found, null)
+        : new HistoryEntry.Page(found.subList(0, limit), found.get(limit - 1).place());
+  }
+
+  private static HistoryEntry.Place place(Map.Entry<ExecutionKey, Ending> each) {
+    return new HistoryEntry.Place(
+        each.getValue().recordedAt(), each.getKey().job(), each.getKey().due());
+  }
+
+  private static boolean shows(
+      Tables tables, HistoryEntry.Filter filter, Map.Entry<ExecutionKey, Ending> each) {
+    Ending ending = each.getValue();
+    return filter.outcomes().contains(ending.outcome())
+        && filter.includes(ending.recordedAt())
+        && matches(tables, filter, each.getKey(), ending.reason());
+  }
+
+  /// Returns whether an execution meets the conditions of a filter other than outcome and time.
+  static boolean matches(
+      Tables tables, HistoryEntry.Filter filter, ExecutionKey it, @Nullable String reason) {
+    Job job = tables.jobs.get(it.job());
+    Map.Entry<Tables.Try, Attempt> last = tables.attempts(it.job(), it.due(), it.due()).lastEntry();
+    ErrorType type = last == null ? null : last.getValue().result().errorType();
+    String message = last == null ? null : last.getValue().result().errorMessage();
+    return job != null
+        && (filter.namespace() == null || filter.namespace().has(job.id().value()))
+        && (filter.jobs().isEmpty() || filter.jobs().contains(job.id()))
+        && job.spec().labels().entrySet().containsAll(filter.labels().entrySet())
+        && isIn(filter.queues(), job.spec().placement().queue())
+        && filter.errors().matches(type, message, reason);
+  }
+
+  private static HistoryEntry settled(Tables tables, ExecutionKey it) {
+    Job job = tables.jobs.get(it.job());
+    if (job == null) {
+      throw new IllegalStateException("history of a job that isn't there: " + it);
+    }
+    return new HistoryEntry(
+        it.job(),
+        job.id(),
+        MemoryExecutions.execution(
+            tables,
+            it.job(),
+            it.due(),
+            List.copyOf(tables.attempts(it.job(), it.due(), it.due()).values())));
+  }
+
+  private static boolean isIn(Set<String> queues, @Nullable String queue) {
+    return queues.isEmpty() || (queue != null && queues.contains(queue));
+  }
+}

@@ -1,0 +1,77 @@
+package io.scheduleddb.web.resource;
+
+import static io.scheduleddb.web.json.Scalars.field;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.web.json.InvalidFieldException;
+import io.scheduleddb.web.json.JsonInput;
+import io.scheduleddb.web.json.ObjectReader;
+import io.scheduleddb.web.json.ObjectReader.FieldReader;
+import io.scheduleddb.web.json.Scalars;
+import jakarta.json.stream.JsonParser.Event;
+import java.util.Map;
+import java.util.Set;
+
+/// Parses and writes `on_failure` and `on_success`, each of which is a URL or an object.
+public final class NotificationFields {
+  private static final ObjectReader<NotificationFields> COUNTING = reader(true);
+  private static final ObjectReader<NotificationFields> PLAIN = reader(false);
+
+  private final NotificationDestinationFields destination = new NotificationDestinationFields();
+  private int after;
+
+  private NotificationFields() {}
+
+  private static ObjectReader<NotificationFields> reader(boolean forFailures) {
+    Map<String, FieldReader<NotificationFields>> table =
+        NotificationDestinationFields.table(f -> f.destination);
+    if (forFailures) {
+      table.put(
+          "after",
+          field(
+              in -> (int) Scalars.integer(in, 1, NotificationRule.MOST_FAILURES),
+              (f, v) -> f.after = v));
+    }
+    return new ObjectReader<>(Map.copyOf(table), Set.of());
+  }
+
+  /// @param forFailures whether it is a rule for failures, which may have `after`
+  public static NotificationRule read(JsonInput in, boolean forFailures) {
+    if (in.event() == Event.VALUE_STRING) {
+      return new NotificationRule(NotificationDestinationFields.url(in));
+    }
+    Scalars.expect(in, Event.START_OBJECT, "a URL, or an object with url");
+    NotificationFields fields = new NotificationFields();
+    (forFailures ? COUNTING : PLAIN).readInside(in, fields);
+    NotificationDestination destination = fields.destination.destination(forFailures);
+    if (destination == null && fields.after == 0) {
+      throw new InvalidFieldException("must have a url");
+    }
+    return new NotificationRule(Math.max(fields.after, 1), destination);
+  }
+
+  public static void write(
+      String name, NotificationRule rule, boolean forFailures, JsonBuffer out) {
+    out.name(name).open('{');
+    if (rule.destination() != null) {
+      NotificationDestinationFields.write(rule.destination(), out);
+    }
+    if (forFailures) {
+      out.name("after").number(rule.after());
+    }
+    out.close('}');
+  }
+
+  /// Writes the notification settings that a queue or namespace has.
+  public static void write(JobNotifications notifications, JsonBuffer out) {
+    if (notifications.onFailure() != null) {
+      write("on_failure", notifications.onFailure(), true, out);
+    }
+    if (notifications.onSuccess() != null) {
+      write("on_success", notifications.onSuccess(), false, out);
+    }
+  }
+}
