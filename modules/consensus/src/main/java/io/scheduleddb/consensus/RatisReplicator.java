@@ -174,7 +174,7 @@ public final class RatisReplicator implements Replicator {
     members =
         new RatisMembership(
             options.self(),
-            raft.division(),
+            raft,
             handover,
             () -> appendEmptyEntry(stamper),
             new SuccessorSelector(options, raft.division(), routes, link)::best,

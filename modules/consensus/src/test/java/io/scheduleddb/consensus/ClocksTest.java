@@ -75,7 +75,8 @@ class ClocksTest {
       wrong.ahead = HOUR;
       wrong.start(false, false);
       TestNodes.await(() -> wrong.node().view().appliedIndex() == applied(company));
-      TestNodes.await(() -> hasLed(company, wrong));
+      company.leader().node().membership().transfer(wrong.self.id(), Company.WAIT_TIMEOUT);
+      TestNodes.await(() -> !wrong.machine.terms.isEmpty());
       Command late = new JobCommand.DeleteJob(new JobId("late"));
       company.seats.values().stream()
           .map(seat -> seat.node().submit(late))
@@ -88,8 +89,8 @@ class ClocksTest {
     }
   }
 
-  /// Transfers leadership to the node unless it has already led. The transfer can fail while Ratis
-  /// has no channel to a node that has just started.
+  /// Transfers leadership to the node unless it has already led. The transfer fails if a leader
+  /// with a skewed clock is stepping down at the same time.
   private static boolean hasLed(Company company, Company.Seat seat) {
     try {
       if (seat.machine.terms.isEmpty() && !seat.leads()) {

@@ -77,6 +77,7 @@ public final class RaftNode implements AutoCloseable {
   private final Consumer<Duration> syncs;
   private final RaftGroupId group;
   private final ClientId client = ClientId.randomId();
+  private final TransferGate transferGate = new TransferGate();
   private final RaftServer server;
   private final RaftServer.Division division;
 
@@ -152,6 +153,10 @@ public final class RaftNode implements AutoCloseable {
     return division;
   }
 
+  TransferGate transferGate() {
+    return transferGate;
+  }
+
   /// Appends a batch before returning, so calls from one thread keep their order. Ratis runs the
   /// append on its own thread but waits for it.
   public CompletableFuture<?> append(ProposalBatch batch) {
@@ -164,10 +169,16 @@ public final class RaftNode implements AutoCloseable {
             .setMessage(batch)
             .setType(RaftClientRequest.writeRequestType())
             .build();
+    if (!transferGate.tryBeginAppend(division.getInfo().getCurrentTerm())) {
+      return CompletableFuture.failedFuture(
+          new NotAppendedException("a leadership transfer is in progress"));
+    }
     try {
       return server.submitClientRequestAsync(request).handle(RaftNode::requireSuccess);
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(refusal(e));
+    } finally {
+      transferGate.endAppend();
     }
   }
 

@@ -24,7 +24,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SetConfigurationRequest.Arguments;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -41,6 +40,7 @@ public final class RatisMembership implements Membership {
   private final ClientId client = ClientId.randomId();
   private final Peer self;
   private final RaftServer.Division division;
+  private final TransferGate transferGate;
   private final LeadershipTransfer handover;
   private final Runnable appendEmptyEntry;
   private final Supplier<Optional<RaftPeerId>> successor;
@@ -57,13 +57,14 @@ public final class RatisMembership implements Membership {
   /// @param successor supplies the best candidate for the next leader
   public RatisMembership(
       Peer self,
-      RaftServer.Division division,
+      RaftNode raft,
       LeadershipTransfer handover,
       Runnable appendEmptyEntry,
       Supplier<Optional<RaftPeerId>> successor,
       Admission admission) {
     this.self = self;
-    this.division = division;
+    this.division = raft.division();
+    this.transferGate = raft.transferGate();
     this.handover = handover;
     this.appendEmptyEntry = appendEmptyEntry;
     this.successor = successor;
@@ -227,7 +228,17 @@ public final class RatisMembership implements Membership {
             division.getGroup().getGroupId(),
             CallId.getAndIncrement(),
             draft.arguments());
-    await(() -> division.getRaftServer().setConfigurationAsync(request), timeout);
+    transferGate.beginMembershipChange(division.getInfo().getCurrentTerm());
+    // Ratis continues the change after the timeout, so only its reply ends the change.
+    await(submit(request).whenComplete((_, _) -> transferGate.endMembershipChange()), timeout);
+  }
+
+  private CompletableFuture<RaftClientReply> submit(SetConfigurationRequest request) {
+    try {
+      return division.getRaftServer().setConfigurationAsync(request);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   @Override
@@ -236,24 +247,16 @@ public final class RatisMembership implements Membership {
     handover.run(() -> handOver(to, timeout));
   }
 
-  /// Transfers leadership. Ratis waits until the successor is known to have the whole log, but
-  /// learns a follower's position only by sending entries. In an idle cluster, Ratis would never
-  /// learn the position of a restarted follower, so an empty entry is appended if necessary.
+  /// Transfers leadership. The successor must be known to have the whole log, but Ratis learns a
+  /// follower's position only by sending entries. In an idle cluster, Ratis would never learn the
+  /// position of a restarted follower, so an empty entry is appended if necessary.
   private void handOver(RaftPeerId to, Duration timeout) {
     FollowerProgress.Known known = FollowerProgress.of(division.getInfo()).get(to.toString());
     if (known != null && known.matchIndex() + 1 < division.getRaftLog().getNextIndex()) {
       appendEmptyEntry.run();
     }
-    var request =
-        new TransferLeadershipRequest(
-            client,
-            division.getId(),
-            division.getGroup().getGroupId(),
-            CallId.getAndIncrement(),
-            to,
-            timeout.toMillis());
     long term = division.getInfo().getCurrentTerm();
-    await(() -> division.getRaftServer().transferLeadershipAsync(request), timeout);
+    new SuccessorElection(division, transferGate, to, term).run(timeout);
     Event.of("leadership-handed-over")
         .with("term", term)
         .with("to", Peer.nodeOf(to.toString()))
@@ -269,18 +272,13 @@ public final class RatisMembership implements Membership {
                 "this node is not the leader, or there is no other voter to take over"));
   }
 
-  @FunctionalInterface
-  private interface AdminCall {
-    CompletableFuture<RaftClientReply> send() throws IOException;
-  }
-
-  private static void await(AdminCall call, Duration timeout) {
+  private static void await(CompletableFuture<RaftClientReply> change, Duration timeout) {
     try {
-      RaftClientReply reply = call.send().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      RaftClientReply reply = change.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (!reply.isSuccess()) {
         throw unavailable(reply.getException());
       }
-    } catch (IOException | ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException e) {
       throw unavailable(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -291,9 +289,6 @@ public final class RatisMembership implements Membership {
   private static ProblemException unavailable(Throwable e) {
     return new ProblemException(
         Problem.Kind.UNAVAILABLE,
-        "the membership or leadership change failed: "
-            + e.getClass().getSimpleName()
-            + ": "
-            + e.getMessage());
+        "the membership change failed: " + e.getClass().getSimpleName() + ": " + e.getMessage());
   }
 }
