@@ -164,7 +164,8 @@ class ClusterFormationTest {
   @Test
   void aNodeThatLostItsDiskDoesNotCountTwice() throws InterruptedException {
     network.add(FoundingNodes.status("n2~b", MembershipState.NEW));
-    network.add("10.0.0.2:8080", new Recorder(FoundingNodes.status("n2~x", MembershipState.NEW)));
+    network.add(
+        "10.0.0.2:8080", new StubClusterService(FoundingNodes.status("n2~x", MembershipState.NEW)));
     assertEquals(
         "3 nodes are required to found a cluster; found: n1, n2;"
             + " two nodes have NODE_ID n2: n2~b, n2~x",

@@ -58,12 +58,12 @@ class MemberClusterServiceTest {
 
   private MemberClusterService running(String id) {
     MemberClusterService service = service(id, JOINING.asMember());
-    run(service, log.seat(id));
+    run(service, log.replica(id));
     return service;
   }
 
-  private static void run(MemberClusterService service, SimulatedMembers.Seat seat) {
-    service.run(seat, seat, null, () -> {});
+  private static void run(MemberClusterService service, SimulatedMembers.Replica replica) {
+    service.run(replica, replica, null, () -> {});
   }
 
   private static JoinRequest request(String id) {
@@ -121,7 +121,7 @@ class MemberClusterServiceTest {
             network,
             FoundingNodes.NO_FAILURE);
     services.add(service);
-    run(service, log.deaf().seat("n1~a"));
+    run(service, log.deaf().replica("n1~a"));
     assertEquals("n1:9090", service.self().leader(), "before the log has learned it");
   }
 
@@ -142,7 +142,7 @@ class MemberClusterServiceTest {
     MemberClusterService service = service("n1~a", JOINING.asMember().asRemoved());
     assertEquals(Stage.REMOVED, service.self().stage());
     assertEquals(ClusterJoiner.REMOVED, service.waitingFor(), "also when its log isn't started");
-    run(service, log.seat("n1~a"));
+    run(service, log.replica("n1~a"));
     refused(Kind.UNAVAILABLE, () -> service.remove("n2"));
   }
 
@@ -186,8 +186,8 @@ class MemberClusterServiceTest {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     SimulatedMembers other = new SimulatedMembers().with(Role.FOLLOWER, "n2~b", "n1~a");
     MemberClusterService one = service("n1~a", JOINING.asMember());
-    run(one, other.seat("n1~a"));
-    run(service("n2~b", JOINING.asMember()), log.seat("n2~b"));
+    run(one, other.replica("n1~a"));
+    run(service("n2~b", JOINING.asMember()), log.replica("n2~b"));
     ProblemException refusal = refused(Kind.UNAVAILABLE, () -> one.remove("n2"));
     assertTrue(refusal.problem().detail().contains("already"), refusal.problem().detail());
     refused(Kind.UNAVAILABLE, () -> one.remove("n2"));

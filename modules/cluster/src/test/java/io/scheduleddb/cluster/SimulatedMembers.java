@@ -91,14 +91,14 @@ public final class SimulatedMembers {
   }
 
   /// Returns one node's access to the cluster.
-  public Seat seat(String id) {
-    return new Seat(id);
+  public Replica replica(String id) {
+    return new Replica(id);
   }
 
-  public final class Seat implements Replicator, Membership {
+  public final class Replica implements Replicator, Membership {
     private final String id;
 
-    Seat(String id) {
+    Replica(String id) {
       this.id = id;
     }
 

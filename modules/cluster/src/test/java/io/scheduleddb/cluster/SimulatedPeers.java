@@ -49,14 +49,14 @@ public final class SimulatedPeers implements PeerLink, Discovery {
 
   /// Adds a node that reports this status.
   public void add(PeerStatus status) {
-    add(status.peer().httpAddress(), new Recorder(status));
+    add(status.peer().httpAddress(), new StubClusterService(status));
   }
 
   public void cut(String address) {
     cut.add(address);
   }
 
-  public void mend(String address) {
+  public void restore(String address) {
     cut.remove(address);
   }
 

@@ -17,13 +17,13 @@ import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.ClockGate;
 import io.scheduleddb.consensus.leadership.EntryClock;
+import io.scheduleddb.consensus.leadership.FenceWindow;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
 import io.scheduleddb.consensus.leadership.LeaderChangeListener;
 import io.scheduleddb.consensus.leadership.LeaderClockWatch;
 import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.leadership.LeaderExchange;
-import io.scheduleddb.consensus.leadership.LeaderLease;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.LeadershipTransfer;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
@@ -89,7 +89,7 @@ public final class RatisReplicator implements Replicator {
 
   private final FatalErrors fatalErrors;
   private final Leadership leadership;
-  private final LeaderLease lease;
+  private final FenceWindow fenceWindow;
   private final LogApplier applier;
   private final RaftNode raft;
   private final Proposer proposer;
@@ -113,8 +113,8 @@ public final class RatisReplicator implements Replicator {
     PeerLink link = builder.link;
     fatalErrors = new FatalErrors(builder.failStop);
     leadership = new Leadership(stateMachine);
-    lease =
-        new LeaderLease(
+    fenceWindow =
+        new FenceWindow(
             options.pace().fence(), leadership, options.clock()::wall, System::nanoTime);
     EntryClock clock = new EntryClock(options.clock());
     PendingRequests requests = new PendingRequests(options.pace().request(), builder.tracing);
@@ -158,7 +158,7 @@ public final class RatisReplicator implements Replicator {
       stamper.observe(newest);
     }
 
-    handover = new LeadershipTransfer(lease);
+    handover = new LeadershipTransfer(fenceWindow);
     MemberRoutes routes = new MemberRoutes(raft.division(), leaderChanges);
     LeaderContact contact =
         new LeaderContact(
@@ -169,7 +169,7 @@ public final class RatisReplicator implements Replicator {
     views =
         new ClusterViews(
             options, raft, applier, committed, nodeTrouble, removal, replicaCheck, contact);
-    exchange = new LeaderExchange(options, routes, link, lease, this::others);
+    exchange = new LeaderExchange(options, routes, link, fenceWindow, this::others);
     announcer = new AddressAnnouncer(options, raft, routes, link, names);
     members =
         new RatisMembership(
@@ -187,7 +187,7 @@ public final class RatisReplicator implements Replicator {
     MemberPoll poll =
         new MemberPoll(
             leadership,
-            lease,
+            fenceWindow,
             new QuorumCheck(raft.division(), routes, link, question, responses),
             responses,
             clocks,
@@ -365,7 +365,7 @@ public final class RatisReplicator implements Replicator {
 
   @Override
   public boolean mayDeliver() {
-    return raft.isAlone() ? leadership.leads() : lease.isOpen();
+    return raft.isAlone() ? leadership.leads() : fenceWindow.isOpen();
   }
 
   @Override

@@ -28,108 +28,112 @@ class ClocksTest {
 
   @Test
   void allNodesFollowAJumpOfAllClocks() {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x", "n3~x");
-      company.write(0, 1);
-      company.seats.values().forEach(seat -> seat.ahead = HOUR);
-      TestNodes.await(() -> company.seats.values().stream().allMatch(ClocksTest::isAnHourAhead));
-      TestNodes.await(company.leader().node()::mayDeliver);
-      company.write(1, 2);
-      assertTrue(newestStamp(company).isAfter(Instant.now().plus(HOUR).minusSeconds(30)));
-      company.seats.values().forEach(seat -> assertEquals(null, seat.clock.trouble()));
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x", "n3~x");
+      cluster.write(0, 1);
+      cluster.nodes.values().forEach(node -> node.ahead = HOUR);
+      TestNodes.await(() -> cluster.nodes.values().stream().allMatch(ClocksTest::isAnHourAhead));
+      TestNodes.await(cluster.leader().replicator()::mayDeliver);
+      cluster.write(1, 2);
+      assertTrue(newestStamp(cluster).isAfter(Instant.now().plus(HOUR).minusSeconds(30)));
+      cluster.nodes.values().forEach(node -> assertEquals(null, node.clock.trouble()));
     }
   }
 
-  private static boolean isAnHourAhead(Company.Seat seat) {
-    Duration ahead = Duration.between(Instant.now(), seat.clock.instant());
+  private static boolean isAnHourAhead(TestCluster.Node node) {
+    Duration ahead = Duration.between(Instant.now(), node.clock.instant());
     return ahead.minus(HOUR).abs().compareTo(ClusterClock.TOLERANCE) < 0;
   }
 
-  private static Instant newestStamp(Company company) {
-    return company.leader().machine.times.getLast();
+  private static Instant newestStamp(TestCluster cluster) {
+    return cluster.leader().machine.times.getLast();
   }
 
   @Test
   void aJumpOnOneNodeIsIgnoredRegardlessOfTheLeader() {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x", "n3~x");
-      for (String one : List.of(company.leader().self.id(), company.members().getLast())) {
-        company.seat(one).ahead = HOUR;
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x", "n3~x");
+      for (String one : List.of(cluster.leader().self.id(), cluster.members().getLast())) {
+        cluster.node(one).ahead = HOUR;
         for (int i = 0; i < 40; i++) {
-          company.leader().node().submit(new JobCommand.DeleteJob(new JobId("j" + i))).join();
-          assertFalse(isAnHourAhead(company.seat(one)));
+          cluster.leader().replicator().submit(new JobCommand.DeleteJob(new JobId("j" + i))).join();
+          assertFalse(isAnHourAhead(cluster.node(one)));
         }
-        assertTrue(newestStamp(company).isBefore(Instant.now().plusSeconds(1)));
-        company.seat(one).ahead = Duration.ZERO;
+        assertTrue(newestStamp(cluster).isBefore(Instant.now().plusSeconds(1)));
+        cluster.node(one).ahead = Duration.ZERO;
       }
     }
   }
 
   @Test
   void aLeaderThatStartsWithASkewedClockLogsNothingAndStepsDown() {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x", "n3~x");
-      company.write(0, 1);
-      Company.Seat wrong = otherThanTheLeader(company);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x", "n3~x");
+      cluster.write(0, 1);
+      TestCluster.Node wrong = otherThanTheLeader(cluster);
       wrong.stop();
       wrong.ahead = HOUR;
       wrong.start(false, false);
-      TestNodes.await(() -> wrong.node().view().appliedIndex() == applied(company));
-      company.leader().node().membership().transfer(wrong.self.id(), Company.WAIT_TIMEOUT);
+      TestNodes.await(() -> wrong.replicator().view().appliedIndex() == applied(cluster));
+      cluster
+          .leader()
+          .replicator()
+          .membership()
+          .transfer(wrong.self.id(), TestCluster.WAIT_TIMEOUT);
       TestNodes.await(() -> !wrong.machine.terms.isEmpty());
       Command late = new JobCommand.DeleteJob(new JobId("late"));
-      company.seats.values().stream()
-          .map(seat -> seat.node().submit(late))
+      cluster.nodes.values().stream()
+          .map(node -> node.replicator().submit(late))
           .toList()
           .forEach(each -> each.join());
       assertFalse(wrong.leads());
-      for (Company.Seat seat : company.seats.values()) {
-        assertEquals(List.of(), stamps(seat).filter(Instant.now()::isBefore).toList());
+      for (TestCluster.Node node : cluster.nodes.values()) {
+        assertEquals(List.of(), stamps(node).filter(Instant.now()::isBefore).toList());
       }
     }
   }
 
   /// Transfers leadership to the node unless it has already led. The transfer fails if a leader
   /// with a skewed clock is stepping down at the same time.
-  private static boolean hasLed(Company company, Company.Seat seat) {
+  private static boolean hasLed(TestCluster cluster, TestCluster.Node node) {
     try {
-      if (seat.machine.terms.isEmpty() && !seat.leads()) {
-        company.leader().node().membership().transfer(seat.self.id(), Duration.ofSeconds(2));
+      if (node.machine.terms.isEmpty() && !node.leads()) {
+        cluster.leader().replicator().membership().transfer(node.self.id(), Duration.ofSeconds(2));
       }
     } catch (ProblemException e) {
       // The caller retries.
     }
-    return !seat.machine.terms.isEmpty();
+    return !node.machine.terms.isEmpty();
   }
 
   /// Whichever node leads first, the two skewed nodes don't just pass leadership back and forth.
   @Test
   void leadershipEndsUpOnANodeWithACorrectClock() {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x", "n3~x", "n4~x", "n5~x");
-      company.write(0, 1);
-      List<Company.Seat> wrong = List.of(company.leader(), otherThanTheLeader(company));
-      company.stop();
-      wrong.forEach(seat -> seat.ahead = HOUR);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x", "n3~x", "n4~x", "n5~x");
+      cluster.write(0, 1);
+      List<TestCluster.Node> wrong = List.of(cluster.leader(), otherThanTheLeader(cluster));
+      cluster.stop();
+      wrong.forEach(node -> node.ahead = HOUR);
       wrong.getFirst().machine.terms.clear();
-      company.seats.values().forEach(seat -> seat.start(false, false));
-      TestNodes.await(() -> hasLed(company, wrong.getFirst()));
-      company.write(1, 2);
-      assertFalse(wrong.contains(company.leader()));
-      assertTrue(newestStamp(company).isBefore(Instant.now().plusSeconds(1)));
+      cluster.nodes.values().forEach(node -> node.start(false, false));
+      TestNodes.await(() -> hasLed(cluster, wrong.getFirst()));
+      cluster.write(1, 2);
+      assertFalse(wrong.contains(cluster.leader()));
+      assertTrue(newestStamp(cluster).isBefore(Instant.now().plusSeconds(1)));
     }
   }
 
-  private static Company.Seat otherThanTheLeader(Company company) {
-    Company.Seat leader = company.leader();
-    return company.seats.values().stream().filter(s -> s != leader).findFirst().orElseThrow();
+  private static TestCluster.Node otherThanTheLeader(TestCluster cluster) {
+    TestCluster.Node leader = cluster.leader();
+    return cluster.nodes.values().stream().filter(s -> s != leader).findFirst().orElseThrow();
   }
 
-  private static long applied(Company company) {
-    return company.leader().node().view().appliedIndex();
+  private static long applied(TestCluster cluster) {
+    return cluster.leader().replicator().view().appliedIndex();
   }
 
-  private static Stream<Instant> stamps(Company.Seat seat) {
-    return List.copyOf(seat.machine.times).stream();
+  private static Stream<Instant> stamps(TestCluster.Node node) {
+    return List.copyOf(node.machine.times).stream();
   }
 }

@@ -56,7 +56,7 @@ public final class DirectLink implements PeerLink {
     cut.add(address);
   }
 
-  void mend(String address) {
+  void restore(String address) {
     cut.remove(address);
   }
 

@@ -19,11 +19,12 @@ public class FileStateMachine extends CountingStateMachine {
   @Override
   public FrozenState freeze() {
     synchronized (commands) {
-      return new Held(applied(), schema, deleted().toString());
+      return new FrozenDigest(applied(), schema, deleted().toString());
     }
   }
 
-  private record Held(LogPosition position, int schema, String hash) implements FrozenState {
+  private record FrozenDigest(LogPosition position, int schema, String hash)
+      implements FrozenState {
     @Override
     public void close() {}
   }

@@ -18,29 +18,33 @@ class LeaderReachabilityTest {
 
   @Test
   void aFollowerThatHearsTheLeaderButCannotReachItIsUnhealthy() {
-    try (Trio trio = new Trio(directory)) {
-      RatisReplicator follower = trio.follower();
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      RatisReplicator follower = threeNodes.follower();
       TestNodes.await(() -> follower.view().trouble() == null);
-      String leader = trio.company.leader().self.httpAddress();
+      String leader = threeNodes.cluster.leader().self.httpAddress();
 
-      trio.company.link.cut(leader);
+      threeNodes.cluster.link.cut(leader);
 
       TestNodes.await(() -> !follower.view().hasLeaderContact());
       ClusterView view = follower.view();
       assertEquals(leader, view.leaderAddress());
       assertTrue(String.valueOf(view.trouble()).contains("can't reach the leader"), view::trouble);
-      trio.mend();
+      threeNodes.restore();
       TestNodes.await(() -> follower.view().trouble() == null);
     }
   }
 
   @Test
   void anElectionDoesNotMakeANodeUnhealthy() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x", "n3~x");
-      Company.Seat leader = company.leader();
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x", "n3~x");
+      TestCluster.Node leader = cluster.leader();
       RatisReplicator follower =
-          company.seats.values().stream().filter(it -> !it.leads()).findAny().orElseThrow().node();
+          cluster.nodes.values().stream()
+              .filter(it -> !it.leads())
+              .findAny()
+              .orElseThrow()
+              .replicator();
       TestNodes.await(() -> follower.view().trouble() == null);
 
       leader.crash();

@@ -43,22 +43,22 @@ class LeadershipTransferTest {
   /// How many of the first election requests fail.
   private volatile int failingRequests;
 
-  private Company company;
-  private Company.Seat leader;
-  private Company.Seat successor;
-  private Company.Seat other;
+  private TestCluster cluster;
+  private TestCluster.Node leader;
+  private TestCluster.Node successor;
+  private TestCluster.Node other;
   private Membership membership;
 
   @BeforeEach
   void formCluster(@TempDir Path directory) {
-    company = new Company(directory, ConsensusOptions.Limits.DEFAULT);
-    company.form("n1~a", "n2~a", "n3~a");
-    company.write(0, 1);
-    company.seats.keySet().forEach(id -> company.awaitWritten(id, 1));
-    leader = company.leader();
-    membership = leader.node().membership();
-    List<Company.Seat> followers =
-        company.seats.values().stream().filter(each -> each != leader).toList();
+    cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT);
+    cluster.form("n1~a", "n2~a", "n3~a");
+    cluster.write(0, 1);
+    cluster.nodes.keySet().forEach(id -> cluster.awaitWritten(id, 1));
+    leader = cluster.leader();
+    membership = leader.replicator().membership();
+    List<TestCluster.Node> followers =
+        cluster.nodes.values().stream().filter(each -> each != leader).toList();
     successor = followers.getFirst();
     other = followers.getLast();
     CodeInjectionForTesting.put(
@@ -75,14 +75,14 @@ class LeadershipTransferTest {
   @AfterEach
   void stopCluster() {
     CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
-    company.close();
+    cluster.close();
   }
 
   @Test
   void aFailedElectionRequestIsRetried() {
     failingRequests = 2;
     transferTo(successor);
-    assertSame(successor, company.leader());
+    assertSame(successor, cluster.leader());
   }
 
   @Test
@@ -90,7 +90,7 @@ class LeadershipTransferTest {
     failingRequests = 1;
     leader.stop();
     assertTrue(electionRequests.get() > 1, "the request was not retried");
-    company.write(1, 2);
+    cluster.write(1, 2);
   }
 
   @Test
@@ -105,7 +105,7 @@ class LeadershipTransferTest {
 
     assertInstanceOf(Reply.Done.class, submitToLeader().join());
     transferTo(successor);
-    assertSame(successor, company.leader());
+    assertSame(successor, cluster.leader());
   }
 
   @Test
@@ -117,7 +117,7 @@ class LeadershipTransferTest {
     CompletableFuture<Reply> write = submitToLeader();
     assertUnavailable("is in progress", () -> transferTo(other));
     assertUnavailable(
-        "is in progress", () -> membership.remove(other.self.id(), Company.WAIT_TIMEOUT));
+        "is in progress", () -> membership.remove(other.self.id(), TestCluster.WAIT_TIMEOUT));
     awaitElectionRequests(electionRequests.get() + 3);
     assertFalse(write.isDone());
 
@@ -132,10 +132,14 @@ class LeadershipTransferTest {
   void aTransferIsRejectedOnAFollowerAndDuringAMembershipChange() {
     assertUnavailable(
         "not the leader",
-        () -> other.node().membership().transfer(successor.self.id(), Company.WAIT_TIMEOUT));
+        () ->
+            other
+                .replicator()
+                .membership()
+                .transfer(successor.self.id(), TestCluster.WAIT_TIMEOUT));
 
     // Ratis keeps trying to add the stopped node after the caller's timeout.
-    Company.Seat stopped = company.seat("n4~a");
+    TestCluster.Node stopped = cluster.node("n4~a");
     stopped.start(false, false);
     stopped.stop();
     assertUnavailable("Timeout", () -> membership.add(stopped.self, null, Duration.ofMillis(1)));
@@ -143,12 +147,12 @@ class LeadershipTransferTest {
     assertEquals(0, electionRequests.get());
   }
 
-  private void transferTo(Company.Seat target) {
-    membership.transfer(target.self.id(), Company.WAIT_TIMEOUT);
+  private void transferTo(TestCluster.Node target) {
+    membership.transfer(target.self.id(), TestCluster.WAIT_TIMEOUT);
   }
 
   private CompletableFuture<Reply> submitToLeader() {
-    return leader.node().submit(new JobCommand.DeleteJob(new JobId("j1")));
+    return leader.replicator().submit(new JobCommand.DeleteJob(new JobId("j1")));
   }
 
   private void awaitElectionRequests(int count) {
@@ -170,7 +174,7 @@ class LeadershipTransferTest {
   /// continues, and a [SameThreadExecutor] forces this order.
   private ExecutorService replaceServerExecutor(ExecutorService executor)
       throws ReflectiveOperationException {
-    RaftServer.Division division = leader.node().division();
+    RaftServer.Division division = leader.replicator().division();
     Field field = division.getClass().getDeclaredField("serverExecutor");
     field.setAccessible(true);
     ExecutorService previous = (ExecutorService) field.get(division);

@@ -24,13 +24,13 @@ class QuorumLossRecoveryTest {
 
   @Test
   void aSurvivorContinuesAloneAndTheOthersCantReachIt() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~a", "n2~a", "n3~a");
-      company.write(0, 30);
-      company.awaitWritten("n2~a", 30);
-      UUID lost = company.cluster;
-      Company.Seat survivor = company.seat("n2~a");
-      company.stop();
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      cluster.write(0, 30);
+      cluster.awaitWritten("n2~a", 30);
+      UUID lost = cluster.clusterId;
+      TestCluster.Node survivor = cluster.node("n2~a");
+      cluster.stop();
 
       QuorumLossRecovery recovery = new QuorumLossRecovery(survivor.raft(), lost, NEXT);
       QuorumLossRecovery.Found found = recovery.look(survivor.machine.applied());
@@ -44,36 +44,37 @@ class QuorumLossRecoveryTest {
           Files.isDirectory(
               survivor.raft().resolveSibling("raft-abandoned").resolve(lost.toString())));
 
-      company.seat("n1~a").start(false, false);
-      company.cluster = NEXT;
+      cluster.node("n1~a").start(false, false);
+      cluster.clusterId = NEXT;
       survivor.start(false, false);
       TestNodes.await(survivor::leads);
-      assertEquals(1, survivor.node().view().members().size());
-      company.write(30, 40);
-      company.awaitWritten("n2~a", 40);
+      assertEquals(1, survivor.replicator().view().members().size());
+      cluster.write(30, 40);
+      cluster.awaitWritten("n2~a", 40);
       long skipped = survivor.machine.applied().term() - found.last().term();
       assertTrue(skipped > LogPosition.RECOVERY_TERM_GAP, skipped + " terms");
-      assertFalse(company.seat("n1~a").leads());
+      assertFalse(cluster.node("n1~a").leads());
 
-      company.seat("n3~b").start(false, false);
-      company.add("n3~b", null);
-      company.awaitWritten("n3~b", 40);
+      cluster.node("n3~b").start(false, false);
+      cluster.add("n3~b", null);
+      cluster.awaitWritten("n3~b", 40);
       survivor.stop();
       survivor.start(false, false);
-      company.write(40, 45);
-      company.awaitWritten("n2~a", 45);
+      cluster.write(40, 45);
+      cluster.awaitWritten("n2~a", 45);
     }
   }
 
   @Test
   void resumesAfterACrashBetweenTheMoves() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~a", "n2~a");
-      company.write(0, 10);
-      company.awaitWritten("n2~a", 10);
-      Company.Seat survivor = company.seat("n2~a");
-      company.stop();
-      QuorumLossRecovery recovery = new QuorumLossRecovery(survivor.raft(), company.cluster, NEXT);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~a", "n2~a");
+      cluster.write(0, 10);
+      cluster.awaitWritten("n2~a", 10);
+      TestCluster.Node survivor = cluster.node("n2~a");
+      cluster.stop();
+      QuorumLossRecovery recovery =
+          new QuorumLossRecovery(survivor.raft(), cluster.clusterId, NEXT);
       recovery.run(survivor.self, recovery.look(survivor.machine.applied()));
       Path recovered = survivor.raft().resolve(NEXT.toString());
       Path drafts = Files.createDirectory(survivor.raft().resolveSibling("raft-recovering"));
@@ -90,27 +91,27 @@ class QuorumLossRecoveryTest {
 
   @Test
   void aRunningNodeIsNotRecovered() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~a");
-      company.write(0, 3);
-      Company.Seat seat = company.seat("n1~a");
-      QuorumLossRecovery recovery = new QuorumLossRecovery(seat.raft(), company.cluster, NEXT);
-      QuorumLossRecovery.Found found = recovery.look(seat.machine.applied());
-      assertThrows(IllegalStateException.class, () -> recovery.run(seat.self, found));
-      company.write(3, 5);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~a");
+      cluster.write(0, 3);
+      TestCluster.Node node = cluster.node("n1~a");
+      QuorumLossRecovery recovery = new QuorumLossRecovery(node.raft(), cluster.clusterId, NEXT);
+      QuorumLossRecovery.Found found = recovery.look(node.machine.applied());
+      assertThrows(IllegalStateException.class, () -> recovery.run(node.self, found));
+      cluster.write(3, 5);
     }
   }
 
   @Test
   void aDirectoryWithTheLogOfAnotherClusterIsRefused() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~a");
-      company.stop();
-      company.cluster = NEXT;
-      Company.Seat seat = company.seat("n1~a");
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~a");
+      cluster.stop();
+      cluster.clusterId = NEXT;
+      TestCluster.Node node = cluster.node("n1~a");
       String why =
           String.valueOf(
-              assertThrows(IllegalStateException.class, () -> seat.start(false, false))
+              assertThrows(IllegalStateException.class, () -> node.start(false, false))
                   .getMessage());
       assertTrue(why.contains("contains the log of cluster"), why);
     }

@@ -25,192 +25,203 @@ import org.junit.jupiter.api.io.TempDir;
 class RatisMembershipTest {
   @TempDir Path directory;
 
-  private Company company() {
-    return new Company(directory, ConsensusOptions.Limits.DEFAULT);
+  private TestCluster cluster() {
+    return new TestCluster(directory, ConsensusOptions.Limits.DEFAULT);
   }
 
   @Test
   void growsFromOneToThreeAndSurvivesTheLossOfItsLeader() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
-      assertEquals(List.of("n1~a", "n2~a", "n3~a"), company.members());
-      company.write(0, 20);
-      Company.Seat first = company.leader();
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      assertEquals(List.of("n1~a", "n2~a", "n3~a"), cluster.members());
+      cluster.write(0, 20);
+      TestCluster.Node first = cluster.leader();
       first.crash();
-      company.write(20, 40);
+      cluster.write(20, 40);
       first.start(false, false);
-      for (String id : company.seats.keySet()) {
-        company.awaitWritten(id, 40);
+      for (String id : cluster.nodes.keySet()) {
+        cluster.awaitWritten(id, 40);
       }
     }
   }
 
   @Test
   void aRestartOfAllNodesKeepsTheMembersAndTheLog() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
-      company.write(0, 10);
-      company.stop();
-      company.seats.values().forEach(each -> each.start(true, false));
-      company.write(10, 20);
-      assertEquals(List.of("n1~a", "n2~a", "n3~a"), company.members());
-      for (String id : company.seats.keySet()) {
-        company.awaitWritten(id, 20);
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      cluster.write(0, 10);
+      cluster.stop();
+      cluster.nodes.values().forEach(each -> each.start(true, false));
+      cluster.write(10, 20);
+      assertEquals(List.of("n1~a", "n2~a", "n3~a"), cluster.members());
+      for (String id : cluster.nodes.keySet()) {
+        cluster.awaitWritten(id, 20);
       }
     }
   }
 
   @Test
   void aNodeThatLostItsDiskReplacesItsOldPeerInOneStep() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
-      company.write(0, 10);
-      company.seat("n3~a").crash();
-      company.seat("n3~b").start(false, false);
-      company.add("n3~b", "n3~a");
-      assertEquals(List.of("n1~a", "n2~a", "n3~b"), company.members());
-      company.write(10, 20);
-      company.awaitWritten("n3~b", 20);
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      cluster.write(0, 10);
+      cluster.node("n3~a").crash();
+      cluster.node("n3~b").start(false, false);
+      cluster.add("n3~b", "n3~a");
+      assertEquals(List.of("n1~a", "n2~a", "n3~b"), cluster.members());
+      cluster.write(10, 20);
+      cluster.awaitWritten("n3~b", 20);
     }
   }
 
   /// The leader keeps sending requests for the old peer to that address.
   @Test
   void aNodeThatLostItsDiskRejectsRequestsForItsOldPeer() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
-      company.write(0, 10);
-      Company.Seat old =
-          company.seats.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      cluster.write(0, 10);
+      TestCluster.Node old =
+          cluster.nodes.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
       old.crash();
-      Company.Seat reborn = company.seatOf(old, "n9~b");
+      TestCluster.Node reborn = cluster.nodeAtAddressOf(old, "n9~b");
       reborn.start(false, false);
-      TestNodes.await(() -> silence(company, old).compareTo(Duration.ofSeconds(4)) > 0);
+      TestNodes.await(() -> silence(cluster, old).compareTo(Duration.ofSeconds(4)) > 0);
       assertFalse(reborn.removed.isDone());
-      assertEquals(-1, reborn.node().view().appliedIndex());
-      assertEquals(0, reborn.node().division().getRaftLog().getNextIndex());
+      assertEquals(-1, reborn.replicator().view().appliedIndex());
+      assertEquals(0, reborn.replicator().division().getRaftLog().getNextIndex());
 
-      company.add(reborn.self.id(), old.self.id());
-      company.write(10, 20);
-      company.awaitWritten(reborn.self.id(), 20);
+      cluster.add(reborn.self.id(), old.self.id());
+      cluster.write(10, 20);
+      cluster.awaitWritten(reborn.self.id(), 20);
       assertFalse(reborn.failed.isDone());
     }
   }
 
-  private static Duration silence(Company company, Company.Seat seat) {
-    Member member = Objects.requireNonNull(company.leader().node().view().member(seat.self.id()));
+  private static Duration silence(TestCluster cluster, TestCluster.Node node) {
+    Member member =
+        Objects.requireNonNull(cluster.leader().replicator().view().member(node.self.id()));
     return Objects.requireNonNull(member.lastContact());
   }
 
   @Test
   void aRemovedNodeStaysUpAndReportsItsRemoval() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
-      Company.Seat removed =
-          company.seats.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
-      company.leader().node().membership().remove(removed.self.id(), Company.WAIT_TIMEOUT);
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      TestCluster.Node removed =
+          cluster.nodes.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
+      cluster
+          .leader()
+          .replicator()
+          .membership()
+          .remove(removed.self.id(), TestCluster.WAIT_TIMEOUT);
       removed.removed.get(20, TimeUnit.SECONDS);
-      String trouble = String.valueOf(removed.node().view().trouble());
+      String trouble = String.valueOf(removed.replicator().view().trouble());
       assertTrue(trouble.contains("removed"), trouble);
-      assertEquals(Role.NONE, removed.node().view().role());
+      assertEquals(Role.NONE, removed.replicator().view().role());
       assertFalse(removed.failed.isDone());
-      assertFalse(company.members().contains(removed.self.id()));
-      company.write(0, 5);
+      assertFalse(cluster.members().contains(removed.self.id()));
+      cluster.write(0, 5);
     }
   }
 
   @Test
   void aLeaderHandsOverBeforeItIsRemoved() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
-      Company.Seat old = company.leader();
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      TestCluster.Node old = cluster.leader();
       ProblemException again =
           assertThrows(
               ProblemException.class,
-              () -> old.node().membership().remove(old.self.id(), Company.WAIT_TIMEOUT));
+              () -> old.replicator().membership().remove(old.self.id(), TestCluster.WAIT_TIMEOUT));
       assertEquals(Problem.Kind.UNAVAILABLE, again.problem().kind());
-      TestNodes.await(() -> !old.node().view().leads());
-      company.leader().node().membership().remove(old.self.id(), Company.WAIT_TIMEOUT);
+      TestNodes.await(() -> !old.replicator().view().leads());
+      cluster.leader().replicator().membership().remove(old.self.id(), TestCluster.WAIT_TIMEOUT);
       old.removed.get(20, TimeUnit.SECONDS);
-      company.write(0, 5);
+      cluster.write(0, 5);
     }
   }
 
   @Test
   void leadershipGoesToTheNamedNode() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a");
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a");
       for (String id : List.of("n2~a", "n3~a", "n1~a")) {
-        company.leader().node().membership().transfer(id, Company.WAIT_TIMEOUT);
-        TestNodes.await(() -> company.seat(id).leads());
+        cluster.leader().replicator().membership().transfer(id, TestCluster.WAIT_TIMEOUT);
+        TestNodes.await(() -> cluster.node(id).leads());
       }
       // It may have missed the second of the three leader changes.
-      TestNodes.await(() -> company.seat("n1~a").leaderChanges.get() >= 2);
+      TestNodes.await(() -> cluster.node("n1~a").leaderChanges.get() >= 2);
       assertThrows(
           ProblemException.class,
-          () -> company.leader().node().membership().transfer("n9~z", Company.WAIT_TIMEOUT));
+          () ->
+              cluster
+                  .leader()
+                  .replicator()
+                  .membership()
+                  .transfer("n9~z", TestCluster.WAIT_TIMEOUT));
     }
   }
 
   @Test
   void aSixthNodeJoinsAsAListenerAndIsPromotedWhenAVoterLeaves() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a", "n3~a", "n4~a", "n5~a");
-      company.seat("n6~a").start(false, true);
-      company.add("n6~a", null);
-      company.write(0, 10);
-      company.awaitWritten("n6~a", 10);
-      assertEquals(Role.LISTENER, role(company, "n6~a"));
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a", "n4~a", "n5~a");
+      cluster.node("n6~a").start(false, true);
+      cluster.add("n6~a", null);
+      cluster.write(0, 10);
+      cluster.awaitWritten("n6~a", 10);
+      assertEquals(Role.LISTENER, role(cluster, "n6~a"));
 
-      company.seat("n6~a").stop();
-      company.seat("n6~a").start(false, false);
-      company.write(10, 20);
-      company.awaitWritten("n6~a", 20);
-      assertEquals(Role.LISTENER, company.seat("n6~a").node().view().role());
+      cluster.node("n6~a").stop();
+      cluster.node("n6~a").start(false, false);
+      cluster.write(10, 20);
+      cluster.awaitWritten("n6~a", 20);
+      assertEquals(Role.LISTENER, cluster.node("n6~a").replicator().view().role());
 
-      company.seat("n5~a").stop();
-      company.leader().node().membership().remove("n5~a", Company.WAIT_TIMEOUT);
-      company.leader().node().membership().promote("n6~a", Company.WAIT_TIMEOUT);
-      TestNodes.await(() -> company.seat("n6~a").node().view().role() == Role.FOLLOWER);
-      company.leader().node().membership().transfer("n6~a", Company.WAIT_TIMEOUT);
-      TestNodes.await(() -> company.seat("n6~a").leads());
-      company.write(20, 30);
+      cluster.node("n5~a").stop();
+      cluster.leader().replicator().membership().remove("n5~a", TestCluster.WAIT_TIMEOUT);
+      cluster.leader().replicator().membership().promote("n6~a", TestCluster.WAIT_TIMEOUT);
+      TestNodes.await(() -> cluster.node("n6~a").replicator().view().role() == Role.FOLLOWER);
+      cluster.leader().replicator().membership().transfer("n6~a", TestCluster.WAIT_TIMEOUT);
+      TestNodes.await(() -> cluster.node("n6~a").leads());
+      cluster.write(20, 30);
     }
   }
 
   @Test
   void aNewHttpAddressReachesAllMembers() throws Exception {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a");
-      Peer known = company.seat("n2~a").self;
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a");
+      Peer known = cluster.node("n2~a").self;
       Peer moved = new Peer(known.id(), known.raftAddress(), "elsewhere:80");
-      company.leader().node().membership().add(moved, null, Company.WAIT_TIMEOUT);
+      cluster.leader().replicator().membership().add(moved, null, TestCluster.WAIT_TIMEOUT);
       TestNodes.await(() ->
-          company.seats.values().stream()
-              .allMatch(each -> "elsewhere:80".equals(http(each.node(), "n2~a"))));
-      company.leader().node().membership().add(known, null, Company.WAIT_TIMEOUT);
-      company.write(0, 5);
+          cluster.nodes.values().stream()
+              .allMatch(each -> "elsewhere:80".equals(http(each.replicator(), "n2~a"))));
+      cluster.leader().replicator().membership().add(known, null, TestCluster.WAIT_TIMEOUT);
+      cluster.write(0, 5);
     }
   }
 
   @Test
   void rejectsInvalidChanges() {
-    try (Company company = company()) {
-      company.form("n1~a", "n2~a");
-      var membership = company.leader().node().membership();
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a");
+      var membership = cluster.leader().replicator().membership();
       assertEquals(
           Problem.Kind.NOT_FOUND,
           assertThrows(
-                  ProblemException.class, () -> membership.remove("n9~z", Company.WAIT_TIMEOUT))
+                  ProblemException.class, () -> membership.remove("n9~z", TestCluster.WAIT_TIMEOUT))
               .problem()
               .kind());
       assertEquals(
           Problem.Kind.NOT_FOUND,
           assertThrows(
-                  ProblemException.class, () -> membership.promote("n2~a", Company.WAIT_TIMEOUT))
+                  ProblemException.class,
+                  () -> membership.promote("n2~a", TestCluster.WAIT_TIMEOUT))
               .problem()
               .kind());
-      var follower = company.seats.values().stream().filter(each -> !each.leads()).findFirst();
+      var follower = cluster.nodes.values().stream().filter(each -> !each.leads()).findFirst();
       assertEquals(
           Problem.Kind.UNAVAILABLE,
           assertThrows(
@@ -218,21 +229,21 @@ class RatisMembershipTest {
                   () ->
                       follower
                           .orElseThrow()
-                          .node()
+                          .replicator()
                           .membership()
-                          .add(company.seat("n3~a").self, null, Company.WAIT_TIMEOUT))
+                          .add(cluster.node("n3~a").self, null, TestCluster.WAIT_TIMEOUT))
               .problem()
               .kind());
     }
   }
 
-  private static @Nullable String http(RatisReplicator node, String id) {
-    Member member = node.view().member(id);
+  private static @Nullable String http(RatisReplicator replicator, String id) {
+    Member member = replicator.view().member(id);
     return member == null ? null : member.httpAddress();
   }
 
-  private static Role role(Company company, String id) {
-    Member member = Objects.requireNonNull(company.leader().node().view().member(id));
+  private static Role role(TestCluster cluster, String id) {
+    Member member = Objects.requireNonNull(cluster.leader().replicator().view().member(id));
     return member.role();
   }
 }

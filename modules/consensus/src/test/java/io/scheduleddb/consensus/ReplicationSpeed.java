@@ -36,7 +36,7 @@ final class ReplicationSpeed {
             ? Path.of(arguments[2])
             : Files.createTempDirectory(Path.of("target"), "speed");
     long begin = System.nanoTime();
-    CountingStateMachine machine = new ForgetfulStateMachine();
+    CountingStateMachine machine = new DiscardingStateMachine();
     ConsensusOptions options =
         TestNodes.options(directory, limits(Integer.getInteger("inFlight", 2)));
     try (RatisReplicator replicator = TestNodes.start(options, machine)) {
@@ -122,7 +122,7 @@ final class ReplicationSpeed {
   }
 
   /// Keeps only the count, so that the heap doesn't fill up.
-  private static final class ForgetfulStateMachine extends CountingStateMachine {
+  private static final class DiscardingStateMachine extends CountingStateMachine {
     @Override
     public List<List<Reply>> apply(List<LogEntry> batch) {
       var replies = super.apply(batch);

@@ -27,41 +27,42 @@ class RollingUpgradeTest {
 
   @TempDir Path directory;
 
-  private static Problem refusal(Company.Seat seat, Command command) {
-    var failure = assertThrows(CompletionException.class, () -> seat.node().submit(command).join());
+  private static Problem refusal(TestCluster.Node node, Command command) {
+    var failure =
+        assertThrows(CompletionException.class, () -> node.replicator().submit(command).join());
     return ((ProblemException) failure.getCause()).problem();
   }
 
-  private Company form(String older) {
-    Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT);
-    company.link.age("http-" + older);
-    company.form("n1~x", "n2~x", "n3~x");
-    return company;
+  private TestCluster form(String older) {
+    TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT);
+    cluster.link.age("http-" + older);
+    cluster.form("n1~x", "n2~x", "n3~x");
+    return cluster;
   }
 
   @Test
   void aNewCommandIsRejectedUntilEveryMemberIsUpgraded() {
-    try (Company company = form("n2~x")) {
-      for (Company.Seat seat : company.seats.values()) {
-        Problem problem = refusal(seat, NEW);
+    try (TestCluster cluster = form("n2~x")) {
+      for (TestCluster.Node node : cluster.nodes.values()) {
+        Problem problem = refusal(node, NEW);
         assertEquals(Problem.Kind.NOT_UPGRADED, problem.kind());
         assertTrue(problem.detail().startsWith("n2 runs a version"), problem.detail());
-        assertEquals(new Reply.Done(), seat.node().submit(OLD).join());
+        assertEquals(new Reply.Done(), node.replicator().submit(OLD).join());
       }
-      company
-          .seats
+      cluster
+          .nodes
           .values()
-          .forEach(seat -> assertFalse(seat.machine.applications().contains(NEW), seat.self.id()));
-      company.link.upgrade("http-n2~x");
-      TestNodes.await(() -> isDone(company.leader(), NEW));
-      company.seat("n2~x").stop();
-      assertEquals(new Reply.Done(), company.leader().node().submit(NEW).join());
+          .forEach(node -> assertFalse(node.machine.applications().contains(NEW), node.self.id()));
+      cluster.link.upgrade("http-n2~x");
+      TestNodes.await(() -> isDone(cluster.leader(), NEW));
+      cluster.node("n2~x").stop();
+      assertEquals(new Reply.Done(), cluster.leader().replicator().submit(NEW).join());
     }
   }
 
-  private static boolean isDone(Company.Seat seat, Command command) {
+  private static boolean isDone(TestCluster.Node node, Command command) {
     try {
-      return seat.node().submit(command).join() instanceof Reply.Done;
+      return node.replicator().submit(command).join() instanceof Reply.Done;
     } catch (CompletionException e) {
       return false;
     }
@@ -69,27 +70,27 @@ class RollingUpgradeTest {
 
   @Test
   void aCommandIsNotForwardedToALeaderThatWouldIgnoreAField() {
-    try (Company company = form("n1~x")) {
-      assertEquals("n1~x", company.leader().self.id());
-      Problem problem = refusal(company.seat("n2~x"), NEW);
+    try (TestCluster cluster = form("n1~x")) {
+      assertEquals("n1~x", cluster.leader().self.id());
+      Problem problem = refusal(cluster.node("n2~x"), NEW);
       assertEquals(Problem.Kind.NOT_UPGRADED, problem.kind());
       assertTrue(problem.detail().startsWith("n1 runs a version"), problem.detail());
-      assertEquals(new Reply.Done(), company.seat("n2~x").node().submit(OLD).join());
+      assertEquals(new Reply.Done(), cluster.node("n2~x").replicator().submit(OLD).join());
     }
   }
 
   @Test
   void aNodeThatCanNotReadTheLogDoesNotBecomeAMember() {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x");
-      assertEquals(new Reply.Done(), company.leader().node().submit(NEW).join());
-      company.link.age("http-n2~x");
-      company.seat("n2~x").start(false, false);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x");
+      assertEquals(new Reply.Done(), cluster.leader().replicator().submit(NEW).join());
+      cluster.link.age("http-n2~x");
+      cluster.node("n2~x").start(false, false);
       ProblemException refusal =
-          assertThrows(ProblemException.class, () -> company.add("n2~x", null));
+          assertThrows(ProblemException.class, () -> cluster.add("n2~x", null));
       assertEquals(Problem.Kind.CONFLICT, refusal.problem().kind());
       assertTrue(refusal.problem().detail().contains("upgrade it"), refusal.problem().detail());
-      assertEquals(1, company.members().size());
+      assertEquals(1, cluster.members().size());
     }
   }
 }

@@ -20,50 +20,50 @@ class SeededLogTest {
 
   @TempDir Path directory;
 
-  private void seed(Company.Seat seat, Company company, int jobs) throws Exception {
+  private void seed(TestCluster.Node node, TestCluster cluster, int jobs) throws Exception {
     StringBuilder store = new StringBuilder(SEED.term() + " " + SEED.index() + "\n");
     for (int i = 0; i < jobs; i++) {
       store.append('j').append(i).append('\n');
     }
     Path file = directory.resolve("store");
     Files.writeString(file, store);
-    seat.machine.replaceWith(file);
-    Files.createDirectories(seat.raft().resolve(".."));
-    SeededLog.make(seat.raft(), company.cluster, seat.self, SEED);
+    node.machine.replaceWith(file);
+    Files.createDirectories(node.raft().resolve(".."));
+    SeededLog.make(node.raft(), cluster.clusterId, node.self, SEED);
   }
 
   @Test
   void continuesAfterTheStoreInALaterTermAndAdmitsOtherNodes() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      Company.Seat first = company.seat("n1~a");
-      seed(first, company, 20);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      TestCluster.Node first = cluster.node("n1~a");
+      seed(first, cluster, 20);
       first.start(false, false);
       TestNodes.await(first::leads);
-      company.write(20, 30);
-      assertEquals(SEED.term() + 1, first.node().view().term());
+      cluster.write(20, 30);
+      assertEquals(SEED.term() + 1, first.replicator().view().term());
       assertTrue(first.machine.applied().index() > SEED.index() + 10);
-      company.seat("n2~a").start(false, false);
-      company.add("n2~a", null);
-      company.awaitWritten("n2~a", 30);
-      assertEquals(List.of("n1~a", "n2~a"), company.members());
-      company.stop();
-      company.seats.values().forEach(seat -> seat.start(false, false));
-      company.write(30, 35);
-      company.awaitWritten("n1~a", 35);
-      company.awaitWritten("n2~a", 35);
+      cluster.node("n2~a").start(false, false);
+      cluster.add("n2~a", null);
+      cluster.awaitWritten("n2~a", 30);
+      assertEquals(List.of("n1~a", "n2~a"), cluster.members());
+      cluster.stop();
+      cluster.nodes.values().forEach(node -> node.start(false, false));
+      cluster.write(30, 35);
+      cluster.awaitWritten("n1~a", 35);
+      cluster.awaitWritten("n2~a", 35);
     }
   }
 
   @Test
   void restartsBeforeAnythingWasWritten() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      Company.Seat first = company.seat("n1~a");
-      seed(first, company, 5);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      TestCluster.Node first = cluster.node("n1~a");
+      seed(first, cluster, 5);
       first.start(false, false);
       first.crash();
       first.start(false, false);
-      company.write(5, 8);
-      company.awaitWritten("n1~a", 8);
+      cluster.write(5, 8);
+      cluster.awaitWritten("n1~a", 8);
     }
   }
 }

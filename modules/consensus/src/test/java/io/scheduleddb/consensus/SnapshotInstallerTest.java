@@ -20,190 +20,190 @@ class SnapshotInstallerTest {
 
   @Test
   void aNewNodeInstallsASnapshotIfTheLogWasCompacted() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.form("n1~a");
-      company.write(0, 200);
-      company.seat("n1~a").stop();
-      company.seat("n1~a").start(true, false);
-      company.write(200, 300);
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a");
+      cluster.write(0, 200);
+      cluster.node("n1~a").stop();
+      cluster.node("n1~a").start(true, false);
+      cluster.write(200, 300);
       // As failures, each with its retry delay, these refusals would take longer than the test.
-      company.link.preparing.set(100);
-      company.seat("n2~a").start(false, false);
-      company.add("n2~a", null);
-      company.awaitWritten("n2~a", 300);
-      company.write(300, 320);
-      company.awaitWritten("n2~a", 320);
-      assertEquals(1, company.link.downloads.get());
+      cluster.link.preparing.set(100);
+      cluster.node("n2~a").start(false, false);
+      cluster.add("n2~a", null);
+      cluster.awaitWritten("n2~a", 300);
+      cluster.write(300, 320);
+      cluster.awaitWritten("n2~a", 320);
+      assertEquals(1, cluster.link.downloads.get());
     }
   }
 
   @Test
   void aNodeThatWasDownTooLongInstallsASnapshotAndRestarts() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.form("n1~a", "n2~a", "n3~a");
-      company.write(0, 20);
-      company.awaitWritten("n3~a", 20);
-      company.seat("n3~a").stop();
-      company.write(20, 60);
-      restart(company, "n1~a");
-      restart(company, "n2~a");
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a", "n2~a", "n3~a");
+      cluster.write(0, 20);
+      cluster.awaitWritten("n3~a", 20);
+      cluster.node("n3~a").stop();
+      cluster.write(20, 60);
+      restart(cluster, "n1~a");
+      restart(cluster, "n2~a");
       // The leader retains the log for members that it had contact with recently.
-      TestNodes.await(() -> silence(company, "n3~a").toSeconds() > 2);
-      company.write(60, 100);
-      int before = company.link.downloads.get();
-      company.seat("n3~a").start(false, false);
-      company.awaitWritten("n3~a", 100);
-      assertEquals(before + 1, company.link.downloads.get());
-      restart(company, "n3~a");
-      company.write(100, 110);
-      company.awaitWritten("n3~a", 110);
-      assertFalse(company.seat("n3~a").failed.isDone());
+      TestNodes.await(() -> silence(cluster, "n3~a").toSeconds() > 2);
+      cluster.write(60, 100);
+      int before = cluster.link.downloads.get();
+      cluster.node("n3~a").start(false, false);
+      cluster.awaitWritten("n3~a", 100);
+      assertEquals(before + 1, cluster.link.downloads.get());
+      restart(cluster, "n3~a");
+      cluster.write(100, 110);
+      cluster.awaitWritten("n3~a", 110);
+      assertFalse(cluster.node("n3~a").failed.isDone());
     }
   }
 
   @Test
   void aNodeWithAStoreButNoLogRejoinsAnIdleCluster() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.form("n1~a");
-      company.write(0, 50);
-      restart(company, "n1~a");
-      company.seat("n2~a").start(false, false);
-      company.add("n2~a", null);
-      company.awaitWritten("n2~a", 50);
-      restart(company, "n2~a");
-      restart(company, "n2~a");
-      TestNodes.await(() -> company.seat("n2~a").node().view().trouble() == null);
-      company.write(50, 60);
-      company.awaitWritten("n2~a", 60);
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a");
+      cluster.write(0, 50);
+      restart(cluster, "n1~a");
+      cluster.node("n2~a").start(false, false);
+      cluster.add("n2~a", null);
+      cluster.awaitWritten("n2~a", 50);
+      restart(cluster, "n2~a");
+      restart(cluster, "n2~a");
+      TestNodes.await(() -> cluster.node("n2~a").replicator().view().trouble() == null);
+      cluster.write(50, 60);
+      cluster.awaitWritten("n2~a", 60);
     }
   }
 
   /// Its log ends right before its successor's term, which is where the compacted log begins.
   @Test
   void aKilledLeaderRejoinsAfterTheLogWasCompacted() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.form("n1~a", "n2~a", "n3~a");
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a", "n2~a", "n3~a");
       int written = 0;
       for (int round = 0; round < 3; round++) {
-        company.write(written, written + 20);
-        Company.Seat killed = company.leader();
-        long last = killed.node().division().getRaftLog().getNextIndex() - 1;
+        cluster.write(written, written + 20);
+        TestCluster.Node killed = cluster.leader();
+        long last = killed.replicator().division().getRaftLog().getNextIndex() - 1;
         killed.crash();
-        company.write(written + 20, written + 25);
-        TestNodes.await(() -> silence(company, killed.self.id()).toSeconds() > 2);
-        company.write(written + 25, written + 65);
+        cluster.write(written + 20, written + 25);
+        TestNodes.await(() -> silence(cluster, killed.self.id()).toSeconds() > 2);
+        cluster.write(written + 25, written + 65);
         // Make its store end there, regardless of Ratis' own trailing entries.
-        long begins = company.leader().node().division().getRaftLog().getStartIndex();
+        long begins = cluster.leader().replicator().division().getRaftLog().getStartIndex();
         long term = killed.machine.applied().term();
         // On a busy machine there may have been another election, so that the log begins later.
         killed.machine.forgetBack(new LogPosition(term, Math.min(begins - 1, last)));
         killed.start(false, false);
         written += 65;
-        company.awaitWritten(killed.self.id(), written);
+        cluster.awaitWritten(killed.self.id(), written);
       }
     }
   }
 
   @Test
   void theLeaderKeepsWritingAndRetainsTheLogDuringADownload() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.form("n1~a", "n2~a");
-      company.write(0, 50);
-      restart(company, "n1~a");
-      restart(company, "n2~a");
-      company.write(50, 100);
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a", "n2~a");
+      cluster.write(0, 50);
+      restart(cluster, "n1~a");
+      restart(cluster, "n2~a");
+      cluster.write(50, 100);
       CountDownLatch copied = new CountDownLatch(1);
       CountDownLatch written = new CountDownLatch(1);
-      company.link.onTheWay =
+      cluster.link.onTheWay =
           () -> {
             copied.countDown();
             await(written);
           };
-      company.seat("n3~a").start(false, false);
-      Thread adding = Thread.ofPlatform().start(() -> company.add("n3~a", null));
+      cluster.node("n3~a").start(false, false);
+      Thread adding = Thread.ofPlatform().start(() -> cluster.add("n3~a", null));
       copied.await();
-      company.write(100, 200);
-      company.fill(40);
+      cluster.write(100, 200);
+      cluster.fill(40);
       written.countDown();
       adding.join();
-      company.awaitWritten("n3~a", 200);
-      assertEquals(1, company.link.downloads.get());
+      cluster.awaitWritten("n3~a", 200);
+      assertEquals(1, cluster.link.downloads.get());
     }
   }
 
   /// The new leader's log was never compacted, so it has no reason to request a snapshot.
   @Test
   void aNodeGetsTheLogAgainWhenTheLeadershipMovesWhileItDownloads() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.seat("n2~a").limits = ConsensusOptions.Limits.DEFAULT;
-      company.form("n1~a", "n2~a", "n3~a");
-      company.write(0, 20);
-      company.awaitWritten("n3~a", 20);
-      company.seat("n3~a").stop();
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.node("n2~a").limits = ConsensusOptions.Limits.DEFAULT;
+      cluster.form("n1~a", "n2~a", "n3~a");
+      cluster.write(0, 20);
+      cluster.awaitWritten("n3~a", 20);
+      cluster.node("n3~a").stop();
       // Each term begins a segment, and compaction drops whole segments.
-      lead(company, "n2~a");
-      lead(company, "n1~a");
-      TestNodes.await(() -> silence(company, "n3~a").toSeconds() > 2);
-      company.write(20, 60);
-      assertTrue(begins(company, "n1~a") > company.seat("n3~a").machine.applied().index() + 1);
-      assertEquals(0, begins(company, "n2~a"));
-      Company.Seat away = company.seat("n3~a");
-      company.link.onTheWay =
+      lead(cluster, "n2~a");
+      lead(cluster, "n1~a");
+      TestNodes.await(() -> silence(cluster, "n3~a").toSeconds() > 2);
+      cluster.write(20, 60);
+      assertTrue(begins(cluster, "n1~a") > cluster.node("n3~a").machine.applied().index() + 1);
+      assertEquals(0, begins(cluster, "n2~a"));
+      TestCluster.Node away = cluster.node("n3~a");
+      cluster.link.onTheWay =
           () -> {
-            lead(company, "n2~a");
-            TestNodes.await(() -> away.node != null && isInstalling(away.node()));
+            lead(cluster, "n2~a");
+            TestNodes.await(() -> away.replicator != null && isInstalling(away.replicator()));
           };
-      RatisReplicator node = away.start(false, false);
-      company.awaitWritten("n3~a", 60);
-      company.write(60, 80);
-      company.awaitWritten("n3~a", 80);
-      TestNodes.await(() -> node.view().trouble() == null);
-      assertEquals(1, company.link.downloads.get());
+      RatisReplicator replicator = away.start(false, false);
+      cluster.awaitWritten("n3~a", 60);
+      cluster.write(60, 80);
+      cluster.awaitWritten("n3~a", 80);
+      TestNodes.await(() -> replicator.view().trouble() == null);
+      assertEquals(1, cluster.link.downloads.get());
     }
   }
 
   /// Returns whether the node is unready because it is installing a snapshot.
-  private static boolean isInstalling(RatisReplicator node) {
-    return "this node is installing a snapshot from the leader".equals(node.view().trouble());
+  private static boolean isInstalling(RatisReplicator replicator) {
+    return "this node is installing a snapshot from the leader".equals(replicator.view().trouble());
   }
 
-  private static void lead(Company company, String id) {
-    company.leader().node().membership().transfer(id, Company.WAIT_TIMEOUT);
-    TestNodes.await(company.seat(id)::leads);
+  private static void lead(TestCluster cluster, String id) {
+    cluster.leader().replicator().membership().transfer(id, TestCluster.WAIT_TIMEOUT);
+    TestNodes.await(cluster.node(id)::leads);
   }
 
-  private static long begins(Company company, String id) {
-    return company.seat(id).node().division().getRaftLog().getStartIndex();
+  private static long begins(TestCluster cluster, String id) {
+    return cluster.node(id).replicator().division().getRaftLog().getStartIndex();
   }
 
   @Test
   void aFailedDownloadIsRetried() throws Exception {
-    try (Company company = new Company(directory, Company.tiny())) {
-      company.form("n1~a");
-      company.write(0, 50);
-      restart(company, "n1~a");
-      company.write(50, 60);
-      company.link.cut("http-n1~a");
-      company.seat("n2~a").start(false, false);
-      Thread adding = Thread.ofPlatform().start(() -> company.add("n2~a", null));
-      TestNodes.await(() -> company.link.attempts.get() > 0);
-      company.link.mend("http-n1~a");
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a");
+      cluster.write(0, 50);
+      restart(cluster, "n1~a");
+      cluster.write(50, 60);
+      cluster.link.cut("http-n1~a");
+      cluster.node("n2~a").start(false, false);
+      Thread adding = Thread.ofPlatform().start(() -> cluster.add("n2~a", null));
+      TestNodes.await(() -> cluster.link.attempts.get() > 0);
+      cluster.link.restore("http-n1~a");
       adding.join();
-      company.awaitWritten("n2~a", 60);
-      assertTrue(company.link.downloads.get() > 0);
+      cluster.awaitWritten("n2~a", 60);
+      assertTrue(cluster.link.downloads.get() > 0);
     }
   }
 
-  private static Duration silence(Company company, String id) {
-    Member member = company.leader().node().view().member(id);
+  private static Duration silence(TestCluster cluster, String id) {
+    Member member = cluster.leader().replicator().view().member(id);
     Duration silence = member == null ? null : member.lastContact();
     return silence == null ? Duration.ZERO : silence;
   }
 
-  private static void restart(Company company, String id) {
-    company.seat(id).stop();
-    company.seat(id).start(true, false);
-    TestNodes.await(() -> company.seat(id).node().view().leader() != null);
+  private static void restart(TestCluster cluster, String id) {
+    cluster.node(id).stop();
+    cluster.node(id).start(true, false);
+    TestNodes.await(() -> cluster.node(id).replicator().view().leader() != null);
   }
 
   private static void await(CountDownLatch latch) {

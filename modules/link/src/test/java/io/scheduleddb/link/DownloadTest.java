@@ -70,14 +70,14 @@ final class DownloadTest {
     }
   }
 
-  private static OddServer sending(String head, byte[] body) {
-    return new OddServer(out -> {
+  private static ScriptedServer sending(String head, byte[] body) {
+    return new ScriptedServer(out -> {
       out.write(head.getBytes(StandardCharsets.US_ASCII));
       out.write(body);
     });
   }
 
-  private String refused(HttpPeerLink link, OddServer server) {
+  private String refused(HttpPeerLink link, ScriptedServer server) {
     try (server) {
       PeerLinkException failure =
           assertThrows(PeerLinkException.class, () -> link.download(server.address(), into));
@@ -89,7 +89,7 @@ final class DownloadTest {
   @Test
   void downloadsACopyWithItsPosition() throws IOException {
     Files.writeString(into, "what a broken attempt left".repeat(1 << 20));
-    try (OddServer server = sending(head("3/4711", hash(), COPY.length), COPY)) {
+    try (ScriptedServer server = sending(head("3/4711", hash(), COPY.length), COPY)) {
       assertEquals(new LogPosition(3, 4711), link.download(server.address(), into));
       assertArrayEquals(COPY, Files.readAllBytes(into));
       assertTrue(server.heads.getFirst().startsWith("GET /cluster/snapshot "));
@@ -114,7 +114,7 @@ final class DownloadTest {
   void rejectsATruncatedCopy() {
     refused(
         link,
-        new OddServer(out -> {
+        new ScriptedServer(out -> {
           out.write(head("3/1", hash(), COPY.length).getBytes(StandardCharsets.US_ASCII));
           out.write(COPY, 0, COPY.length - 1);
           throw new IOException("the other node dies");
@@ -125,15 +125,15 @@ final class DownloadTest {
   void abortsAStalledDownload() {
     String stopped = refused(hasty, sending(head("3/1", hash(), COPY.length), new byte[100]));
     assertTrue(stopped.contains("stopped sending"), stopped);
-    String nothing = refused(hasty, new OddServer(out -> {}));
+    String nothing = refused(hasty, new ScriptedServer(out -> {}));
     assertTrue(nothing.contains("stopped sending"), nothing);
   }
 
   /// Each piece arrives within the idle timeout, but the whole copy takes longer than that.
   @Test
   void continuesWhileBytesArrive() {
-    OddServer slow =
-        new OddServer(out -> {
+    ScriptedServer slow =
+        new ScriptedServer(out -> {
           out.write(head("3/1", hash(), COPY.length).getBytes(StandardCharsets.US_ASCII));
           for (int at = 0; at < COPY.length; at += COPY.length / 10) {
             out.write(COPY, at, COPY.length / 10);
@@ -158,7 +158,7 @@ final class DownloadTest {
             + body.length()
             + "\r\n\r\n"
             + body;
-    try (OddServer server = OddServer.responding(response)) {
+    try (ScriptedServer server = ScriptedServer.responding(response)) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.download(server.address(), into));
       assertEquals(Problem.Kind.CAPACITY, refusal.problem().kind());

@@ -98,7 +98,7 @@ final class HttpPeerLinkTest {
             + CLUSTER
             + "\",\"slot_gap\":\"PT10S\",\"stage\":\"member\",\"endorses\":\"n1\","
             + "\"leader\":\"n1:8080\",\"later\":{\"a\":[1]},";
-    try (OddServer server = OddServer.responding(ok(body + members))) {
+    try (ScriptedServer server = ScriptedServer.responding(ok(body + members))) {
       assertEquals(
           new PeerStatus(
               N2,
@@ -123,23 +123,23 @@ final class HttpPeerLinkTest {
   @ValueSource(
       strings = {"", "<html>", "[]", "{}", "{\"peer_id\":7}", "{\"peer_id\":\"n1\",\"a\":", "nul"})
   void rejectsAnInvalidStatus(String body) {
-    try (OddServer server = OddServer.responding(ok(body))) {
+    try (ScriptedServer server = ScriptedServer.responding(ok(body))) {
       expect(assertThrows(PeerLinkException.class, () -> link.self(server.address())), true);
     }
   }
 
   @Test
   void reportsTheResultOfEachRequestOnce() throws IOException {
-    try (OddServer server = OddServer.responding(ok("{}"))) {
+    try (ScriptedServer server = ScriptedServer.responding(ok("{}"))) {
       link.send(server.address(), Topic.READ, new byte[1], LONG).join();
     }
     assertEquals(Map.of(RequestResult.OK, 1), reported);
-    try (OddServer server = OddServer.responding(problem(409, "conflict"))) {
+    try (ScriptedServer server = ScriptedServer.responding(problem(409, "conflict"))) {
       sending(server.address(), LONG);
       assertThrows(ProblemException.class, () -> link.download(server.address(), Path.of("none")));
     }
     assertEquals(Map.of(RequestResult.OK, 1, RequestResult.REFUSED, 2), reported);
-    try (OddServer silent = new OddServer(out -> {})) {
+    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
       sending(silent.address(), SHORT);
     }
     sending("127.0.0.1:" + closedPort(), LONG);
@@ -155,7 +155,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void sendsJoinRemoveAndLeadRequests() {
-    try (OddServer server = OddServer.responding(ok("{}"))) {
+    try (ScriptedServer server = ScriptedServer.responding(ok("{}"))) {
       String address = server.address();
       link.join(address, new JoinRequest(N2, "c", CLUSTER, Duration.ofSeconds(10)), LONG);
       link.remove(address, "n2~1f/é", LONG);
@@ -187,7 +187,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void sendsBytesAndReturnsBytes() throws Exception {
-    try (OddServer server = OddServer.responding(ok("\u0000\u00ff"))) {
+    try (ScriptedServer server = ScriptedServer.responding(ok("\u0000\u00ff"))) {
       byte[] response = link.send(server.address(), Topic.PULSE, new byte[] {1}, LONG).get();
       assertArrayEquals(new byte[] {0, (byte) 0xff}, response);
       assertTrue(server.heads.getFirst().startsWith("POST /cluster/link/pulse HTTP/1.1\n"));
@@ -196,12 +196,12 @@ final class HttpPeerLinkTest {
 
   @Test
   void reportsARejectionWithItsKind() {
-    try (OddServer server = OddServer.responding(problem(503, "unavailable"))) {
+    try (ScriptedServer server = ScriptedServer.responding(problem(503, "unavailable"))) {
       ProblemException refusal =
           assertInstanceOf(ProblemException.class, sending(server.address(), LONG));
       assertEquals(Problem.of(Problem.Kind.UNAVAILABLE, "so it is"), refusal.problem());
     }
-    try (OddServer server = OddServer.responding(problem(401, "unauthorized"))) {
+    try (ScriptedServer server = ScriptedServer.responding(problem(401, "unauthorized"))) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.lead(server.address(), "n1", LONG));
       assertEquals(Problem.Kind.UNAUTHORIZED, refusal.problem().kind());
@@ -215,7 +215,7 @@ final class HttpPeerLinkTest {
             problem(400, "of-a-later-version"),
             "HTTP/1.1 404 No\r\nContent-Type: text/html\r\nContent-Length: 2\r\n\r\n{}",
             "HTTP/1.1 302 There\r\nLocation: http://127.0.0.1:1/\r\nContent-Length: 0\r\n\r\n")) {
-      try (OddServer server = OddServer.responding(response)) {
+      try (ScriptedServer server = ScriptedServer.responding(response)) {
         expect(sending(server.address(), LONG), true);
       }
     }
@@ -267,18 +267,18 @@ final class HttpPeerLinkTest {
 
   @Test
   void timesOut() {
-    try (OddServer silent = new OddServer(out -> {})) {
+    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
       expect(sending(silent.address(), SHORT), true);
     }
-    try (OddServer slow =
-        OddServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nslow")) {
+    try (ScriptedServer slow =
+        ScriptedServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nslow")) {
       expect(sending(slow.address(), SHORT), true);
       awaitEnd(slow);
     }
   }
 
   /// Waits until the client has closed the connection of the first request.
-  private static void awaitEnd(OddServer server) {
+  private static void awaitEnd(ScriptedServer server) {
     CompletableFuture<Void> ended =
         CompletableFuture.runAsync(() -> {
           while (server.connections.stream().noneMatch(c -> c.isClosed())) {
@@ -290,7 +290,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void closesTheConnectionOfACancelledRequest() {
-    try (OddServer silent = new OddServer(out -> {})) {
+    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
       var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       while (silent.heads.isEmpty()) {
         Thread.onSpinWait();
@@ -304,7 +304,7 @@ final class HttpPeerLinkTest {
   void aTruncatedResponseLeavesTheOutcomeUnknown() {
     for (String cut :
         List.of("", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nab")) {
-      try (OddServer server = OddServer.respondingAndClosing(cut)) {
+      try (ScriptedServer server = ScriptedServer.respondingAndClosing(cut)) {
         expect(sending(server.address(), LONG), true);
         assertEquals(1, server.heads.size(), "asked again");
       }
@@ -314,10 +314,11 @@ final class HttpPeerLinkTest {
   @Test
   void readsNoMoreThanTheLimit() {
     int large = LinkOptions.Limits.DEFAULT.messageBytes() + 1;
-    try (OddServer server = OddServer.responding(ok("a".repeat(large)))) {
+    try (ScriptedServer server = ScriptedServer.responding(ok("a".repeat(large)))) {
       expect(sending(server.address(), LONG), true);
     }
-    try (OddServer endless = OddServer.responding("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(large))) {
+    try (ScriptedServer endless =
+        ScriptedServer.responding("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(large))) {
       expect(sending(endless.address(), LONG), true);
       expect(assertThrows(PeerLinkException.class, () -> link.self(endless.address())), true);
     }
@@ -325,7 +326,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void closeAbortsRequestsInFlight() {
-    try (OddServer silent = new OddServer(out -> {})) {
+    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
       var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       link.close();
       expect(failure(response), true);

@@ -11,9 +11,9 @@ import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.cluster.FoundingNodes;
 import io.scheduleddb.cluster.MemberClusterService;
 import io.scheduleddb.cluster.MemoryStore;
-import io.scheduleddb.cluster.Recorder;
 import io.scheduleddb.cluster.SimulatedMembers;
 import io.scheduleddb.cluster.SimulatedPeers;
+import io.scheduleddb.cluster.StubClusterService;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.MembershipStateStore;
@@ -40,14 +40,14 @@ class ClusterJoinerTest {
   private Instant now = FoundingNodes.NOW;
 
   private ClusterJoiner joining(String id, MembershipStateStore store) {
-    SimulatedMembers.Seat seat = log.seat(id);
+    SimulatedMembers.Replica replica = log.replica(id);
     ClusterOptions options = ClusterOptions.DEFAULT;
     JoinRequest request = FoundingNodes.identity(id).joining(ID);
     return new ClusterJoiner(
         request,
         store,
-        seat,
-        new MembershipController(seat, seat, network, network, options),
+        replica,
+        new MembershipController(replica, replica, network, network, options),
         network,
         new ClusterSearch(request, network, network, options, null),
         options,
@@ -65,8 +65,8 @@ class ClusterJoinerTest {
             new SimulatedPeers(),
             network,
             FoundingNodes.NO_FAILURE);
-    SimulatedMembers.Seat seat = log.seat(id);
-    service.run(seat, seat, null, () -> {});
+    SimulatedMembers.Replica replica = log.replica(id);
+    service.run(replica, replica, null, () -> {});
     network.add(FoundingNodes.address(id), service);
     return service;
   }
@@ -117,7 +117,7 @@ class ClusterJoinerTest {
       network.cut("n1:8080");
       joining.step(now);
       assertTrue(joining.waitingFor().startsWith("n2:8080 rejected"), joining.waitingFor());
-      network.mend("n1:8080");
+      network.restore("n1:8080");
       joining.step(now);
       assertTrue(log.ids().contains("n3~c"));
       assertTrue(leader.self().members().equals(follower.self().members()));
@@ -244,7 +244,8 @@ class ClusterJoinerTest {
 
   @Test
   void aNodeThatNeverWasAMemberWasNotRemoved() throws InterruptedException {
-    network.add("n1:8080", new Recorder(leader("n1~a", Set.of("n1~a")), "no seat is free"));
+    network.add(
+        "n1:8080", new StubClusterService(leader("n1~a", Set.of("n1~a")), "the cluster is full"));
     MemoryStore store = new MemoryStore(JOINING);
     pass(joining("n2~b", store), 30);
     assertFalse(network.asked.isEmpty(), "it asked to be let in");

@@ -56,7 +56,7 @@ class GracefulLeaveTest {
     try {
       return new GracefulLeave(
               FoundingNodes.identity(id).joining(ID),
-              log.seat(id)::view,
+              log.replica(id)::view,
               network,
               network,
               FoundingNodes.OPTIONS,
@@ -126,18 +126,18 @@ class GracefulLeaveTest {
   @Test
   void theLeaderStaysRegardlessOfPeerReports() {
     network.gone = Set.of("s-1");
-    log.seat(HERE).transfer(AWAY, QUICK);
+    log.replica(HERE).transfer(AWAY, QUICK);
     leaderKnows(HERE);
     CompletableFuture<Boolean> left = CompletableFuture.supplyAsync(() -> leave(AWAY, LONG));
     assertThrows(TimeoutException.class, () -> left.get(100, TimeUnit.MILLISECONDS));
-    log.seat(AWAY).transfer(HERE, QUICK);
+    log.replica(AWAY).transfer(HERE, QUICK);
     assertTrue(assertTimeoutPreemptively(QUICK, left::join));
   }
 
   @Test
   void theOnlyMemberDoesNotWait() {
     network.gone = Set.of("s-0");
-    log.seat(HERE).remove(AWAY, QUICK);
+    log.replica(HERE).remove(AWAY, QUICK);
     assertFalse(assertTimeoutPreemptively(QUICK, () -> leave(HERE, LONG)));
   }
 }

@@ -33,8 +33,8 @@ class MembershipControllerTest {
   private Instant now = FoundingNodes.NOW;
 
   private MembershipController controller(String id) {
-    SimulatedMembers.Seat seat = log.seat(id);
-    return new MembershipController(seat, seat, network, network, ClusterOptions.DEFAULT);
+    SimulatedMembers.Replica replica = log.replica(id);
+    return new MembershipController(replica, replica, network, network, ClusterOptions.DEFAULT);
   }
 
   private static MembershipRequest.Add add(String id) {

@@ -109,7 +109,7 @@ public record ConsensusOptions(
   ///
   /// @param request the timeout for a client command: longer than an election, shorter than the
   ///   clients' own timeouts
-  /// @param fence the duration of the leader's lease, measured from when it polled a majority
+  /// @param fence the length of the fence window, measured from when the leader polled a majority
   /// @param check the interval between replica comparisons
   public record Pace(Duration request, Duration fence, Duration check) {
     public static final Pace DEFAULT =

@@ -16,7 +16,7 @@ public final class LeaderExchange implements CallExchange {
   private final String cluster;
   private final MemberRoutes routes;
   private final PeerLink link;
-  private final LeaderLease lease;
+  private final FenceWindow fenceWindow;
   private final Supplier<List<String>> others;
   private final ElapsedTime time;
 
@@ -25,12 +25,12 @@ public final class LeaderExchange implements CallExchange {
       ConsensusOptions options,
       MemberRoutes routes,
       PeerLink link,
-      LeaderLease lease,
+      FenceWindow fenceWindow,
       Supplier<List<String>> others) {
     this.cluster = options.cluster().toString();
     this.routes = routes;
     this.link = link;
-    this.lease = lease;
+    this.fenceWindow = fenceWindow;
     this.others = others;
     this.time = new ElapsedTime(options.clock()::wall, System::nanoTime);
   }
@@ -60,7 +60,7 @@ public final class LeaderExchange implements CallExchange {
 
   @Override
   public long confirmedFor() {
-    return lease.left();
+    return fenceWindow.left();
   }
 
   @Override

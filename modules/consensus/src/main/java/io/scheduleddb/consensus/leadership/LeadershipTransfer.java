@@ -15,11 +15,11 @@ public final class LeadershipTransfer {
   private static final Duration REGISTRATION_DELAY = Duration.ofMillis(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-  private final LeaderLease lease;
+  private final FenceWindow fenceWindow;
   private volatile BooleanSupplier allRecorded = () -> true;
 
-  public LeadershipTransfer(LeaderLease lease) {
-    this.lease = lease;
+  public LeadershipTransfer(FenceWindow fenceWindow) {
+    this.fenceWindow = fenceWindow;
   }
 
   /// Sets the function that returns whether every started call has been recorded.
@@ -29,20 +29,20 @@ public final class LeadershipTransfer {
 
   /// Drains the calls in flight and runs `transfer`. Calls resume if the transfer fails.
   public void run(Runnable transfer) {
-    lease.hold();
+    fenceWindow.suspend();
     try {
       drain();
       transfer.run();
     } finally {
-      lease.release();
+      fenceWindow.resume();
     }
   }
 
   /// Waits until all calls are recorded or the timeout expires.
   private void drain() {
     long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
-    // A call that passed the lease check just before the lease was suspended needs a moment to be
-    // registered as in flight.
+    // A call that passed the fence check just before the fence window was suspended needs a moment
+    // to be registered as in flight.
     LockSupport.parkNanos(this, REGISTRATION_DELAY.toNanos());
     while (!allRecorded.getAsBoolean() && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());

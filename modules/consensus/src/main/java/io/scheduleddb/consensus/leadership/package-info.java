@@ -1,2 +1,2 @@
-/// Leadership, the leader's lease, entry timestamps and log format negotiation.
+/// Leadership, the leader's fence window, entry timestamps and log format negotiation.
 package io.scheduleddb.consensus.leadership;

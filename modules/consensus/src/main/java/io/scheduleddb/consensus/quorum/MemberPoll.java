@@ -1,6 +1,6 @@
 package io.scheduleddb.consensus.quorum;
 
-import io.scheduleddb.consensus.leadership.LeaderLease;
+import io.scheduleddb.consensus.leadership.FenceWindow;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
@@ -8,12 +8,12 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
 
-/// Polls the members on the leader and distributes the responses: [LeaderLease] is extended,
+/// Polls the members on the leader and distributes the responses: [FenceWindow] is extended,
 /// [VoterClocks] compares clocks, [VoterCapacity] tracks disk space, and [ReplicaCheck] compares
 /// digests.
 public final class MemberPoll {
   private final Leadership leadership;
-  private final LeaderLease lease;
+  private final FenceWindow fenceWindow;
   private final QuorumCheck quorum;
   private final MemberResponses responses;
   private final VoterClocks clocks;
@@ -24,14 +24,14 @@ public final class MemberPoll {
   /// @param responses the responses that `quorum` collects
   public MemberPoll(
       Leadership leadership,
-      LeaderLease lease,
+      FenceWindow fenceWindow,
       QuorumCheck quorum,
       MemberResponses responses,
       VoterClocks clocks,
       VoterCapacity capacity,
       ReplicaCheck replicaCheck) {
     this.leadership = leadership;
-    this.lease = lease;
+    this.fenceWindow = fenceWindow;
     this.quorum = quorum;
     this.responses = responses;
     this.clocks = clocks;
@@ -50,21 +50,21 @@ public final class MemberPoll {
       replicaCheck.forget();
     }
     if (term != Leadership.NONE) {
-      // The result isn't needed here: a successful poll extends the lease.
+      // The result isn't needed here: a successful poll extends the fence window.
       var _ = confirmed(term);
     }
   }
 
-  /// Checks whether this node is still the leader, and if so extends the lease. Thread-safe.
+  /// Checks whether this node is still the leader, and if so extends the fence window. Thread-safe.
   public CompletableFuture<Boolean> confirmed(long term) {
-    LeaderLease.Moment sentAt = lease.now();
+    FenceWindow.Moment sentAt = fenceWindow.now();
     return quorum
         .ask(term)
         .thenApply(yes -> {
           if (yes && leadership.term() == term) {
             evaluate(term);
             if (clocks.isTrusted(term)) {
-              lease.confirmed(term, sentAt);
+              fenceWindow.confirmed(term, sentAt);
             }
           }
           return yes;

@@ -2,7 +2,7 @@ package io.scheduleddb.consensus.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.consensus.Company;
+import io.scheduleddb.consensus.TestCluster;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -35,20 +35,20 @@ class SuccessorSelectorTest {
   }
 
   @AfterEach
-  void mend() {
+  void restore() {
     CodeInjectionForTesting.remove(SENDING);
   }
 
   @Test
   void leadershipGoesToTheVoterThatReachesTheOthers() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~a", "n2~a", "n3~a");
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~a", "n2~a", "n3~a");
       cut("n2~a", "n3~a");
-      company.leader().node().membership().transfer(null, Company.WAIT_TIMEOUT);
-      assertEquals("n3~a", company.leader().self.id());
+      cluster.leader().replicator().membership().transfer(null, TestCluster.WAIT_TIMEOUT);
+      assertEquals("n3~a", cluster.leader().self.id());
       cut("n1~a", "n2~a");
-      company.leader().node().membership().transfer(null, Company.WAIT_TIMEOUT);
-      assertEquals("n2~a", company.leader().self.id());
+      cluster.leader().replicator().membership().transfer(null, TestCluster.WAIT_TIMEOUT);
+      assertEquals("n2~a", cluster.leader().self.id());
     }
   }
 }

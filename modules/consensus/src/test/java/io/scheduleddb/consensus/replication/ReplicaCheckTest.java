@@ -9,10 +9,10 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.consensus.Company;
 import io.scheduleddb.consensus.RatisReplicator;
+import io.scheduleddb.consensus.TestCluster;
 import io.scheduleddb.consensus.TestNodes;
-import io.scheduleddb.consensus.Trio;
+import io.scheduleddb.consensus.ThreeNodeCluster;
 import io.scheduleddb.consensus.codec.PeerMessages.Content;
 import io.scheduleddb.consensus.logfile.CopyMark;
 import java.nio.file.Path;
@@ -50,74 +50,83 @@ class ReplicaCheckTest {
 
   @Test
   void aCopyIsConfirmedWhenAllVotersAreEqual() throws Exception {
-    try (Trio trio = new Trio(directory)) {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       List<CopyMark> marks =
-          trio.company.seats.keySet().stream()
+          threeNodes.cluster.nodes.keySet().stream()
               .map(id -> new CopyMark(directory.resolve(id).resolve("raft")))
               .toList();
       marks.forEach(CopyMark::set);
-      check(trio);
+      check(threeNodes);
       TestNodes.await(() -> marks.stream().noneMatch(CopyMark::isSet));
-      assertNoNodeStops(trio);
+      assertNoNodeStops(threeNodes);
     }
   }
 
   @Test
   void noReplicaStopsWhenTheMajorityConsistsOfUnconfirmedCopies() throws Exception {
-    try (Trio trio = new Trio(directory)) {
-      stray(trio);
-      new CopyMark(directory.resolve(trio.company.leader().self.id()).resolve("raft")).set();
-      check(trio);
-      TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      stray(threeNodes);
+      new CopyMark(directory.resolve(threeNodes.cluster.leader().self.id()).resolve("raft")).set();
+      check(threeNodes);
+      TestNodes.await(() ->
+          threeNodes.replicators.stream()
+              .allMatch(replicator -> replicator.view().content() != null));
       // A consistent read makes the leader poll the members: once to compare, once to send the
       // result.
       for (int poll = 0; poll < 3; poll++) {
-        trio.company.leader().node().readable(Consistency.LINEARIZABLE).join();
+        threeNodes.cluster.leader().replicator().readable(Consistency.LINEARIZABLE).join();
       }
-      assertNoNodeStops(trio);
+      assertNoNodeStops(threeNodes);
     }
   }
 
   @Test
   void aReplicaThatDiffersFromTheMajorityStops() throws Exception {
-    try (Trio trio = new Trio(directory)) {
-      Company.Seat stray = stray(trio);
-      check(trio);
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      TestCluster.Node stray = stray(threeNodes);
+      check(threeNodes);
       TestNodes.await(stray.failed::isDone);
       assertTrue(stray.failed.join().contains("differs from the majority"), stray.failed.join());
       assertEquals(
-          1, trio.company.seats.values().stream().filter(each -> each.failed.isDone()).count());
+          1,
+          threeNodes.cluster.nodes.values().stream().filter(each -> each.failed.isDone()).count());
     }
   }
 
   @Test
   void equalReplicasKeepRunningAndReportTheSameDigest() throws Exception {
-    try (Trio trio = new Trio(directory)) {
-      trio.company.write(0, 3);
-      check(trio);
-      TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      threeNodes.cluster.write(0, 3);
+      check(threeNodes);
+      TestNodes.await(() ->
+          threeNodes.replicators.stream()
+              .allMatch(replicator -> replicator.view().content() != null));
       List<ClusterView.Content> reported =
-          trio.nodes.stream().map(node -> Objects.requireNonNull(node.view().content())).toList();
+          threeNodes.replicators.stream()
+              .map(replicator -> Objects.requireNonNull(replicator.view().content()))
+              .toList();
       assertEquals(1, reported.stream().distinct().count(), reported.toString());
-      assertNoNodeStops(trio);
+      assertNoNodeStops(threeNodes);
     }
   }
 
   @Test
   void replicasOfTwoSchemasAreNotCompared() throws Exception {
-    try (Trio trio = new Trio(directory)) {
-      stray(trio).machine.schema = 2;
-      check(trio);
-      TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
-      assertNoNodeStops(trio);
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      stray(threeNodes).machine.schema = 2;
+      check(threeNodes);
+      TestNodes.await(() ->
+          threeNodes.replicators.stream()
+              .allMatch(replicator -> replicator.view().content() != null));
+      assertNoNodeStops(threeNodes);
     }
   }
 
   /// Returns a follower whose content differs from the others'.
-  private static Company.Seat stray(Trio trio) {
-    Company.Seat leader = trio.company.leader();
-    Company.Seat stray =
-        trio.company.seats.values().stream()
+  private static TestCluster.Node stray(ThreeNodeCluster threeNodes) {
+    TestCluster.Node leader = threeNodes.cluster.leader();
+    TestCluster.Node stray =
+        threeNodes.cluster.nodes.values().stream()
             .filter(each -> each != leader)
             .findFirst()
             .orElseThrow();
@@ -125,20 +134,21 @@ class ReplicaCheckTest {
     return stray;
   }
 
-  private static void check(Trio trio) {
-    trio.company.leader().node().submit(new HistoryCommand.CheckContent()).join();
+  private static void check(ThreeNodeCluster threeNodes) {
+    threeNodes.cluster.leader().replicator().submit(new HistoryCommand.CheckContent()).join();
   }
 
   /// Runs two checks in sequence. Once the second is done, every node has compared the first.
-  private static void assertNoNodeStops(Trio trio) {
-    long first = index(trio.company.leader().node());
-    check(trio);
-    TestNodes.await(() -> trio.nodes.stream().allMatch(node -> index(node) > first));
-    check(trio);
-    trio.company.seats.values().forEach(seat -> assertFalse(seat.failed.isDone()));
+  private static void assertNoNodeStops(ThreeNodeCluster threeNodes) {
+    long first = index(threeNodes.cluster.leader().replicator());
+    check(threeNodes);
+    TestNodes.await(
+        () -> threeNodes.replicators.stream().allMatch(replicator -> index(replicator) > first));
+    check(threeNodes);
+    threeNodes.cluster.nodes.values().forEach(node -> assertFalse(node.failed.isDone()));
   }
 
-  private static long index(RatisReplicator node) {
-    return Objects.requireNonNull(node.view().content()).index();
+  private static long index(RatisReplicator replicator) {
+    return Objects.requireNonNull(replicator.view().content()).index();
   }
 }

@@ -26,16 +26,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// An in-process cluster of real nodes that can join and leave, connected by one [DirectLink].
-public final class Company implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
   public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
 
   final DirectLink link = new DirectLink();
-  public final Map<String, Seat> seats = new LinkedHashMap<>();
+  public final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Path directory;
   private final ConsensusOptions.Limits limits;
-  UUID cluster = UUID.fromString("0198c0de-0000-7000-8000-000000000001");
+  UUID clusterId = UUID.fromString("0198c0de-0000-7000-8000-000000000001");
 
-  public Company(Path directory, ConsensusOptions.Limits limits) {
+  public TestCluster(Path directory, ConsensusOptions.Limits limits) {
     this.directory = directory;
     this.limits = limits;
   }
@@ -46,7 +46,7 @@ public final class Company implements AutoCloseable {
   }
 
   /// One node, running or not.
-  public final class Seat {
+  public final class Node {
     public final Peer self;
     public final FileStateMachine machine = new FileStateMachine();
     final CompletableFuture<String> removed = new CompletableFuture<>();
@@ -58,12 +58,12 @@ public final class Company implements AutoCloseable {
     volatile Duration ahead = Duration.ZERO;
 
     /// The cluster's limits, unless a test overrides them before the start.
-    ConsensusOptions.Limits limits = Company.this.limits;
+    ConsensusOptions.Limits limits = TestCluster.this.limits;
 
     ClusterClock clock = newClock();
-    @Nullable RatisReplicator node;
+    @Nullable RatisReplicator replicator;
 
-    Seat(String id, int port) {
+    Node(String id, int port) {
       this.port = port;
       self = new Peer(id, "127.0.0.1:" + port, "http-" + id);
     }
@@ -76,7 +76,7 @@ public final class Company implements AutoCloseable {
       clock = newClock();
       TestNodes.Role role = new TestNodes.Role(founder, listens);
       return TestNodes.withClock(
-          TestNodes.options(self, cluster, role, port, raft(), limits), clock);
+          TestNodes.options(self, clusterId, role, port, raft(), limits), clock);
     }
 
     private Telemetry.Log countingLeaders() {
@@ -101,71 +101,71 @@ public final class Company implements AutoCloseable {
               .start();
       link.connect(self.httpAddress(), started.linkHandler());
       link.serve(self.httpAddress(), machine);
-      node = started;
+      replicator = started;
       return started;
     }
 
-    public RatisReplicator node() {
-      if (node == null) {
+    public RatisReplicator replicator() {
+      if (replicator == null) {
         throw new IllegalStateException(self.id() + " doesn't run");
       }
-      return node;
+      return replicator;
     }
 
     boolean leads() {
-      return node != null && node.division().getInfo().isLeaderReady();
+      return replicator != null && replicator.division().getInfo().isLeaderReady();
     }
 
     /// Stops the node without a leadership transfer.
     void crash() throws Exception {
-      RatisReplicator crashed = node();
+      RatisReplicator crashed = replicator();
       crashed.division().getRaftServer().close();
-      node = null;
+      replicator = null;
       crashed.close();
     }
 
     void stop() {
-      node().close();
-      node = null;
+      replicator().close();
+      replicator = null;
     }
   }
 
-  Seat seat(String id) {
-    return seats.computeIfAbsent(id, each -> new Seat(each, TestNodes.freePort()));
+  Node node(String id) {
+    return nodes.computeIfAbsent(id, each -> new Node(each, TestNodes.freePort()));
   }
 
   /// Returns a new peer at the address of a stopped one.
-  Seat seatOf(Seat old, String id) {
-    return seats.computeIfAbsent(id, each -> new Seat(each, old.port));
+  Node nodeAtAddressOf(Node old, String id) {
+    return nodes.computeIfAbsent(id, each -> new Node(each, old.port));
   }
 
   /// Forms a cluster by adding these nodes one by one.
   public void form(String... ids) {
-    seat(ids[0]).start(true, false);
+    node(ids[0]).start(true, false);
     for (int i = 1; i < ids.length; i++) {
-      seat(ids[i]).start(false, false);
+      node(ids[i]).start(false, false);
       add(ids[i], null);
     }
   }
 
   void add(String id, @Nullable String instead) {
-    leader().node().membership().add(seat(id).self, instead, WAIT_TIMEOUT);
+    leader().replicator().membership().add(node(id).self, instead, WAIT_TIMEOUT);
   }
 
-  public Seat leader() {
-    TestNodes.await(() -> seats.values().stream().anyMatch(Seat::leads));
-    return seats.values().stream().filter(Seat::leads).findFirst().orElseThrow();
+  public Node leader() {
+    TestNodes.await(() -> nodes.values().stream().anyMatch(Node::leads));
+    return nodes.values().stream().filter(Node::leads).findFirst().orElseThrow();
   }
 
   List<String> members() {
-    return leader().node().view().members().stream().map(Member::id).sorted().toList();
+    return leader().replicator().view().members().stream().map(Member::id).sorted().toList();
   }
 
   /// Submits one `DeleteJob` at a time, and retries when that is safe.
   public void write(int from, int to) {
     for (int i = from; i < to; i++) {
       Command command = new JobCommand.DeleteJob(new JobId("j" + i));
-      TestNodes.await(() -> isDone(leader().node().submit(command)));
+      TestNodes.await(() -> isDone(leader().replicator().submit(command)));
     }
   }
 
@@ -173,7 +173,7 @@ public final class Company implements AutoCloseable {
   void fill(int entries) {
     for (int i = 0; i < entries; i++) {
       Command heavy = new SlotCommand.GrantSlot(i, 1, List.of("n".repeat(900 << 10)));
-      leader().node().submit(heavy).join();
+      leader().replicator().submit(heavy).join();
     }
   }
 
@@ -191,7 +191,7 @@ public final class Company implements AutoCloseable {
   /// Waits until the node has applied the deletions up to `to`, in order and each at least once.
   void awaitWritten(String id, int to) {
     List<String> all = IntStream.range(0, to).mapToObj(i -> "j" + i).toList();
-    TestNodes.await(() -> seat(id).machine.deleted().stream().distinct().toList().equals(all));
+    TestNodes.await(() -> node(id).machine.deleted().stream().distinct().toList().equals(all));
   }
 
   @Override
@@ -201,9 +201,9 @@ public final class Company implements AutoCloseable {
 
   /// Stops all nodes, the leader last.
   void stop() {
-    seats.values().stream()
-        .filter(each -> each.node != null)
+    nodes.values().stream()
+        .filter(each -> each.replicator != null)
         .sorted((a, b) -> Boolean.compare(a.leads(), b.leads()))
-        .forEach(Seat::stop);
+        .forEach(Node::stop);
   }
 }

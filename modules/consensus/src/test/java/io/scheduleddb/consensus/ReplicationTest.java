@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
-class TrioTest {
+class ReplicationTest {
   @TempDir Path directory;
 
   private static Command delete(int number) {
@@ -38,50 +38,50 @@ class TrioTest {
 
   @Test
   void anyNodeAcceptsACommandAndRespondsAfterApplyingIt() throws Exception {
-    try (Trio trio = new Trio(directory)) {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       for (int i = 0; i < 3; i++) {
-        assertEquals(new Reply.Done(), trio.nodes.get(i).submit(delete(i)).join());
-        assertTrue(trio.machines.get(i).applications().contains(delete(i)));
+        assertEquals(new Reply.Done(), threeNodes.replicators.get(i).submit(delete(i)).join());
+        assertTrue(threeNodes.machines.get(i).applications().contains(delete(i)));
       }
       for (int i = 0; i < 3; i++) {
-        long index = trio.nodes.get(i).readable(Consistency.LINEARIZABLE).join();
-        assertTrue(trio.machines.get(i).applications().size() == 3, "read at " + index);
+        long index = threeNodes.replicators.get(i).readable(Consistency.LINEARIZABLE).join();
+        assertTrue(threeNodes.machines.get(i).applications().size() == 3, "read at " + index);
       }
     }
   }
 
   @Test
   void aCommandThatCanNotBeWrittenIsRefusedByAnyNode() throws Exception {
-    try (Trio trio = new Trio(directory)) {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       Command half = new JobCommand.CancelJob(new JobId("a"), "\ud83d", List.of(), List.of());
-      for (RatisReplicator node : trio.nodes) {
-        CompletableFuture<Reply> good = node.submit(delete(1));
-        CompletableFuture<Reply> bad = node.submit(half);
+      for (RatisReplicator replicator : threeNodes.replicators) {
+        CompletableFuture<Reply> good = replicator.submit(delete(1));
+        CompletableFuture<Reply> bad = replicator.submit(half);
         Exception failure = assertThrows(CompletionException.class, bad::join);
         assertInstanceOf(IllegalStateException.class, failure.getCause());
         assertEquals(new Reply.Done(), good.join());
-        assertEquals(new Reply.Done(), node.submit(delete(2)).join());
+        assertEquals(new Reply.Done(), replicator.submit(delete(2)).join());
       }
-      trio.company.seats.values().forEach(seat -> assertFalse(seat.failed.isDone()));
+      threeNodes.cluster.nodes.values().forEach(node -> assertFalse(node.failed.isDone()));
     }
   }
 
   @Test
   void aCommandInFlightSurvivesAFailoverAndIsAppliedOnce() throws Exception {
-    try (Trio trio = new Trio(directory)) {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       List<CompletableFuture<Reply>> responses = new ArrayList<>();
-      RatisReplicator follower = trio.follower();
-      int leader = trio.leader();
+      RatisReplicator follower = threeNodes.follower();
+      int leader = threeNodes.leader();
       int sent = 0;
       for (; sent < 2_000; sent++) {
         responses.add(follower.submit(delete(sent)));
       }
-      trio.nodes.get(leader).division().getRaftServer().close();
+      threeNodes.replicators.get(leader).division().getRaftServer().close();
       for (; sent < 4_000; sent++) {
         responses.add(follower.submit(delete(sent)));
       }
       responses.forEach(CompletableFuture::join);
-      CountingStateMachine machine = trio.machines.get((leader + 1) % 3);
+      CountingStateMachine machine = threeNodes.machines.get((leader + 1) % 3);
       assertEquals(4_000, machine.applications().size());
       assertEquals(4_000, machine.applications().stream().distinct().count());
     }
@@ -90,15 +90,16 @@ class TrioTest {
   /// Otherwise a client would wait ten seconds, although another node may know the leader.
   @Test
   void aNodeThatFindsNoLeaderAfterStartupRejectsCommandsImmediately() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x");
-      company.stop();
-      RatisReplicator node = company.seat("n1~x").start(false, false);
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x");
+      cluster.stop();
+      RatisReplicator replicator = cluster.node("n1~x").start(false, false);
       Exception write =
-          assertThrows(CompletionException.class, () -> node.submit(delete(1)).join());
+          assertThrows(CompletionException.class, () -> replicator.submit(delete(1)).join());
       Exception read =
           assertThrows(
-              CompletionException.class, () -> node.readable(Consistency.LINEARIZABLE).join());
+              CompletionException.class,
+              () -> replicator.readable(Consistency.LINEARIZABLE).join());
       assertEquals(
           "UNAVAILABLE: this node has just started and has not found the leader yet",
           write.getCause().getMessage());
@@ -109,27 +110,28 @@ class TrioTest {
   /// Otherwise a client would wait until the node has applied everything that it missed.
   @Test
   void aNodeThatIsFarBehindAfterStartupRejectsRequestsUntilItHasCaughtUp() throws Exception {
-    try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
-      company.form("n1~x", "n2~x", "n3~x");
-      Company.Seat seat =
-          company.seats.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
-      seat.stop();
-      company.write(0, 100);
-      RatisReplicator node;
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x", "n3~x");
+      TestCluster.Node node =
+          cluster.nodes.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
+      node.stop();
+      cluster.write(0, 100);
+      RatisReplicator replicator;
       // The state machine can't apply anything while this lock is held.
-      synchronized (seat.machine.commands) {
-        node = seat.start(false, false);
+      synchronized (node.machine.commands) {
+        replicator = node.start(false, false);
         Await.until(
-            Company.WAIT_TIMEOUT,
-            () -> failure(node.submit(delete(500))).endsWith("is catching up with the leader"),
+            TestCluster.WAIT_TIMEOUT,
+            () ->
+                failure(replicator.submit(delete(500))).endsWith("is catching up with the leader"),
             () -> "no rejection");
         assertEquals(
             "UNAVAILABLE: this node has just started and is catching up with the leader",
-            failure(node.readable(Consistency.LINEARIZABLE)));
+            failure(replicator.readable(Consistency.LINEARIZABLE)));
       }
-      company.awaitWritten(seat.self.id(), 100);
-      node.submit(delete(100)).join();
-      assertFalse(seat.machine.applications().contains(delete(500)));
+      cluster.awaitWritten(node.self.id(), 100);
+      replicator.submit(delete(100)).join();
+      assertFalse(node.machine.applications().contains(delete(500)));
     }
   }
 
@@ -140,29 +142,29 @@ class TrioTest {
 
   @Test
   void theStoredConfigurationHasThePortsOfAllMembers() throws Exception {
-    Company company;
-    try (Trio trio = new Trio(directory)) {
-      company = trio.company;
-      trio.nodes.forEach(node -> node.submit(delete(1)).join());
+    TestCluster cluster;
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      cluster = threeNodes.cluster;
+      threeNodes.replicators.forEach(replicator -> replicator.submit(delete(1)).join());
     }
-    for (Company.Seat seat : company.seats.values()) {
-      Map<String, Integer> ports = StoredMembers.of(seat.raft(), company.cluster).ports();
-      assertEquals(company.seats.keySet(), ports.keySet());
-      assertTrue(seat.self.raftAddress().endsWith(":" + ports.get(seat.self.id())));
+    for (TestCluster.Node node : cluster.nodes.values()) {
+      Map<String, Integer> ports = StoredMembers.of(node.raft(), cluster.clusterId).ports();
+      assertEquals(cluster.nodes.keySet(), ports.keySet());
+      assertTrue(node.self.raftAddress().endsWith(":" + ports.get(node.self.id())));
     }
-    assertEquals(Map.of(), StoredMembers.of(directory, company.cluster).ports());
+    assertEquals(Map.of(), StoredMembers.of(directory, cluster.clusterId).ports());
   }
 
   @Test
   void aLaggingFollowerReportsItsLag() throws Exception {
-    try (Trio trio = new Trio(directory)) {
-      RatisReplicator follower = trio.follower();
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      RatisReplicator follower = threeNodes.follower();
       ClusterView before = follower.view();
       long committed = before.commitIndex() + 1_000;
       byte[] pulse =
           PeerMessages.write(
               new PeerMessages.Pulse(
-                  trio.company.cluster.toString(),
+                  threeNodes.cluster.clusterId.toString(),
                   before.term(),
                   "n1~x",
                   "http-n1~x",
@@ -178,19 +180,19 @@ class TrioTest {
   }
 
   @Test
-  void aPartitionedLeaderServesNoReadsAndStopsDeliveringWhenItsLeaseEnds() throws Exception {
-    try (Trio trio = new Trio(directory)) {
-      trio.follower();
-      RatisReplicator leader = trio.nodes.get(trio.leader());
+  void aPartitionedLeaderServesNoReadsAndStopsDeliveringWhenItsFenceWindowEnds() throws Exception {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      threeNodes.follower();
+      RatisReplicator leader = threeNodes.replicators.get(threeNodes.leader());
       TestNodes.await(leader::mayDeliver);
-      trio.cut();
+      threeNodes.cut();
       CompletableFuture<Long> read = leader.readable(Consistency.LINEARIZABLE);
       TestNodes.await(() -> !leader.mayDeliver());
       assertTrue(read.isCompletedExceptionally() || !read.isDone());
       assertTrue(leader.view().leads(), "Ratis still reaches the others");
-      trio.mend();
+      threeNodes.restore();
       TestNodes.await(leader::mayDeliver);
-      assertFalse(trio.follower().mayDeliver());
+      assertFalse(threeNodes.follower().mayDeliver());
     }
   }
 }

@@ -9,13 +9,13 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LeaderLeaseTest {
+class FenceWindowTest {
   private static final Duration WINDOW = Duration.ofSeconds(2);
 
   private final Leadership leadership = new Leadership(new CountingStateMachine());
   private Instant wall = Instant.parse("2026-06-01T12:00:00Z");
   private long nanos = Long.MAX_VALUE;
-  private final LeaderLease fence = new LeaderLease(WINDOW, leadership, () -> wall, () -> nanos);
+  private final FenceWindow fence = new FenceWindow(WINDOW, leadership, () -> wall, () -> nanos);
 
   @BeforeEach
   void lead() {
@@ -25,7 +25,7 @@ class LeaderLeaseTest {
 
   @Test
   void lastsForTheWindowFromTheStartOfThePoll() {
-    LeaderLease.Moment asked = fence.now();
+    FenceWindow.Moment asked = fence.now();
     wall = wall.plusMillis(500);
     nanos += 500_000_000;
     assertFalse(fence.isOpen());
@@ -55,7 +55,7 @@ class LeaderLeaseTest {
 
   @Test
   void aResponseToAnEarlierPollDoesNotShortenIt() {
-    LeaderLease.Moment early = fence.now();
+    FenceWindow.Moment early = fence.now();
     wall = wall.plusSeconds(1);
     nanos += 1_000_000_000;
     fence.confirmed(7, fence.now());
@@ -80,11 +80,11 @@ class LeaderLeaseTest {
   @Test
   void staysSuspendedUntilBothOverlappingTransfersEnd() {
     fence.confirmed(7, fence.now());
-    fence.hold();
-    fence.hold();
-    fence.release();
+    fence.suspend();
+    fence.suspend();
+    fence.resume();
     assertFalse(fence.isOpen());
-    fence.release();
+    fence.resume();
     assertTrue(fence.isOpen());
   }
 }

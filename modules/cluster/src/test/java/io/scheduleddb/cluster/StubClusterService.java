@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// A node that reports a fixed status and accepts every request without executing it.
 ///
 /// @param full the reason for rejecting join requests, or null to accept them
-public record Recorder(PeerStatus self, @Nullable String full) implements ClusterService {
-  Recorder(PeerStatus self) {
+public record StubClusterService(PeerStatus self, @Nullable String full) implements ClusterService {
+  StubClusterService(PeerStatus self) {
     this(self, null);
   }
 

@@ -7,19 +7,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /// The period in which this node may start calls as the leader. When a majority confirms a poll,
-/// the lease is valid for a fixed duration, counted from the moment that the poll was sent.
+/// the window is open for a fixed duration, counted from the moment that the poll was sent.
 ///
-/// The lease expires as soon as either of two clocks has passed the lease's end time.
+/// The window expires as soon as either of two clocks has passed the window's end time.
 /// `System.nanoTime` keeps running while the process is stopped and is unaffected by clock
 /// adjustments. The system clock covers a suspension of the machine, during which `System.nanoTime`
 /// stops. Thread-safe.
-public final class LeaderLease {
-  private final Duration window;
+public final class FenceWindow {
+  private final Duration length;
   private final Leadership leadership;
   private final InstantSource wall;
   private final LongSupplier nanos;
   private final AtomicInteger suspensions = new AtomicInteger();
-  private volatile Lease lease = new Lease(Leadership.NONE, new Moment(Instant.MIN, 0));
+  private volatile Expiry expiry = new Expiry(Leadership.NONE, new Moment(Instant.MIN, 0));
 
   /// A point in time according to both clocks.
   public record Moment(Instant wall, long nanos) {
@@ -28,13 +28,13 @@ public final class LeaderLease {
     }
   }
 
-  private record Lease(long term, Moment until) {}
+  private record Expiry(long term, Moment until) {}
 
   /// @param wall the system clock
   /// @param nanos the monotonic clock, in nanoseconds
-  public LeaderLease(
-      Duration window, Leadership leadership, InstantSource wall, LongSupplier nanos) {
-    this.window = window;
+  public FenceWindow(
+      Duration length, Leadership leadership, InstantSource wall, LongSupplier nanos) {
+    this.length = length;
     this.leadership = leadership;
     this.wall = wall;
     this.nanos = nanos;
@@ -44,26 +44,26 @@ public final class LeaderLease {
     return new Moment(wall.instant(), nanos.getAsLong());
   }
 
-  /// Extends the lease after a majority confirmed `term` in a poll that was sent at `sentAt`.
+  /// Extends the window after a majority confirmed `term` in a poll that was sent at `sentAt`.
   public synchronized void confirmed(long term, Moment sentAt) {
-    Moment until = sentAt.plus(window);
-    if (lease.term != term || until.nanos - lease.until.nanos > 0) {
-      lease = new Lease(term, until);
+    Moment until = sentAt.plus(length);
+    if (expiry.term != term || until.nanos - expiry.until.nanos > 0) {
+      expiry = new Expiry(term, until);
     }
   }
 
-  /// Suspends the lease, regardless of confirmations, until a matching call to [#release].
-  void hold() {
+  /// Suspends the window, regardless of confirmations, until a matching call to [#resume].
+  void suspend() {
     suspensions.incrementAndGet();
   }
 
-  void release() {
+  void resume() {
     suspensions.decrementAndGet();
   }
 
-  /// Returns the remaining time in nanoseconds, or zero if the lease is expired or suspended.
+  /// Returns the remaining time in nanoseconds, or zero if the window is expired or suspended.
   long left() {
-    Moment until = lease.until;
+    Moment until = expiry.until;
     if (!isOpen()) {
       return 0;
     }
@@ -71,9 +71,9 @@ public final class LeaderLease {
     return Math.max(0, Math.min(until.nanos - nanos.getAsLong(), byWall));
   }
 
-  /// Returns whether the lease is valid now.
+  /// Returns whether the window is open now.
   public boolean isOpen() {
-    Lease current = lease;
+    Expiry current = expiry;
     return suspensions.get() == 0
         && leadership.leads()
         && leadership.term() == current.term

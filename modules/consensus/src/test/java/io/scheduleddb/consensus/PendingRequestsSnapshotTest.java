@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PassedOverTest {
+class PendingRequestsSnapshotTest {
   private final PendingRequests requests = new PendingRequests(Duration.ofMinutes(1), Tracing.NONE);
 
   /// The installed snapshot may already contain any request that was sent.

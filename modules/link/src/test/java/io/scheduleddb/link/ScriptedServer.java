@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A server that responds to each request with arbitrary, possibly invalid bytes from a script. It
 /// records connections and request heads.
-final class OddServer implements AutoCloseable {
+final class ScriptedServer implements AutoCloseable {
   final List<Socket> connections = new CopyOnWriteArrayList<>();
   final List<String> heads = new CopyOnWriteArrayList<>();
   private final ServerSocket socket;
@@ -27,7 +27,7 @@ final class OddServer implements AutoCloseable {
     void play(OutputStream out) throws IOException;
   }
 
-  OddServer(Script script) {
+  ScriptedServer(Script script) {
     this.script = script;
     try {
       socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -38,13 +38,13 @@ final class OddServer implements AutoCloseable {
   }
 
   /// Returns a server that sends this response and then waits for the next request.
-  static OddServer responding(String response) {
-    return new OddServer(out -> out.write(response.getBytes(StandardCharsets.ISO_8859_1)));
+  static ScriptedServer responding(String response) {
+    return new ScriptedServer(out -> out.write(response.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   /// Returns a server that sends this response and closes the connection.
-  static OddServer respondingAndClosing(String response) {
-    return new OddServer(out -> {
+  static ScriptedServer respondingAndClosing(String response) {
+    return new ScriptedServer(out -> {
       out.write(response.getBytes(StandardCharsets.ISO_8859_1));
       throw new SocketException("this is the end");
     });
