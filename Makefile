@@ -13,7 +13,7 @@ ENVIRONMENT = $(or $(shell kubectl kustomize k8s/overlays/$(OVERLAY) 2>/dev/null
 PODS = --namespace $(NAMESPACE) --selector app=scheduled-db,environment=$(ENVIRONMENT)
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-quick check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
+.PHONY: help build test test-all test-quick check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
 
 help: ## Lists the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  \1\t\2/p' Makefile | expand -t 18
@@ -22,8 +22,11 @@ help: ## Lists the targets
 build: ## Builds the linked image: target/scheduled-db
 	scripts/build
 
-test: ## Runs all tests
+test: ## Runs the everyday test suite
 	scripts/test
+
+test-all: ## Runs all tests
+	scripts/test --all
 
 test-quick: ## Runs the fast unit tests
 	scripts/test --quick

@@ -103,6 +103,9 @@
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->
     <test.logging>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</test.logging>
+    <!-- JUnit tag expressions that select the unit tests and the tests of the image (*IT). Empty selects all. -->
+    <test.unit.tags/>
+    <test.system.tags/>
     <jar.plugin.version>3.5.0</jar.plugin.version>
   </properties>
 
@@ -469,6 +472,7 @@
           <version>3.5.6</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
+            <groups>${test.system.tags}</groups>
           </configuration>
         </plugin>
         <plugin>
@@ -479,6 +483,7 @@
             <systemPropertyVariables>
               <java.util.logging.config.file>${test.logging}</java.util.logging.config.file>
             </systemPropertyVariables>
+            <groups>${test.unit.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -584,6 +589,21 @@
   </build>
 
   <profiles>
+    <!-- The two suites of scripts/test. Every test is in exactly one of them. -->
+    <profile>
+      <id>everyday</id>
+      <properties>
+        <test.unit.tags>!extended</test.unit.tags>
+        <test.system.tags>everyday</test.system.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>remaining</id>
+      <properties>
+        <test.unit.tags>extended</test.unit.tags>
+        <test.system.tags>!everyday</test.system.tags>
+      </properties>
+    </profile>
     <profile>
       <!-- The libraries that neither the image nor its tests need. scripts/build sets image.only, so that building the
            server downloads nothing for them. -->

@@ -15,6 +15,9 @@
   <properties>
     <!-- These tests belong to no Java module, so they need no added reads. -->
     <test.reads>${test.modules}</test.reads>
+    <!-- The everyday suite omits this module, so the remaining suite runs all of it. -->
+    <test.unit.tags/>
+    <test.system.tags/>
     <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <!-- Starters have no classes, so the analysis would report them as unused. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>

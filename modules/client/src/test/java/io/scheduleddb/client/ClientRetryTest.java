@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which requests are retried, on which node, and when. */
+@Tag("extended")
 class ClientRetryTest {
   private static final String JOB = response(201, "{\"id\":\"a\"}");
   private static final String UNAVAILABLE = response(503, "{\"detail\":\"no leader\"}");

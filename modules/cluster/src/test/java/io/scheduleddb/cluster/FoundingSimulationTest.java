@@ -8,6 +8,7 @@ import io.scheduleddb.cluster.formation.FoundingRules;
 import io.scheduleddb.cluster.node.NodeIdentity;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Simulates thousands of cluster formations, each from a seed.
 ///
 /// To run more, use `-Dfoundings=1000000`. To run one, use `-Dfoundings=1 -Dseed=1234`.
+@Tag("extended")
 class FoundingSimulationTest {
   private static final int STEPS = 120;
 

@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests three real nodes whose clocks are skewed in different ways.
 @Timeout(90)
+@Tag("extended")
 class ClocksTest {
   private static final Duration HOUR = Duration.ofHours(1);
 

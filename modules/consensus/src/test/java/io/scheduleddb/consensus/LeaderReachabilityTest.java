@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a follower's contact with its leader, which determines its readiness.
 @Timeout(120)
+@Tag("extended")
 class LeaderReachabilityTest {
   @TempDir Path directory;
 

@@ -29,6 +29,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests leadership transfers in which the request to start an election fails, as it does while the
 /// leader's channel to a restarted node is reconnecting.
 @Timeout(90)
+@Tag("extended")
 class LeadershipTransferTest {
   private final AtomicInteger electionRequests = new AtomicInteger();
 

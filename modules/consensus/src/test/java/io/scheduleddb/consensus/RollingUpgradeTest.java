@@ -15,12 +15,14 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests three nodes, some of which act like a version that doesn't report its log format.
 @Timeout(90)
+@Tag("extended")
 class RollingUpgradeTest {
   private static final Command OLD = new JobCommand.DeleteJob(new JobId("a"));
   private static final Command NEW = new JobCommand.UseKey(new IdempotencyKey("k", "f"));

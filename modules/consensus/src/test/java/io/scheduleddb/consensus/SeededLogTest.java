@@ -8,12 +8,14 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a cluster that starts from an existing store.
 @Timeout(90)
+@Tag("extended")
 class SeededLogTest {
   /// The index is as large as a timestamp in microseconds since the Unix epoch.
   private static final LogPosition SEED = new LogPosition(41, 1_790_000_000_000_000L);

@@ -10,11 +10,13 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
+@Tag("extended")
 class SnapshotInstallerTest {
   @TempDir Path directory;
 

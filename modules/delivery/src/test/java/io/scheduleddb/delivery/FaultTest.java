@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests calls to broken, slow or hostile receivers.
+@Tag("extended")
 class FaultTest {
   private static final Duration SHORT = Duration.ofMillis(400);
 

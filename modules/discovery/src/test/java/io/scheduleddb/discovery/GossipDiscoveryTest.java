@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class GossipDiscoveryTest {
   private static final Duration SECONDS = Duration.ofSeconds(5);
   private static final String A = "127.0.0.1:18080";

@@ -22,9 +22,11 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests membership in a group of three on loopback.
+@Tag("extended")
 class GossipGroupTest {
   private static final String A = "127.0.0.1:18080";
   private static final String B = "127.0.0.1:18081";

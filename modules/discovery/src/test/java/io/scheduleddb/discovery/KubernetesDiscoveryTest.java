@@ -19,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests discovery against [KubernetesApi]. The fabric8 mock server is unsuitable: it uses
 /// WebSocket for watches, and supports neither tokens nor expired versions.
+@Tag("extended")
 class KubernetesDiscoveryTest {
   private static final Duration SECONDS = Duration.ofSeconds(5);
   private static final String READY = endpoint("db-0", "10.0.0.1", true);

@@ -23,10 +23,12 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A copy of a store arrives intact or not at all.
+@Tag("extended")
 final class DownloadTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
   private static final LinkOptions.Limits SHORT_LIMITS =

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares scheduled times around every DST transition of every zone from 2020 to 2035 with an
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// With `-Doracle=wide`, it covers a wider window around each transition, and all years instead of
 /// 120 days in two unusual zones.
+@Tag("extended")
 class ClockChangesTest {
   private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("2036-01-01T00:00:00Z");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests how recurrence rules handle DST transitions and how they end.
@@ -116,6 +117,7 @@ class RecurrenceInZonesTest {
   /// Compares random rules with an enumeration of all local times, around offset changes of an
   /// hour, half an hour and a whole day.
   @Test
+  @Tag("extended")
   void agreesWithAnEnumerationOfAllLocalTimes() {
     String[] zones = {BERLIN, "America/New_York", "Australia/Lord_Howe", "Africa/Casablanca"};
     int compared = 0;

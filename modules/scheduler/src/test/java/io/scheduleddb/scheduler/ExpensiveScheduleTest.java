@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The namespace `t` has expensive schedules. Its background searches run only when a test runs
 /// them, so everything else that happens is independent of how long they take.
+@Tag("extended")
 class ExpensiveScheduleTest {
   private static final NamespaceName TENANT = new NamespaceName("t");
   private static final Duration DAY = Duration.ofDays(1);

@@ -9,9 +9,11 @@ import io.scheduleddb.testkit.fuzzing.SeedRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a thousand random histories. Use `scripts/simulate` to run more, or a single seed.
+@Tag("extended")
 class RandomHistoryTest {
   private static final int HISTORIES = 1_000;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class RateTest {
   }
 
   @Test
+  @Tag("extended")
   void theRateLimitAppliesWithManyCallsPerPeriod() {
     Queue.Rate rate = new Queue.Rate(2_000, Duration.ofSeconds(10));
     play(rate, 3_000, true);

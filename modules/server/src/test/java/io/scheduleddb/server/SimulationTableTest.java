@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The examples of simulations in `docs/insight.md`, as a client sends them.
+@Tag("extended")
 class SimulationTableTest {
   @TempDir Path directory;
 

@@ -63,12 +63,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests copying, replacing and hashing a store.
 @Timeout(60)
+@Tag("extended")
 class CopyTest {
   @TempDir Path directory;
 

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Repeatedly kills a process at random moments while it replaces the store's content.
+@Tag("extended")
 class KillTest {
   private static final int KILLS = 8;
   private static final int JOBS = 300;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests `POST /jobs/batch` over HTTP.
@@ -238,6 +239,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
+  @Tag("extended")
   void releasesTheDiskBudgetAfterABatch() {
     for (int i = 0; i < 5; i++) {
       assertEquals(400, lines(" ".repeat(20 << 20)).statusCode());

@@ -13,12 +13,14 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the HTTP behavior that all endpoints share.
+@Tag("extended")
 final class ProtocolTest {
   private static final String JOB = "{\"id\":\"a\",\"delay\":\"1h\",\"webhook_url\":\"http://h\"}";
 

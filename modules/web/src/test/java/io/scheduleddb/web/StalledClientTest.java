@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests clients that stall during a long transfer.
 @Timeout(60)
+@Tag("extended")
 final class StalledClientTest {
   private static final String HEADERS =
       " HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer " + RunningServer.TOKEN + "\r\n";

@@ -17,10 +17,12 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every streamed route sends its whole response before it closes the connection.
+@Tag("extended")
 final class StreamedResponseTest {
   private static final List<String> PAGES =
       List.of("/jobs", "/jobs?sort=next_due", "/jobs/j0/executions", "/executions", "/calendars");

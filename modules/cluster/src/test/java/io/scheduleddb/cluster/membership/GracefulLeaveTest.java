@@ -20,11 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The pod `s-1` is stopping, and `s-0` is the leader.
 @Timeout(30)
+@Tag("extended")
 class GracefulLeaveTest {
   private static final UUID ID = new UUID(1, 1);
   private static final Duration LONG = Duration.ofSeconds(20);

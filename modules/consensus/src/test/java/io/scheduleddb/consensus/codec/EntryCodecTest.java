@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
 import org.apache.ratis.thirdparty.com.google.protobuf.TextFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EntryCodecTest {
@@ -74,6 +75,7 @@ class EntryCodecTest {
   }
 
   @Test
+  @Tag("extended")
   void protobufReadsRandomEntriesWithoutUnknownFields() throws IOException {
     long seed = System.nanoTime();
     Commands commands = new Commands(new Random(seed));

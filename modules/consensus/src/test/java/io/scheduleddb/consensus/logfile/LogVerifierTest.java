@@ -18,11 +18,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(30)
+@Tag("extended")
 class LogVerifierTest {
   @TempDir Path directory;
   private final CountingStateMachine machine = new CountingStateMachine();

@@ -18,11 +18,13 @@ import io.scheduleddb.consensus.logfile.CopyMark;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
+@Tag("extended")
 class ReplicaCheckTest {
   private static final Content ONE = new Content(9, 1, "aa", false);
   private static final Content OTHER = new Content(9, 1, "bb", false);

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,7 @@ class UnixCronTest {
         "Pacific/Apia",
         "UTC"
       })
+  @Tag("extended")
   void agreesWithTheLocalTime(String zoneName) {
     ZoneId zone = ZoneId.of(zoneName);
     for (String expression : new String[] {"*/10 * * * *", "5 * 1-7 * MON", "40 */3 * * *"}) {

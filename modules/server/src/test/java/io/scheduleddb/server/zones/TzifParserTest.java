@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// TZif files and their rules for future years.
@@ -40,6 +41,7 @@ class TzifParserTest {
   }
 
   @Test
+  @Tag("extended")
   void readsTheZonesOfThisMachineAsTheJdkHasThem() throws IOException {
     Path system = Path.of("/usr/share/zoneinfo");
     assumeTrue(Files.exists(system.resolve("tzdata.zi")), "tzdata is not installed");

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,6 +189,7 @@ class OldSpecMigrationTest {
   }
 
   @Test
+  @Tag("extended")
   void resumesAfterTheProcessIsKilled() throws Exception {
     Path file = old("killed.db");
     enlarge(file);

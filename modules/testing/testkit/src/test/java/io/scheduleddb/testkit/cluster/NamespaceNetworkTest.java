@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes in namespaces can reach each other and be partitioned, and closing cleans up everything.
+@Tag("extended")
 class NamespaceNetworkTest {
   private static final String COUNTER =
       """

@@ -1,0 +1,68 @@
+package io.scheduleddb.system;
+
+import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.JobStatus;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ServerCluster;
+import io.scheduleddb.testkit.cluster.ServerProcess;
+import io.scheduleddb.testkit.receiver.Receiver;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs a worker job and a webhook on three nodes, and kills the leader between them.
+@Tag("everyday")
+@Timeout(300)
+class FailoverIT {
+  private final AtomicInteger runs = new AtomicInteger();
+  private final CountDownLatch leaderKilled = new CountDownLatch(1);
+  private final WorkHandler export =
+      job -> {
+        runs.incrementAndGet();
+        leaderKilled.await();
+        job.result("orders.csv");
+      };
+
+  @TempDir private Path folder;
+
+  @Test
+  void aWorkerKeepsItsLeaseAndTheNewLeaderCallsTheDependentWebhook() throws Exception {
+    try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, Map.of());
+        Receiver receiver = new Receiver()) {
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
+      var followers = cluster.others(leader);
+      var client =
+          ScheduledDbClient.of(leader.url(), followers.getFirst().url(), followers.getLast().url());
+      client.jobs().create(NewJob.in(Duration.ZERO).id("export").queue("q").handler("export"));
+      client.jobs().create(NewJob.after("export").id("report").webhookUrl(receiver.url("/report")));
+
+      try (var _ = client.worker("q").handle("export", export).start()) {
+        Await.until(WAIT_TIMEOUT, () -> runs.get() > 0, () -> "the handler has started");
+        leader.kill();
+        leaderKilled.countDown();
+        cluster.awaitAgreed(WAIT_TIMEOUT, followers);
+        Await.until(
+            WAIT_TIMEOUT,
+            () -> client.jobs().get("report").status() == JobStatus.COMPLETED,
+            () -> "the dependent job has completed");
+      }
+
+      assertEquals(1, runs.get());
+      assertEquals(1, receiver.received().size());
+      String body = receiver.received().getFirst().body();
+      assertTrue(body.contains("orders.csv"), body);
+    }
+  }
+}
