@@ -21,6 +21,11 @@
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -33,5 +33,10 @@
       <artifactId>nimbus-jose-jwt</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -34,6 +34,11 @@
       <artifactId>parsson</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,4 +1,5 @@
 // Installs the packed SDK in a new project outside the checkout, and runs the examples in docs/typescript.md there.
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { after, before, describe, it } from 'node:test';
 import { promisify } from 'node:util';
 import { TestNode } from '../src/testing.js';
 import { PACKAGE } from './support/openapi.js';
+import { until } from './support/until.js';
 
 const page = readFileSync(`${PACKAGE}../../docs/typescript.md`, 'utf8');
 const blocks = (language: string) =>
@@ -44,9 +46,11 @@ describe('the package', () => {
     const output = run('node', 'reminder.mjs').finally(() => {
       isRunning = false;
     });
-    while (isRunning && (await node.client.jobs.list().page()).items.length === 0) {
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+    await until(
+      'the example creates its job',
+      () => node.client.jobs.list().page(),
+      ({ items }) => items.length > 0 || !isRunning,
+    );
     await node.advance('1s');
     assert.equal(await output, blocks('text')[0]);
     assert.equal((await node.client.jobs.list().toArray())[0]?.status, 'completed');

@@ -2,23 +2,11 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
 import { describe, it } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Handler, JobFailure, type JobRequest, type LeasedJob, ScheduledDb, WebhookCall } from '../src/index.js';
 import { closedUrl, firstOnly, proxy, START, serve, suiteNode } from './support/servers.js';
+import { until } from './support/until.js';
 
 const QUICK = { heartbeatIntervalMs: 20, onError: () => {} };
-
-/** Returns the first truthy result of `probe`. */
-async function until<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> {
-  for (const deadline = Date.now() + 30_000; Date.now() < deadline; ) {
-    const value = await probe();
-    if (value) {
-      return value;
-    }
-    await sleep(10);
-  }
-  return assert.fail(`Timed out waiting for ${probe}`);
-}
 
 /** A handler that runs until it is stopped. */
 async function untilStopped({ signal }: LeasedJob): Promise<never> {
@@ -31,7 +19,12 @@ describe('workers and callbacks', () => {
   const create = (id: string, fields?: JobRequest) =>
     node().client.jobs.create({ id, delay: '0s', queue: 'q', handler: 'run', ...fields });
   const execution = async (id: string) => (await node().client.jobs.executions(id).toArray())[0];
-  const finished = (id: string) => until(() => execution(id).then((each) => (each?.outcome ? each : undefined)));
+  const finished = (id: string) =>
+    until(
+      `job ${id} has finished`,
+      () => execution(id),
+      (each) => each.outcome,
+    );
   const lease = async (job: string) => (await node().client.leases.list({ job }).toArray())[0];
 
   it('a handler gets its job, and its result is stored', async (t) => {
@@ -70,7 +63,11 @@ describe('workers and callbacks', () => {
       running--;
     };
     const worker = new ScheduledDb(url).work('q', { run }, { concurrency: 20 });
-    await until(() => ids.length >= 200);
+    await until(
+      '200 jobs have run',
+      () => ids.length,
+      (count) => count >= 200,
+    );
     await worker.stop();
     assert.deepEqual([new Set(ids).size, ids.length, most], [200, 200, 20]);
     assert.equal(
@@ -98,7 +95,11 @@ describe('workers and callbacks', () => {
     }
     await node().work('q', { run });
     await create('a');
-    await until(async () => (await node().client.jobs.get('a')).retrying);
+    await until(
+      'the job is retrying',
+      () => node().client.jobs.get('a'),
+      (job) => job.retrying,
+    );
     await node().advance('9m');
     assert.equal(checkpoints.length, 1);
     await node().advance('1h');
@@ -130,11 +131,19 @@ describe('workers and callbacks', () => {
     };
     await node().work('q', { run }, QUICK);
     await Promise.all([create('a'), create('b')]);
-    await until(async () => (await lease('a'))?.message === 'half' && (await lease('b'))?.progress === 0.5);
+    await until(
+      'both leases show their progress',
+      () => Promise.all([lease('a'), lease('b')]),
+      ([a, b]) => a?.message === 'half' && b?.progress === 0.5,
+    );
     await node().client.jobs.cancel('a');
     assert.equal((await finished('a')).outcome, 'cancelled');
     await node().client.jobs.delete('b');
-    await until(() => reasons.length === 2);
+    await until(
+      'both handlers are aborted',
+      () => reasons,
+      ({ length }) => length === 2,
+    );
     assert.deepEqual(reasons, ['cancelled', 'lease_lost']);
   });
 
@@ -161,7 +170,11 @@ describe('workers and callbacks', () => {
       return job.id === 'slow' ? untilStopped(job) : new Promise<void>((resolve) => (finish = resolve));
     };
     const worker = await node().work('q', { run }, { shutdownTimeoutMs: 100 });
-    await until(() => started.length === 2);
+    await until(
+      'two handlers have started',
+      () => started,
+      ({ length }) => length === 2,
+    );
     const stopped = worker.stop();
     finish();
     await Promise.all([stopped, create('late')]);
@@ -201,7 +214,11 @@ describe('workers and callbacks', () => {
         completion: 'callback',
       } as const;
       await node().client.jobs.create(job);
-      await until(async () => (await node().client.jobs.get('a.b')).retrying);
+      await until(
+        'the job is retrying',
+        () => node().client.jobs.get('a.b'),
+        (job) => job.retrying,
+      );
       await node().advance('1s');
       assert.equal((await finished('a.b')).outcome, 'completed');
       assert.deepEqual(seen, [

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 
 /// Creates the AOT cache by running a node of the image under a typical workload, first as the
 /// leader of two nodes and then as the follower. The JVM records the classes that it loads and
@@ -48,12 +47,19 @@ final class Train {
             new ServerCluster.Options(image, folder, settings), Network.loopback(), 1)) {
       ServerProcess node = cluster.node(1).set("SCHEDULED_DB_JVM_OPTIONS", options);
       node.start().awaitHealthy(TIMEOUT);
-      Await.until(TIMEOUT, () -> node.output().contains("Commands were run."), node::output);
+      Await.within(TIMEOUT)
+          .until(
+              "the node has run its commands",
+              () -> node.output().contains("Commands were run."),
+              node::output);
       ServerProcess other = cluster.add(Map.of()).start();
       cluster.awaitMembers(TIMEOUT, cluster.nodes());
       drive(other.url());
-      Await.<IOException>until(
-          TIMEOUT, () -> new Operator(node.api()).lead(other.node()).isOk(), node::output);
+      Await.within(TIMEOUT)
+          .until(
+              "leadership is transferred",
+              () -> new Operator(node.api()).lead(other.node()).isOk(),
+              node::output);
       cluster.awaitAgreed(TIMEOUT, cluster.nodes());
       drive(node.url());
       node.terminate(TIMEOUT);
@@ -64,7 +70,7 @@ final class Train {
     System.out.println(cache + ": " + Files.size(cache) / 1_000_000 + " MB");
   }
 
-  private static void drive(String url) throws IOException, InterruptedException, TimeoutException {
+  private static void drive(String url) throws IOException, InterruptedException {
     try (ApiClient api = new ApiClient(url);
         Receiver receiver = new Receiver();
         ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -85,10 +91,11 @@ final class Train {
       String https = "https://127.0.0.1:" + silent.getLocalPort() + "/";
       require(api.post("/jobs", once.replace(receiver.url("/"), https)));
       work(api);
-      Await.until(
-          TIMEOUT,
-          () -> receiver.received().size() >= BURST + ROUNDS / 2,
-          () -> "not everything was delivered");
+      Await.within(TIMEOUT)
+          .untilValue(
+              "all calls are delivered",
+              () -> receiver.received().size(),
+              it -> it >= BURST + ROUNDS / 2);
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests the requests that the client sends and how it reads responses. */
@@ -206,10 +207,10 @@ class ClientResponsesTest {
                       Thread.currentThread().isInterrupted() ? e : new AssertionError());
                 }
               });
-      until(() -> node.requests().size() == 1);
+      awaitCount("requests", 1, () -> node.requests().size());
       waiting.interrupt();
       assertTrue(thrown.get() instanceof NoAnswerException e && e.mayHaveBeenDone());
-      until(() -> node.connections() == 0);
+      awaitCount("connections", 0, node::connections);
     }
   }
 
@@ -217,16 +218,20 @@ class ClientResponsesTest {
   void cancellingAFutureEndsItsRequest() throws Exception {
     try (ScriptedNode node = new ScriptedNode(ScriptedNode.HANGS)) {
       CompletableFuture<Job> job = jobs(node).async().get("a");
-      until(() -> node.requests().size() == 1);
+      awaitCount("requests", 1, () -> node.requests().size());
       job.cancel(true);
-      until(() -> node.connections() == 0);
+      awaitCount("connections", 0, node::connections);
     }
   }
 
-  private static void until(java.util.function.BooleanSupplier condition) {
+  private static void awaitCount(String subject, long expected, LongSupplier count) {
     long end = System.nanoTime() + 10_000_000_000L;
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, "10 seconds are over");
+    for (long last = count.getAsLong(); last != expected; last = count.getAsLong()) {
+      if (System.nanoTime() - end > 0) {
+        throw new AssertionError(
+            "timed out waiting until the number of %s is %d; last value: %d"
+                .formatted(subject, expected, last));
+      }
       Thread.onSpinWait();
     }
   }

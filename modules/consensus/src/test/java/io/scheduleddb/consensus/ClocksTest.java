@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +35,10 @@ class ClocksTest {
       cluster.form("n1~x", "n2~x", "n3~x");
       cluster.write(0, 1);
       cluster.nodes.values().forEach(node -> node.ahead = HOUR);
-      TestNodes.await(() -> cluster.nodes.values().stream().allMatch(ClocksTest::isAnHourAhead));
-      TestNodes.await(cluster.leader().replicator()::mayDeliver);
+      Await.SHORT.until(
+          "all clocks are an hour ahead",
+          () -> cluster.nodes.values().stream().allMatch(ClocksTest::isAnHourAhead));
+      Await.SHORT.until("the leader may deliver", cluster.leader().replicator()::mayDeliver);
       cluster.write(1, 2);
       assertTrue(newestStamp(cluster).isAfter(Instant.now().plus(HOUR).minusSeconds(30)));
       cluster.nodes.values().forEach(node -> assertEquals(null, node.clock.trouble()));
@@ -76,13 +79,17 @@ class ClocksTest {
       wrong.stop();
       wrong.ahead = HOUR;
       wrong.start(false, false);
-      TestNodes.await(() -> wrong.replicator().view().appliedIndex() == applied(cluster));
+      Await.SHORT.untilValue(
+          "the restarted node has caught up",
+          () -> wrong.replicator().view().appliedIndex(),
+          it -> it == applied(cluster));
       cluster
           .leader()
           .replicator()
           .membership()
           .transfer(wrong.self.id(), TestCluster.WAIT_TIMEOUT);
-      TestNodes.await(() -> !wrong.machine.terms.isEmpty());
+      Await.SHORT.untilValue(
+          "the skewed node has led", () -> wrong.machine.terms, it -> !it.isEmpty());
       Command late = new JobCommand.DeleteJob(new JobId("late"));
       cluster.nodes.values().stream()
           .map(node -> node.replicator().submit(late))
@@ -119,7 +126,7 @@ class ClocksTest {
       wrong.forEach(node -> node.ahead = HOUR);
       wrong.getFirst().machine.terms.clear();
       cluster.nodes.values().forEach(node -> node.start(false, false));
-      TestNodes.await(() -> hasLed(cluster, wrong.getFirst()));
+      Await.SHORT.until("the skewed node has led", () -> hasLed(cluster, wrong.getFirst()));
       cluster.write(1, 2);
       assertFalse(wrong.contains(cluster.leader()));
       assertTrue(newestStamp(cluster).isBefore(Instant.now().plusSeconds(1)));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,17 +23,20 @@ class LeaderReachabilityTest {
   void aFollowerThatHearsTheLeaderButCannotReachItIsUnhealthy() {
     try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       RatisReplicator follower = threeNodes.follower();
-      TestNodes.await(() -> follower.view().trouble() == null);
+      Await.SHORT.untilEquals(
+          "the follower's health problem", null, () -> follower.view().trouble());
       String leader = threeNodes.cluster.leader().self.httpAddress();
 
       threeNodes.cluster.link.cut(leader);
 
-      TestNodes.await(() -> !follower.view().hasLeaderContact());
+      Await.SHORT.until(
+          "the follower loses contact with the leader", () -> !follower.view().hasLeaderContact());
       ClusterView view = follower.view();
       assertEquals(leader, view.leaderAddress());
       assertTrue(String.valueOf(view.trouble()).contains("can't reach the leader"), view::trouble);
       threeNodes.restore();
-      TestNodes.await(() -> follower.view().trouble() == null);
+      Await.SHORT.untilEquals(
+          "the follower's health problem", null, () -> follower.view().trouble());
     }
   }
 
@@ -47,15 +51,18 @@ class LeaderReachabilityTest {
               .findAny()
               .orElseThrow()
               .replicator();
-      TestNodes.await(() -> follower.view().trouble() == null);
+      Await.SHORT.untilEquals(
+          "the follower's health problem", null, () -> follower.view().trouble());
 
       leader.crash();
 
-      TestNodes.await(() -> {
-        ClusterView view = follower.view();
-        assertNull(view.trouble());
-        return view.leader() != null && !leader.self.id().equals(view.leader());
-      });
+      Await.SHORT.until(
+          "the follower knows a new leader",
+          () -> {
+            ClusterView view = follower.view();
+            assertNull(view.trouble());
+            return view.leader() != null && !leader.self.id().equals(view.leader());
+          });
     }
   }
 }

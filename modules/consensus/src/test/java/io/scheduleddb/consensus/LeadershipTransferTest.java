@@ -14,6 +14,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,7 +159,8 @@ class LeadershipTransferTest {
   }
 
   private void awaitElectionRequests(int count) {
-    TestNodes.await(() -> electionRequests.get() >= count);
+    Await.SHORT.untilValue(
+        count + " election requests are sent", () -> electionRequests.get(), it -> it >= count);
   }
 
   private static CompletableFuture<Void> inBackground(Runnable task) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +50,7 @@ class QuorumLossRecoveryTest {
       cluster.node("n1~a").start(false, false);
       cluster.clusterId = NEXT;
       survivor.start(false, false);
-      TestNodes.await(survivor::leads);
+      Await.SHORT.until("the survivor leads", survivor::leads);
       assertEquals(1, survivor.replicator().view().members().size());
       cluster.write(30, 40);
       cluster.awaitWritten("n2~a", 40);

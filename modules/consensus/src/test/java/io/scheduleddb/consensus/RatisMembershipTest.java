@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +88,9 @@ class RatisMembershipTest {
       old.crash();
       TestCluster.Node reborn = cluster.nodeAtAddressOf(old, "n9~b");
       reborn.start(false, false);
-      TestNodes.await(() -> silence(cluster, old).compareTo(Duration.ofSeconds(4)) > 0);
+      Await.SHORT.until(
+          "the old peer has been silent for 4 s",
+          () -> silence(cluster, old).compareTo(Duration.ofSeconds(4)) > 0);
       assertFalse(reborn.removed.isDone());
       assertEquals(-1, reborn.replicator().view().appliedIndex());
       assertEquals(0, reborn.replicator().division().getRaftLog().getNextIndex());
@@ -136,7 +139,7 @@ class RatisMembershipTest {
               ProblemException.class,
               () -> old.replicator().membership().remove(old.self.id(), TestCluster.WAIT_TIMEOUT));
       assertEquals(Problem.Kind.UNAVAILABLE, again.problem().kind());
-      TestNodes.await(() -> !old.replicator().view().leads());
+      Await.SHORT.until("the old leader steps down", () -> !old.replicator().view().leads());
       cluster.leader().replicator().membership().remove(old.self.id(), TestCluster.WAIT_TIMEOUT);
       old.removed.get(20, TimeUnit.SECONDS);
       cluster.write(0, 5);
@@ -149,10 +152,13 @@ class RatisMembershipTest {
       cluster.form("n1~a", "n2~a", "n3~a");
       for (String id : List.of("n2~a", "n3~a", "n1~a")) {
         cluster.leader().replicator().membership().transfer(id, TestCluster.WAIT_TIMEOUT);
-        TestNodes.await(() -> cluster.node(id).leads());
+        Await.SHORT.until(id + " leads", () -> cluster.node(id).leads());
       }
       // It may have missed the second of the three leader changes.
-      TestNodes.await(() -> cluster.node("n1~a").leaderChanges.get() >= 2);
+      Await.SHORT.untilValue(
+          "n1 has seen two leader changes",
+          () -> cluster.node("n1~a").leaderChanges.get(),
+          it -> it >= 2);
       assertThrows(
           ProblemException.class,
           () ->
@@ -183,9 +189,12 @@ class RatisMembershipTest {
       cluster.node("n5~a").stop();
       cluster.leader().replicator().membership().remove("n5~a", TestCluster.WAIT_TIMEOUT);
       cluster.leader().replicator().membership().promote("n6~a", TestCluster.WAIT_TIMEOUT);
-      TestNodes.await(() -> cluster.node("n6~a").replicator().view().role() == Role.FOLLOWER);
+      Await.SHORT.untilValue(
+          "n6 is a follower",
+          () -> cluster.node("n6~a").replicator().view().role(),
+          it -> it == Role.FOLLOWER);
       cluster.leader().replicator().membership().transfer("n6~a", TestCluster.WAIT_TIMEOUT);
-      TestNodes.await(() -> cluster.node("n6~a").leads());
+      Await.SHORT.until("n6 leads", () -> cluster.node("n6~a").leads());
       cluster.write(20, 30);
     }
   }
@@ -197,9 +206,11 @@ class RatisMembershipTest {
       Peer known = cluster.node("n2~a").self;
       Peer moved = new Peer(known.id(), known.raftAddress(), "elsewhere:80");
       cluster.leader().replicator().membership().add(moved, null, TestCluster.WAIT_TIMEOUT);
-      TestNodes.await(() ->
-          cluster.nodes.values().stream()
-              .allMatch(each -> "elsewhere:80".equals(http(each.replicator(), "n2~a"))));
+      Await.SHORT.until(
+          "all nodes know the new address of n2",
+          () ->
+              cluster.nodes.values().stream()
+                  .allMatch(each -> "elsewhere:80".equals(http(each.replicator(), "n2~a"))));
       cluster.leader().replicator().membership().add(known, null, TestCluster.WAIT_TIMEOUT);
       cluster.write(0, 5);
     }

@@ -122,11 +122,11 @@ class ReplicationTest {
       // The state machine can't apply anything while this lock is held.
       synchronized (node.machine.commands) {
         replicator = node.start(false, false);
-        Await.until(
-            TestCluster.WAIT_TIMEOUT,
-            () ->
-                failure(replicator.submit(delete(500))).endsWith("is catching up with the leader"),
-            () -> "no rejection");
+        Await.within(TestCluster.WAIT_TIMEOUT)
+            .untilValue(
+                "the node rejects writes while it catches up",
+                () -> failure(replicator.submit(delete(500))),
+                it -> it.endsWith("is catching up with the leader"));
         assertEquals(
             "UNAVAILABLE: this node has just started and is catching up with the leader",
             failure(replicator.readable(Consistency.LINEARIZABLE)));
@@ -186,14 +186,14 @@ class ReplicationTest {
     try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       threeNodes.follower();
       RatisReplicator leader = threeNodes.replicators.get(threeNodes.leader());
-      TestNodes.await(leader::mayDeliver);
+      Await.SHORT.until("the leader may deliver", leader::mayDeliver);
       threeNodes.cut();
       CompletableFuture<Long> read = leader.readable(Consistency.LINEARIZABLE);
-      TestNodes.await(() -> !leader.mayDeliver());
+      Await.SHORT.until("the fence window ends", () -> !leader.mayDeliver());
       assertTrue(read.isCompletedExceptionally() || !read.isDone());
       assertTrue(leader.view().leads(), "Ratis still reaches the others");
       threeNodes.restore();
-      TestNodes.await(leader::mayDeliver);
+      Await.SHORT.until("the leader may deliver again", leader::mayDeliver);
       assertFalse(threeNodes.follower().mayDeliver());
     }
   }

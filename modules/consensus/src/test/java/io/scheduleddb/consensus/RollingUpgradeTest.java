@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,8 @@ class RollingUpgradeTest {
           .values()
           .forEach(node -> assertFalse(node.machine.applications().contains(NEW), node.self.id()));
       cluster.link.upgrade("http-n2~x");
-      TestNodes.await(() -> isDone(cluster.leader(), NEW));
+      Await.SHORT.until(
+          "the leader accepts a command in the new format", () -> isDone(cluster.leader(), NEW));
       cluster.node("n2~x").stop();
       assertEquals(new Reply.Done(), cluster.leader().replicator().submit(NEW).join());
     }

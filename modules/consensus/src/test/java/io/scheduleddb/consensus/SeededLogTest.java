@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +41,7 @@ class SeededLogTest {
       TestCluster.Node first = cluster.node("n1~a");
       seed(first, cluster, 20);
       first.start(false, false);
-      TestNodes.await(first::leads);
+      Await.SHORT.until("the first node leads", first::leads);
       cluster.write(20, 30);
       assertEquals(SEED.term() + 1, first.replicator().view().term());
       assertTrue(first.machine.applied().index() > SEED.index() + 10);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -50,7 +51,10 @@ class SnapshotInstallerTest {
       restart(cluster, "n1~a");
       restart(cluster, "n2~a");
       // The leader retains the log for members that it had contact with recently.
-      TestNodes.await(() -> silence(cluster, "n3~a").toSeconds() > 2);
+      Await.SHORT.untilValue(
+          "n3 has been silent for over 2 s",
+          () -> silence(cluster, "n3~a").toSeconds(),
+          it -> it > 2);
       cluster.write(60, 100);
       int before = cluster.link.downloads.get();
       cluster.node("n3~a").start(false, false);
@@ -74,7 +78,10 @@ class SnapshotInstallerTest {
       cluster.awaitWritten("n2~a", 50);
       restart(cluster, "n2~a");
       restart(cluster, "n2~a");
-      TestNodes.await(() -> cluster.node("n2~a").replicator().view().trouble() == null);
+      Await.SHORT.untilEquals(
+          "the health problem of n2",
+          null,
+          () -> cluster.node("n2~a").replicator().view().trouble());
       cluster.write(50, 60);
       cluster.awaitWritten("n2~a", 60);
     }
@@ -92,7 +99,10 @@ class SnapshotInstallerTest {
         long last = killed.replicator().division().getRaftLog().getNextIndex() - 1;
         killed.crash();
         cluster.write(written + 20, written + 25);
-        TestNodes.await(() -> silence(cluster, killed.self.id()).toSeconds() > 2);
+        Await.SHORT.untilValue(
+            "the killed node has been silent for over 2 s",
+            () -> silence(cluster, killed.self.id()).toSeconds(),
+            it -> it > 2);
         cluster.write(written + 25, written + 65);
         // Make its store end there, regardless of Ratis' own trailing entries.
         long begins = cluster.leader().replicator().division().getRaftLog().getStartIndex();
@@ -145,7 +155,10 @@ class SnapshotInstallerTest {
       // Each term begins a segment, and compaction drops whole segments.
       lead(cluster, "n2~a");
       lead(cluster, "n1~a");
-      TestNodes.await(() -> silence(cluster, "n3~a").toSeconds() > 2);
+      Await.SHORT.untilValue(
+          "n3 has been silent for over 2 s",
+          () -> silence(cluster, "n3~a").toSeconds(),
+          it -> it > 2);
       cluster.write(20, 60);
       assertTrue(begins(cluster, "n1~a") > cluster.node("n3~a").machine.applied().index() + 1);
       assertEquals(0, begins(cluster, "n2~a"));
@@ -153,13 +166,15 @@ class SnapshotInstallerTest {
       cluster.link.onTheWay =
           () -> {
             lead(cluster, "n2~a");
-            TestNodes.await(() -> away.replicator != null && isInstalling(away.replicator()));
+            Await.SHORT.until(
+                "the node is installing a snapshot",
+                () -> away.replicator != null && isInstalling(away.replicator()));
           };
       RatisReplicator replicator = away.start(false, false);
       cluster.awaitWritten("n3~a", 60);
       cluster.write(60, 80);
       cluster.awaitWritten("n3~a", 80);
-      TestNodes.await(() -> replicator.view().trouble() == null);
+      Await.SHORT.untilEquals("the node's health problem", null, () -> replicator.view().trouble());
       assertEquals(1, cluster.link.downloads.get());
     }
   }
@@ -171,7 +186,7 @@ class SnapshotInstallerTest {
 
   private static void lead(TestCluster cluster, String id) {
     cluster.leader().replicator().membership().transfer(id, TestCluster.WAIT_TIMEOUT);
-    TestNodes.await(cluster.node(id)::leads);
+    Await.SHORT.until(id + " leads", cluster.node(id)::leads);
   }
 
   private static long begins(TestCluster cluster, String id) {
@@ -188,7 +203,8 @@ class SnapshotInstallerTest {
       cluster.link.cut("http-n1~a");
       cluster.node("n2~a").start(false, false);
       Thread adding = Thread.ofPlatform().start(() -> cluster.add("n2~a", null));
-      TestNodes.await(() -> cluster.link.attempts.get() > 0);
+      Await.SHORT.untilValue(
+          "a download is attempted", () -> cluster.link.attempts.get(), it -> it > 0);
       cluster.link.restore("http-n1~a");
       adding.join();
       cluster.awaitWritten("n2~a", 60);
@@ -205,7 +221,8 @@ class SnapshotInstallerTest {
   private static void restart(TestCluster cluster, String id) {
     cluster.node(id).stop();
     cluster.node(id).start(true, false);
-    TestNodes.await(() -> cluster.node(id).replicator().view().leader() != null);
+    Await.SHORT.until(
+        id + " knows the leader", () -> cluster.node(id).replicator().view().leader() != null);
   }
 
   private static void await(CountDownLatch latch) {

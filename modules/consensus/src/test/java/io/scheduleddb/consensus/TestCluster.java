@@ -12,12 +12,14 @@ import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -153,8 +155,12 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public Node leader() {
-    TestNodes.await(() -> nodes.values().stream().anyMatch(Node::leads));
-    return nodes.values().stream().filter(Node::leads).findFirst().orElseThrow();
+    return Await.SHORT
+        .untilValue(
+            "a node leads",
+            () -> nodes.values().stream().filter(Node::leads).findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   List<String> members() {
@@ -165,7 +171,8 @@ public final class TestCluster implements AutoCloseable {
   public void write(int from, int to) {
     for (int i = from; i < to; i++) {
       Command command = new JobCommand.DeleteJob(new JobId("j" + i));
-      TestNodes.await(() -> isDone(leader().replicator().submit(command)));
+      Await.SHORT.until(
+          command + " is applied", () -> isDone(leader().replicator().submit(command)));
     }
   }
 
@@ -191,7 +198,10 @@ public final class TestCluster implements AutoCloseable {
   /// Waits until the node has applied the deletions up to `to`, in order and each at least once.
   void awaitWritten(String id, int to) {
     List<String> all = IntStream.range(0, to).mapToObj(i -> "j" + i).toList();
-    TestNodes.await(() -> node(id).machine.deleted().stream().distinct().toList().equals(all));
+    Await.SHORT.untilValue(
+        id + " has applied " + to + " deletions",
+        () -> node(id).machine.deleted().stream().distinct().toList(),
+        it -> it.equals(all));
   }
 
   @Override

@@ -9,11 +9,8 @@ import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.testkit.cluster.FreePorts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /// Starts real single-node clusters on free ports.
 public final class TestNodes {
@@ -90,16 +87,6 @@ public final class TestNodes {
   /// Returns a command that its number identifies.
   public static Command numbered(long number) {
     return new SlotCommand.CloseSlot(number, 1);
-  }
-
-  public static void await(BooleanSupplier holds) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (!holds.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("didn't come to hold");
-      }
-      LockSupport.parkNanos(5_000_000);
-    }
   }
 
   static int freePort() {

@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -36,7 +37,7 @@ public final class ThreeNodeCluster implements AutoCloseable {
   }
 
   RatisReplicator follower() {
-    TestNodes.await(() -> leader() >= 0);
+    Await.SHORT.untilValue("a node leads", () -> leader(), it -> it >= 0);
     return replicators.get((leader() + 1) % 3);
   }
 

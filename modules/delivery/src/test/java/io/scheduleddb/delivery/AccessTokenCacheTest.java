@@ -7,6 +7,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.OAuthClient.Authentication;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -103,9 +104,7 @@ class AccessTokenCacheTest {
     Thread first = startHangingRequest();
     FutureTask<AccessTokenCache.Token> second = new FutureTask<>(this::token);
     Thread waiting = Thread.ofVirtual().start(second);
-    while (waiting.getState() != Thread.State.WAITING) {
-      Thread.onSpinWait();
-    }
+    Await.SHORT.untilEquals("the second thread", Thread.State.WAITING, waiting::getState);
     assertEquals(0, requests.get());
     first.interrupt();
     assertEquals("t1", second.get().value());

@@ -104,7 +104,7 @@ class AddressTest {
       while (after.requests.isEmpty() && System.nanoTime() - begun < Calls.LONG.toNanos()) {
         call(callSender, before.port());
       }
-      assertEquals(1, after.requests.size());
+      assertEquals(1, after.requests.size(), "calls that reached the new address in time");
       assertTrue(before.connections.get() <= 2, "connections " + before.connections);
     }
   }

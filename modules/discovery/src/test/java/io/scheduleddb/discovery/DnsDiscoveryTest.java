@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
 import io.scheduleddb.discovery.NameServer.Target;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -112,10 +113,8 @@ class DnsDiscoveryTest {
       assertEquals("no DNS response for slow.example within 20 ms", discovery.lastError());
       assertEquals(Set.of(), discovery.peers());
       hanging.countDown();
-      Set<String> late = discovery.peers();
-      while (late.isEmpty()) {
-        late = discovery.peers();
-      }
+      Set<String> late =
+          Await.SHORT.untilValue("the lookup finishes", discovery::peers, it -> !it.isEmpty());
       assertEquals(Set.of("n1:1"), late);
       assertEquals(1, lookups.get());
       assertNull(discovery.lastError());

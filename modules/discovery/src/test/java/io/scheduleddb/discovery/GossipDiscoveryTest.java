@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.cluster.Discovery;
+import io.scheduleddb.testkit.cluster.Await;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -36,12 +37,12 @@ class GossipDiscoveryTest {
     String seed = "localhost:" + ports[0];
     try (Discovery a = open(A, ports[0], "secret", seed)) {
       try (Discovery b = open(B, ports[1], "secret", seed)) {
-        Eventually.until(Set.of(A, B), a::peers);
-        Eventually.until(Set.of(A, B), b::peers);
+        Await.SHORT.untilEquals("the peer set", Set.of(A, B), a::peers);
+        Await.SHORT.untilEquals("the peer set", Set.of(A, B), b::peers);
         assertNull(a.lastError());
         assertNull(b.lastError());
       }
-      Eventually.until(Set.of(A), a::peers);
+      Await.SHORT.untilEquals("the peer set", Set.of(A), a::peers);
     }
   }
 
@@ -50,7 +51,7 @@ class GossipDiscoveryTest {
     int port = GossipGroupTest.freePorts(1)[0];
     try (Discovery a = open(A, port, null, "n1.invalid", "n2.invalid:7000")) {
       assertTimeout(SECONDS, a::peers);
-      Eventually.until(Set.of(A), a::peers);
+      Await.SHORT.untilEquals("the peer set", Set.of(A), a::peers);
       assertTrue(String.valueOf(a.lastError()).contains("n2.invalid:7000"), a.lastError());
     }
   }
@@ -61,9 +62,12 @@ class GossipDiscoveryTest {
     String[] seeds = {"localhost:" + ports[0], "localhost:" + ports[1]};
     try (Discovery a = open(A, ports[0], "secret", seeds);
         Discovery b = open(B, ports[1], "another", seeds)) {
-      Eventually.until(true, () -> String.valueOf(a.lastError()).contains("CLUSTER_TOKEN"));
+      Await.SHORT.untilValue(
+          "the error mentions CLUSTER_TOKEN",
+          () -> String.valueOf(a.lastError()),
+          it -> it.contains("CLUSTER_TOKEN"));
       assertEquals(Set.of(A), a.peers());
-      Eventually.until(Set.of(B), b::peers);
+      Await.SHORT.untilEquals("the peer set", Set.of(B), b::peers);
     }
   }
 
@@ -73,10 +77,12 @@ class GossipDiscoveryTest {
     int port = taken.getLocalPort();
     try (Discovery a = open(A, port, null, "localhost:" + port)) {
       assertEquals(Set.of(), assertTimeout(SECONDS, a::peers));
-      Eventually.until(
-          true, () -> String.valueOf(a.lastError()).startsWith("GOSSIP_PORT " + port + " can't"));
+      Await.SHORT.untilValue(
+          "the error mentions GOSSIP_PORT",
+          () -> String.valueOf(a.lastError()),
+          it -> it.startsWith("GOSSIP_PORT " + port + " can't"));
       taken.close();
-      Eventually.until(Set.of(A), a::peers);
+      Await.SHORT.untilEquals("the peer set", Set.of(A), a::peers);
       assertNull(a.lastError());
     }
   }

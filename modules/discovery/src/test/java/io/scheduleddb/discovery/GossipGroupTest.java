@@ -3,6 +3,7 @@ package io.scheduleddb.discovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -85,6 +86,10 @@ class GossipGroupTest {
     return group::members;
   }
 
+  private static void awaitMembers(GossipGroup group, Set<String> expected) {
+    Await.SHORT.untilEquals("the member set", expected, members(group)::get);
+  }
+
   @Test
   void threeFindEachOtherThroughOne() throws Exception {
     GossipGroup a = join(A, null, 0, 0);
@@ -92,7 +97,7 @@ class GossipGroupTest {
     GossipGroup b = join(B, null, 1, 0);
     GossipGroup c = join(C, null, 2, 0);
     for (GossipGroup each : List.of(a, b, c)) {
-      Eventually.until(Set.of(A, B, C), members(each));
+      awaitMembers(each, Set.of(A, B, C));
     }
   }
 
@@ -101,14 +106,14 @@ class GossipGroupTest {
     GossipGroup a = join(A, "secret", 0, 0, 1, 2);
     GossipGroup b = join(B, "secret", 1, 0, 1, 2);
     GossipGroup c = join(C, "secret", 2, 0, 1, 2);
-    Eventually.until(Set.of(A, B, C), members(a));
+    awaitMembers(a, Set.of(A, B, C));
     Util.shutdown(c.channel, false);
-    Eventually.until(Set.of(A, B), members(a));
-    Eventually.until(Set.of(A, B), members(b));
+    awaitMembers(a, Set.of(A, B));
+    awaitMembers(b, Set.of(A, B));
     String elsewhere = "127.0.0.1:18083";
     GossipGroup back = join(elsewhere, "secret", 2, 0, 1, 2);
     for (GossipGroup each : List.of(a, b, back)) {
-      Eventually.until(Set.of(A, B, elsewhere), members(each));
+      awaitMembers(each, Set.of(A, B, elsewhere));
     }
   }
 
@@ -118,10 +123,10 @@ class GossipGroupTest {
     GossipGroup a = join(A, null, 0, 0, 1, 2);
     GossipGroup b = join(B, null, 1, 0, 1, 2);
     GossipGroup c = join(C, null, 2, 0, 1, 2);
-    Eventually.until(Set.of(A, B, C), members(c));
+    awaitMembers(c, Set.of(A, B, C));
     Util.shutdown(a.channel, false);
-    Eventually.until(Set.of(B, C), members(b));
-    Eventually.until(Set.of(B, C), members(c));
+    awaitMembers(b, Set.of(B, C));
+    awaitMembers(c, Set.of(B, C));
   }
 
   @Test
@@ -129,13 +134,13 @@ class GossipGroupTest {
     GossipGroup a = join(A, "secret", 0, 0, 1, 2);
     GossipGroup b = join(B, "secret", 1, 0, 1, 2);
     GossipGroup c = join(C, "secret", 2, 0, 1, 2);
-    Eventually.until(Set.of(A, B, C), members(a));
+    awaitMembers(a, Set.of(A, B, C));
     cutOff(c.channel);
-    Eventually.until(Set.of(A, B), members(a));
-    Eventually.until(Set.of(C), members(c));
+    awaitMembers(a, Set.of(A, B));
+    awaitMembers(c, Set.of(C));
     c.channel.getProtocolStack().removeProtocol(DISCARD.class);
     for (GossipGroup each : List.of(a, b, c)) {
-      Eventually.until(Set.of(A, B, C), members(each));
+      awaitMembers(each, Set.of(A, B, C));
     }
   }
 
@@ -150,18 +155,18 @@ class GossipGroupTest {
     GossipGroup a = join(A, null, 0, 0);
     GossipGroup b = join(B, null, 1, 1);
     a.seed(List.of(new HostPort("localhost", ports[1])));
-    Eventually.until(Set.of(A, B), members(a));
-    Eventually.until(Set.of(A, B), members(b));
+    awaitMembers(a, Set.of(A, B));
+    awaitMembers(b, Set.of(A, B));
   }
 
   @Test
   void aMemberThatLeavesIsDroppedImmediately() throws Exception {
     GossipGroup a = join(A, null, 0, 0);
     GossipGroup b = join(B, null, 1, 0);
-    Eventually.until(Set.of(A, B), members(a));
+    awaitMembers(a, Set.of(A, B));
     b.close();
     // A graceful departure is noticed before the failure detection timeout.
-    assertTimeout(Duration.ofSeconds(4), () -> Eventually.until(Set.of(A), members(a)));
+    assertTimeout(Duration.ofSeconds(4), () -> awaitMembers(a, Set.of(A)));
   }
 
   @Test

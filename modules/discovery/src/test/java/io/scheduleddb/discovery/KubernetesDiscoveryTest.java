@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -93,12 +94,15 @@ class KubernetesDiscoveryTest {
   private void openWithBoth() {
     api.put("db-abc", "[" + READY + "," + UNREADY + "]");
     open();
-    Eventually.until(Set.of(FIRST, SECOND), discovery::peers);
-    Eventually.until(1, api::watching);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST, SECOND), discovery::peers);
+    Await.SHORT.untilEquals("the number of watches", 1, api::watching);
   }
 
   private void awaitTrouble(String part) {
-    Eventually.until(true, () -> String.valueOf(discovery.lastError()).contains(part));
+    Await.SHORT.untilValue(
+        "the error mentions " + part,
+        () -> String.valueOf(discovery.lastError()),
+        it -> it.contains(part));
   }
 
   @Test
@@ -112,7 +116,8 @@ class KubernetesDiscoveryTest {
   void givesTheAddressOfAnEndpointWithoutAHostName() {
     api.put("db-abc", "[{\"addresses\":[\"10.0.0.9\"],\"conditions\":{}}]");
     api.put("db-def", "[{\"addresses\":[\"fd00::9\"],\"conditions\":{}}]");
-    Eventually.until(Set.of("10.0.0.9:8090", "[fd00::9]:8090"), open()::peers);
+    Await.SHORT.untilEquals(
+        "the peer set", Set.of("10.0.0.9:8090", "[fd00::9]:8090"), open()::peers);
   }
 
   @Test
@@ -120,10 +125,11 @@ class KubernetesDiscoveryTest {
     hosts("10.0.0.1\tdb-0.db.prod.svc.cluster.local\tdb-0\n");
     api.put("db-abc", "[" + READY + "]");
     discovery = new KubernetesDiscovery(pod(api.port())).open(Setups.kubernetes(null));
-    Eventually.until(Set.of(FIRST), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST), discovery::peers);
     discovery.close();
     discovery = new KubernetesDiscovery(pod(api.port())).open(Setups.kubernetes("other"));
-    Eventually.until(true, () -> api.count("service-name%3Dother") > 0);
+    Await.SHORT.untilValue(
+        "the other service is queried", () -> api.count("service-name%3Dother"), it -> it > 0);
   }
 
   /// A pod has no such name if it lacks a subdomain or uses the host network.
@@ -151,7 +157,7 @@ class KubernetesDiscoveryTest {
   void leavesTheDomainToTheResolverWhenItIsUnknown() throws IOException {
     Files.writeString(account.resolve("resolv.conf"), "nameserver 10.96.0.10\n");
     api.put("db-abc", "[" + READY + "]");
-    Eventually.until(Set.of("db-0.db.prod.svc:8090"), open()::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of("db-0.db.prod.svc:8090"), open()::peers);
   }
 
   @Test
@@ -159,11 +165,11 @@ class KubernetesDiscoveryTest {
     openWithBoth();
     api.put("db-def", "[" + endpoint("db-2", "10.0.0.3", false) + "]");
     String third = "db-2.db.prod.svc.cluster.local:8090";
-    Eventually.until(Set.of(FIRST, SECOND, third), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST, SECOND, third), discovery::peers);
     api.put("db-abc", "[" + READY + "]");
-    Eventually.until(Set.of(FIRST, third), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST, third), discovery::peers);
     api.delete("db-abc");
-    Eventually.until(Set.of(third), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(third), discovery::peers);
     assertEquals(1, api.count("watch=true"));
   }
 
@@ -172,7 +178,7 @@ class KubernetesDiscoveryTest {
   void findsNoPeersInASliceWithoutEndpoints(String endpoints) {
     api.put("db-abc", endpoints);
     assertEquals(Set.of(), open().peers());
-    Eventually.until(1, api::watching);
+    Await.SHORT.untilEquals("the number of watches", 1, api::watching);
     assertNull(discovery.lastError());
   }
 
@@ -181,10 +187,11 @@ class KubernetesDiscoveryTest {
     openWithBoth();
     long version = api.bookmark();
     api.endWatches();
-    Eventually.until(1L, () -> api.count("resourceVersion=" + version));
-    Eventually.until(1, api::watching);
+    Await.SHORT.untilEquals(
+        "the number of requests", 1L, () -> api.count("resourceVersion=" + version));
+    Await.SHORT.untilEquals("the number of watches", 1, api::watching);
     api.delete("db-abc");
-    Eventually.until(Set.of(), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(), discovery::peers);
     assertEquals(1, api.requests.stream().filter(r -> !r.contains("watch")).count(), "lists");
   }
 
@@ -196,8 +203,8 @@ class KubernetesDiscoveryTest {
     api.oldest = api.skipVersions();
     api.reportsExpiryInTheStream = inTheStream;
     api.endWatches();
-    Eventually.until(Set.of(FIRST), discovery::peers);
-    Eventually.until(null, discovery::lastError);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST), discovery::peers);
+    Await.SHORT.untilEquals("the last error", null, discovery::lastError);
   }
 
   @Test
@@ -210,8 +217,8 @@ class KubernetesDiscoveryTest {
     api = new KubernetesApi(trusted, port);
     api.put("db-abc", "[" + READY + "]");
     api.oldest = api.skipVersions();
-    Eventually.until(Set.of(FIRST), discovery::peers);
-    Eventually.until(null, discovery::lastError);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST), discovery::peers);
+    Await.SHORT.untilEquals("the last error", null, discovery::lastError);
   }
 
   @Test
@@ -221,7 +228,7 @@ class KubernetesDiscoveryTest {
     api.endWatches();
     awaitTrouble("401");
     Files.writeString(account.resolve("token"), "two");
-    Eventually.until(null, discovery::lastError);
+    Await.SHORT.untilEquals("the last error", null, discovery::lastError);
     assertEquals(Set.of(FIRST, SECOND), discovery.peers());
   }
 
@@ -234,7 +241,7 @@ class KubernetesDiscoveryTest {
     assertEquals(Set.of(), discovery.gone(Set.of("db-7")));
     assertEquals(List.of(), api.requests, "the token was shown");
     Files.writeString(account.resolve("ca.crt"), trusted.pem());
-    Eventually.until(Set.of(FIRST), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST), discovery::peers);
   }
 
   @Test
@@ -262,7 +269,10 @@ class KubernetesDiscoveryTest {
     api.refusal = 403;
     api.refusedPath = KubernetesApi.SLICES;
     assertEquals(Set.of(), assertTimeout(SECONDS, () -> open().peers()));
-    Eventually.until("EndpointSlices can't be read: 403 no permission here", discovery::lastError);
+    Await.SHORT.untilEquals(
+        "the last error",
+        "EndpointSlices can't be read: 403 no permission here",
+        discovery::lastError);
   }
 
   @Test
@@ -270,9 +280,9 @@ class KubernetesDiscoveryTest {
     api.refusal = 403;
     api.refusedPath = "watch=true";
     api.put("db-abc", "[" + READY + "]");
-    Eventually.until(Set.of(FIRST), open()::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(FIRST), open()::peers);
     api.put("db-abc", "[" + UNREADY + "]");
-    Eventually.until(Set.of(SECOND), discovery::peers);
+    Await.SHORT.untilEquals("the peer set", Set.of(SECOND), discovery::peers);
     awaitTrouble("403");
   }
 
@@ -280,10 +290,10 @@ class KubernetesDiscoveryTest {
   void survivesMalformedResponses() {
     openWithBoth();
     api.say("{\"type\":\"ADDED\",\"object\":{\"metadata\":7}}");
-    Eventually.until(2, api::watching);
+    Await.SHORT.untilEquals("the number of watches", 2, api::watching);
     api.say("no json");
-    Eventually.until(3, api::watching);
-    Eventually.until(null, discovery::lastError);
+    Await.SHORT.untilEquals("the number of watches", 3, api::watching);
+    Await.SHORT.untilEquals("the last error", null, discovery::lastError);
     assertEquals(Set.of(FIRST, SECOND), discovery.peers());
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.Discovery.Plan;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ class StatefulSetTest {
   @Test
   void thoseBeyondTheReplicasAreGone() {
     set("", "\"replicas\":3,\"serviceName\":\"db\"");
-    Eventually.until(Set.of("db-3", "db-4"), () -> discovery.gone(FIVE));
+    Await.SHORT.untilEquals(
+        "the set of removed pods", Set.of("db-3", "db-4"), () -> discovery.gone(FIVE));
     set("", "\"replicas\":5");
     assertEquals(Set.of(), discovery.gone(FIVE));
   }
@@ -78,7 +80,7 @@ class StatefulSetTest {
   @Test
   void ordinalsCountFromTheirStart() {
     set("", "\"replicas\":2,\"ordinals\":{\"start\":2}");
-    Eventually.until(Set.of("db-4"), () -> discovery.gone(FIVE));
+    Await.SHORT.untilEquals("the set of removed pods", Set.of("db-4"), () -> discovery.gone(FIVE));
   }
 
   @Test
@@ -114,10 +116,15 @@ class StatefulSetTest {
     set("", "\"replicas\":1");
     api.refusal = status;
     api.refusedPath = KubernetesApi.SET;
-    Eventually.until(
-        "StatefulSet db can't be read: " + status + " no permission here", this::errorOfLookup);
+    Await.SHORT.untilEquals(
+        "the last error",
+        "StatefulSet db can't be read: " + status + " no permission here",
+        this::errorOfLookup);
     api.refusedPath = "";
-    Eventually.until(Set.of("db-1", "db-2", "db-3", "db-4"), () -> discovery.gone(FIVE));
+    Await.SHORT.untilEquals(
+        "the set of removed pods",
+        Set.of("db-1", "db-2", "db-3", "db-4"),
+        () -> discovery.gone(FIVE));
     assertNull(discovery.lastError());
   }
 
@@ -125,7 +132,10 @@ class StatefulSetTest {
   @ValueSource(strings = {"{}", "[]", "{\"metadata\":{\"name\":\"db\"},\"spec\":7}", "<html>"})
   void noNodeIsGoneAfterAMalformedResponse(String response) {
     api.statefulSet = response;
-    Eventually.until(true, () -> errorOfLookup().contains("StatefulSet db"));
+    Await.SHORT.untilValue(
+        "the error mentions the StatefulSet",
+        () -> errorOfLookup(),
+        it -> it.contains("StatefulSet db"));
   }
 
   /// Checks that a lookup finds no node gone, and returns its error. On a busy machine, the first
@@ -154,8 +164,8 @@ class StatefulSetTest {
   @Test
   void thePlanForAPodFollowsTheReplicaCount() {
     set("", "\"replicas\":3");
-    Eventually.until(Plan.REMOVE, () -> discovery.planFor("db-3"));
-    Eventually.until(Plan.KEEP, () -> discovery.planFor("db-2"));
+    Await.SHORT.untilEquals("the plan", Plan.REMOVE, () -> discovery.planFor("db-3"));
+    Await.SHORT.untilEquals("the plan", Plan.KEEP, () -> discovery.planFor("db-2"));
   }
 
   /// A pod that may not read its StatefulSet must not delay each of its stops with retries.
@@ -173,7 +183,10 @@ class StatefulSetTest {
     api.refusal = status;
     api.refusedPath = KubernetesApi.SET;
     // A connect timeout is also `UNKNOWN`, so wait until requests get the status.
-    Eventually.until(true, () -> errorOfLookup().contains(status + " no permission here"));
+    Await.SHORT.untilValue(
+        "the error mentions status " + status,
+        () -> errorOfLookup(),
+        it -> it.contains(status + " no permission here"));
     assertEquals(expected, discovery.planFor("db-4"));
   }
 }

@@ -16,6 +16,7 @@ import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -279,22 +279,16 @@ final class HttpPeerLinkTest {
 
   /// Waits until the client has closed the connection of the first request.
   private static void awaitEnd(ScriptedServer server) {
-    CompletableFuture<Void> ended =
-        CompletableFuture.runAsync(() -> {
-          while (server.connections.stream().noneMatch(c -> c.isClosed())) {
-            Thread.onSpinWait();
-          }
-        });
-    assertEquals(null, ended.orTimeout(20, TimeUnit.SECONDS).join());
+    Await.SHORT.until(
+        "the client closes its connection",
+        () -> server.connections.stream().anyMatch(c -> c.isClosed()));
   }
 
   @Test
   void closesTheConnectionOfACancelledRequest() {
     try (ScriptedServer silent = new ScriptedServer(out -> {})) {
       var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
-      while (silent.heads.isEmpty()) {
-        Thread.onSpinWait();
-      }
+      Await.SHORT.until("the request arrives", () -> !silent.heads.isEmpty());
       response.cancel(true);
       awaitEnd(silent);
     }

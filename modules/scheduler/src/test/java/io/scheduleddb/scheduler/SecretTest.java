@@ -211,13 +211,13 @@ class SecretTest {
   private void assertFails(String message) throws Exception {
     simulation.advance(Duration.ofSeconds(5));
     // The failure is reported on another thread.
-    Await.until(
-        Duration.ofSeconds(20),
-        () -> {
-          simulation.advance(Duration.ofMillis(10));
-          return !simulation.history("job").isEmpty();
-        },
-        () -> "no attempt is recorded");
+    Await.within(Duration.ofSeconds(20))
+        .until(
+            "an attempt is recorded",
+            () -> {
+              simulation.advance(Duration.ofMillis(10));
+              return !simulation.history("job").isEmpty();
+            });
     Attempt attempt = simulation.history("job").getFirst().attempts().getFirst();
     assertEquals(message, attempt.result().errorMessage());
     assertFalse(simulation.deliveries().stream().anyMatch(call -> call.attempt() == 1));

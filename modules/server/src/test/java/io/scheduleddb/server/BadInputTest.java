@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.testkit.checker.OpenApiValidator;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -64,15 +65,12 @@ class BadInputTest {
   }
 
   /// A node listens before it has founded or joined a cluster.
-  private static void awaitReady() throws IOException, InterruptedException {
+  private static void awaitReady() throws IOException {
     HttpRequest question = request("/health/ready").build();
-    Instant deadline = Instant.now().plusSeconds(60);
-    int status = 0;
-    while (status != 200) {
-      assertTrue(Instant.now().isBefore(deadline), "not ready: " + status);
-      status = client.send(question, HttpResponse.BodyHandlers.discarding()).statusCode();
-      Thread.sleep(10);
-    }
+    Await.LONG.untilEquals(
+        "the readiness status",
+        200,
+        () -> client.send(question, HttpResponse.BodyHandlers.discarding()).statusCode());
   }
 
   private static int freePort() throws IOException {

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -135,9 +136,7 @@ class ConcurrencyTest {
                 }));
       }
       try {
-        while (seen.isEmpty()) {
-          Thread.onSpinWait();
-        }
+        Await.SHORT.until("a read has finished", () -> !seen.isEmpty());
         store.replaceWith(copy);
       } finally {
         done.set(true);

@@ -150,14 +150,14 @@ class SqliteSnapshotsTest {
         shelf(() -> {
           if (Thread.currentThread() != test && count() == 2) {
             making.countDown();
-            await(goOn);
+            await("the test lets the copy continue", goOn);
           }
           return now[0];
         });
     Snapshots.Copy first = shelf.open();
     now[0] = at(11);
     CompletableFuture<Snapshots.Copy> second = CompletableFuture.supplyAsync(shelf::open, own);
-    await(making);
+    await("the copy begins", making);
     CompletableFuture.runAsync(first::close, own).get(10, TimeUnit.SECONDS);
     assertEquals(1, count());
     goOn.countDown();
@@ -165,9 +165,9 @@ class SqliteSnapshotsTest {
     assertEquals(0, count());
   }
 
-  private static void await(CountDownLatch latch) {
+  private static void await(String description, CountDownLatch latch) {
     try {
-      assertTrue(latch.await(10, TimeUnit.SECONDS));
+      assertTrue(latch.await(10, TimeUnit.SECONDS), "timed out waiting until " + description);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

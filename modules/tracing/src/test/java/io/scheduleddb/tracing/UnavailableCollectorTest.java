@@ -41,7 +41,7 @@ class UnavailableCollectorTest {
       OtlpTracing tracing = TracingSamples.tracing(collector.url());
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       tracing.close();
-      Await.until(TIMEOUT, () -> !logged.isEmpty(), () -> "nothing was logged");
+      Await.within(TIMEOUT).untilValue("a message is logged", () -> logged, it -> !it.isEmpty());
       assertEquals(
           List.of("1 spans were lost in total: the collector returned status 401"), logged);
       LOG.removeHandler(listening);
@@ -108,7 +108,7 @@ class UnavailableCollectorTest {
     SpanQueue queue = new SpanQueue(exporter, TIMEOUT);
     Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
     spans(tracer, SpanQueue.BATCH);
-    Await.until(TIMEOUT, () -> exporter.begun.get() == 1, () -> "nothing is sent");
+    Await.within(TIMEOUT).untilValue("an export begins", () -> exporter.begun.get(), it -> it == 1);
     spans(tracer, SpanQueue.CAPACITY + 7);
     assertEquals(7, queue.lost());
     exporter.let.release(100);
@@ -135,7 +135,8 @@ class UnavailableCollectorTest {
       int lost = batch * SpanQueue.BATCH;
       spans(tracer, SpanQueue.BATCH);
       exporter.let.release();
-      Await.until(TIMEOUT, () -> queue.lost() == lost, () -> queue.lost() + " are lost");
+      Await.within(TIMEOUT)
+          .untilValue(lost + " spans are lost", () -> queue.lost(), it -> it == lost);
     }
     spans(tracer, 1);
     long start = System.nanoTime();

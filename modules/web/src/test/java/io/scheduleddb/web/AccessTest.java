@@ -91,10 +91,11 @@ final class AccessTest {
   void refusalsAreInTheAuditLog() throws Exception {
     String reader = key("{\"name\":\"ci\",\"scopes\":[\"read\"]}");
     assertEquals(403, ask(reader, "DELETE", "/jobs/a", null).statusCode());
-    Await.until(
-        Duration.ofSeconds(20),
-        () -> ask(ADMIN, "GET", "/audit", null).body().contains("forbidden"),
-        () -> "nothing is noted");
+    Await.within(Duration.ofSeconds(20))
+        .untilValue(
+            "the forbidden request is audited",
+            () -> ask(ADMIN, "GET", "/audit", null).body(),
+            it -> it.contains("forbidden"));
     String log = ask(ADMIN, "GET", "/audit?result=forbidden&actor=ci", null).body();
     assertTrue(log.contains("\"action\":\"DELETE /jobs/{id}\""), log);
     assertTrue(log.contains("\"address\":\"127.0.0.1\""), log);
@@ -105,10 +106,11 @@ final class AccessTest {
   @Test
   void anInvalidKeyInASessionRequestIsAudited() throws Exception {
     assertTrue(ask("a-guess", "GET", "/session", null).body().contains("\"signed_in\":false"));
-    Await.until(
-        Duration.ofSeconds(20),
-        () -> ask(ADMIN, "GET", "/audit?result=unauthorized", null).body().contains("GET /session"),
-        () -> "nothing is noted");
+    Await.within(Duration.ofSeconds(20))
+        .untilValue(
+            "the unauthorized request is audited",
+            () -> ask(ADMIN, "GET", "/audit?result=unauthorized", null).body(),
+            it -> it.contains("GET /session"));
   }
 
   @Test

@@ -94,13 +94,10 @@ final class KeyLifetimeTest {
   @CsvSource({"/namespaces/shop/jobs,shop/", "/namespaces/shop/jobs/report,shop/report"})
   void aDenialIsAuditedWithItsNamespace(String path, String subject) throws Exception {
     admin.issue("'role':'viewer'").expect(403, "GET", path, "");
-    Await.until(
-        Duration.ofSeconds(20),
-        () ->
-            admin
-                .expect(200, "GET", "/audit", "")
-                .body()
-                .contains("\"subject\":\"" + subject + "\""),
-        () -> "the denial isn't recorded with its subject");
+    Await.within(Duration.ofSeconds(20))
+        .untilValue(
+            "the denial is audited with the subject " + subject,
+            () -> admin.expect(200, "GET", "/audit", "").body(),
+            it -> it.contains("\"subject\":\"" + subject + "\""));
   }
 }

@@ -280,10 +280,11 @@ final class LeaseEndpointsTest {
         CompletableFuture.runAsync(
             () -> worker.expect(401, "POST", POLL, "{'handlers':['h'],'wait':'50s'}"),
             Thread::startVirtualThread);
-    Await.until(
-        Duration.ofSeconds(20),
-        () -> Scrape.of(server).value("scheduled_db_long_polls") == 1,
-        () -> "no poll is waiting");
+    Await.within(Duration.ofSeconds(20))
+        .untilValue(
+            "a long poll is open",
+            () -> Scrape.of(server).value("scheduled_db_long_polls"),
+            it -> it == 1);
     admin.expect(204, "DELETE", "/keys/" + worker.id(), "");
     create("a", "");
     poll.join();

@@ -55,7 +55,8 @@ final class LongPollTest {
   }
 
   private void awaitLongPolls(int count) throws Exception {
-    Await.until(Duration.ofSeconds(20), () -> longPolls() == count, () -> "" + longPolls());
+    Await.within(Duration.ofSeconds(20))
+        .untilValue(count + " long polls are open", () -> longPolls(), it -> it == count);
   }
 
   private static String body(Socket socket) throws Exception {

@@ -33,7 +33,7 @@ final class StalledClientTest {
       try (Socket socket = RawHttp.connect(server.rest.port())) {
         RawHttp.send(socket, "GET " + path + HEADERS + "\r\n");
         assertTrue(RawHttp.head(socket).startsWith("HTTP/1.1 200"));
-        assertTrue(server.cluster.awaitClosedCopy(), path);
+        server.cluster.awaitClosedCopy(path);
       }
     }
   }

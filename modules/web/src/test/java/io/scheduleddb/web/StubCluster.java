@@ -35,9 +35,11 @@ public final class StubCluster implements ClusterService, Snapshots {
   private final Semaphore closed = new Semaphore(0);
 
   /// Waits until the server closes a copy, which may happen after the client has read its last
-  /// byte. Returns false after 30 seconds.
-  public boolean awaitClosedCopy() throws InterruptedException {
-    return closed.tryAcquire(30, TimeUnit.SECONDS);
+  /// byte. Fails after 30 seconds.
+  public void awaitClosedCopy(String path) throws InterruptedException {
+    if (!closed.tryAcquire(30, TimeUnit.SECONDS)) {
+      throw new AssertionError("timed out waiting until the copy for " + path + " is closed");
+    }
   }
 
   @Override

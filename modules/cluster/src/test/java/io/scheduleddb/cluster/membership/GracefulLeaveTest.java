@@ -11,6 +11,7 @@ import io.scheduleddb.cluster.FoundingNodes;
 import io.scheduleddb.cluster.SimulatedMembers;
 import io.scheduleddb.cluster.SimulatedPeers;
 import io.scheduleddb.cluster.node.MembershipState;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -83,9 +84,7 @@ class GracefulLeaveTest {
   void aScaledDownNodeWaitsForItsRemoval() {
     network.gone = Set.of("s-1");
     CompletableFuture<Boolean> left = CompletableFuture.supplyAsync(() -> leave(AWAY, LONG));
-    while (looks.get() < 2) {
-      Thread.onSpinWait();
-    }
+    Await.SHORT.untilValue("the membership is checked twice", looks::get, it -> it >= 2);
     assertFalse(left.isDone(), "it was a member at the first look");
     leaderKnows(HERE);
     assertTrue(assertTimeoutPreemptively(QUICK, left::join));

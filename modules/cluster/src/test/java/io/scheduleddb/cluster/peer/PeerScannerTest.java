@@ -6,6 +6,7 @@ import io.scheduleddb.cluster.FoundingNodes;
 import io.scheduleddb.cluster.SimulatedPeers;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import io.scheduleddb.cluster.node.MembershipState;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -51,9 +52,7 @@ class PeerScannerTest {
         List.of(
             FoundingNodes.respond("n1", MembershipState.NEW),
             FoundingNodes.respond("n2", MembershipState.NEW));
-    while (!brief.scan(network.peers()).equals(all)) {
-      // Its response is still in flight.
-    }
+    Await.SHORT.untilEquals("the scan result", all, () -> brief.scan(network.peers()));
   }
 
   @Test

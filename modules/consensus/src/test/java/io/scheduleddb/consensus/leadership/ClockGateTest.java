@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.consensus.CountingStateMachine;
-import io.scheduleddb.consensus.TestNodes;
 import io.scheduleddb.consensus.config.ClusterClock.Standing;
+import io.scheduleddb.testkit.cluster.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,7 +41,7 @@ class ClockGateTest {
     assertFalse(gate.isOpen(3));
     assertTrue(gate.isSkewed(3));
     gate.compared(3, Standing.UNSURE);
-    TestNodes.await(new Elapsed(1_200)::isOver);
+    Await.SHORT.until("the comparison timeout has passed", new Elapsed(1_200)::isOver);
     assertFalse(gate.isOpen(3));
     assertTrue(gate.isSkewed(3), "what is unsure undoes nothing");
     gate.compared(3, Standing.AGREES);

@@ -15,6 +15,7 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.ratis.SnapshotInstaller;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
@@ -67,10 +68,12 @@ class LogApplierTest {
   void discardsReadersThatStoppedWaiting() {
     WeakReference<CompletableFuture<Long>> gone = givenUp(applier.reached(Long.MAX_VALUE));
     apply(0, false);
-    TestNodes.await(() -> {
-      System.gc();
-      return gone.refersTo(null);
-    });
+    Await.SHORT.until(
+        "the object is garbage collected",
+        () -> {
+          System.gc();
+          return gone.refersTo(null);
+        });
   }
 
   private static WeakReference<CompletableFuture<Long>> givenUp(CompletableFuture<Long> future) {

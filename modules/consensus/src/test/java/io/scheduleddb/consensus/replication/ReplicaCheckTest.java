@@ -11,10 +11,10 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.consensus.RatisReplicator;
 import io.scheduleddb.consensus.TestCluster;
-import io.scheduleddb.consensus.TestNodes;
 import io.scheduleddb.consensus.ThreeNodeCluster;
 import io.scheduleddb.consensus.codec.PeerMessages.Content;
 import io.scheduleddb.consensus.logfile.CopyMark;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +59,8 @@ class ReplicaCheckTest {
               .toList();
       marks.forEach(CopyMark::set);
       check(threeNodes);
-      TestNodes.await(() -> marks.stream().noneMatch(CopyMark::isSet));
+      Await.SHORT.until(
+          "all copy marks are cleared", () -> marks.stream().noneMatch(CopyMark::isSet));
       assertNoNodeStops(threeNodes);
     }
   }
@@ -70,9 +71,11 @@ class ReplicaCheckTest {
       stray(threeNodes);
       new CopyMark(directory.resolve(threeNodes.cluster.leader().self.id()).resolve("raft")).set();
       check(threeNodes);
-      TestNodes.await(() ->
-          threeNodes.replicators.stream()
-              .allMatch(replicator -> replicator.view().content() != null));
+      Await.SHORT.until(
+          "all nodes have a digest",
+          () ->
+              threeNodes.replicators.stream()
+                  .allMatch(replicator -> replicator.view().content() != null));
       // A consistent read makes the leader poll the members: once to compare, once to send the
       // result.
       for (int poll = 0; poll < 3; poll++) {
@@ -87,7 +90,7 @@ class ReplicaCheckTest {
     try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       TestCluster.Node stray = stray(threeNodes);
       check(threeNodes);
-      TestNodes.await(stray.failed::isDone);
+      Await.SHORT.until("the diverged node fails", stray.failed::isDone);
       assertTrue(stray.failed.join().contains("differs from the majority"), stray.failed.join());
       assertEquals(
           1,
@@ -100,9 +103,11 @@ class ReplicaCheckTest {
     try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       threeNodes.cluster.write(0, 3);
       check(threeNodes);
-      TestNodes.await(() ->
-          threeNodes.replicators.stream()
-              .allMatch(replicator -> replicator.view().content() != null));
+      Await.SHORT.until(
+          "all nodes have a digest",
+          () ->
+              threeNodes.replicators.stream()
+                  .allMatch(replicator -> replicator.view().content() != null));
       List<ClusterView.Content> reported =
           threeNodes.replicators.stream()
               .map(replicator -> Objects.requireNonNull(replicator.view().content()))
@@ -117,9 +122,11 @@ class ReplicaCheckTest {
     try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       stray(threeNodes).machine.schema = 2;
       check(threeNodes);
-      TestNodes.await(() ->
-          threeNodes.replicators.stream()
-              .allMatch(replicator -> replicator.view().content() != null));
+      Await.SHORT.until(
+          "all nodes have a digest",
+          () ->
+              threeNodes.replicators.stream()
+                  .allMatch(replicator -> replicator.view().content() != null));
       assertNoNodeStops(threeNodes);
     }
   }
@@ -144,7 +151,8 @@ class ReplicaCheckTest {
   private static void assertNoNodeStops(ThreeNodeCluster threeNodes) {
     long first = index(threeNodes.cluster.leader().replicator());
     check(threeNodes);
-    TestNodes.await(
+    Await.SHORT.until(
+        "all nodes have a newer digest",
         () -> threeNodes.replicators.stream().allMatch(replicator -> index(replicator) > first));
     check(threeNodes);
     threeNodes.cluster.nodes.values().forEach(node -> assertFalse(node.failed.isDone()));

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.sqlite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.testkit.cluster.Await;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,9 +17,10 @@ public class SharedLockTest {
   /// Starts `work` on a new thread, and returns once that thread is blocked or finished.
   public static Thread waiting(Runnable work) {
     Thread thread = Thread.ofPlatform().start(work);
-    while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
-      Thread.onSpinWait();
-    }
+    Await.SHORT.untilValue(
+        "the thread blocks or ends",
+        thread::getState,
+        state -> state == Thread.State.WAITING || state == Thread.State.TERMINATED);
     return thread;
   }
 

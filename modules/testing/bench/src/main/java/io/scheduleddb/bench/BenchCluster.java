@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,15 +59,14 @@ final class BenchCluster implements AutoCloseable {
   /// Starts the nodes. The options are `--image`, `--nodes`, `--quota` (percent of a CPU per node)
   /// or `--memory` (MiB per node), and `--secured` (API keys, an audit log and signed calls). The
   /// quota is lifted from here until [#limited], unless `--cold` is set.
-  static BenchCluster start(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+  static BenchCluster start(BenchOptions options) throws IOException, InterruptedException {
     return start(
         options, options.number("nodes", 1) == 1 ? Map.of("DISCOVERY_STRATEGY", "none") : Map.of());
   }
 
   /// Starts the nodes with additional settings. Other nodes can join them later.
   static BenchCluster start(BenchOptions options, Map<String, String> more)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     if (options.has("quota") && options.has("memory")) {
       throw new IllegalArgumentException("--quota and --memory can't be combined");
     }

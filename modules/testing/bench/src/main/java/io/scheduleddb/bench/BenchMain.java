@@ -3,7 +3,6 @@ package io.scheduleddb.bench;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeoutException;
 
 /// Runs a benchmark and prints the result. `scripts/bench --help` describes the arguments.
 /// [CallSenderBenchmark] uses the additional command `sink`.
@@ -33,7 +32,7 @@ public final class BenchMain {
   }
 
   private static String measure(String scenario, BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     BenchScenarios scenarios = new BenchScenarios(options);
     return switch (scenario) {
       case "creates" -> scenarios.creates().toString();

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
 /// The basic benchmarks of a node or cluster.
@@ -30,7 +29,7 @@ final class BenchScenarios {
 
   /// Measures requests that create one job each, with one request in flight per connection.
   /// Options: `--connections --seconds --warmup`.
-  CreatesResult creates() throws IOException, InterruptedException, TimeoutException {
+  CreatesResult creates() throws IOException, InterruptedException {
     int connections = options.number("connections", 64);
     String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
@@ -49,7 +48,7 @@ final class BenchScenarios {
 
   /// Measures batches that are sent one at a time. Options: `--jobs` and `--warmup`, both numbers
   /// of jobs.
-  BatchesResult batches() throws IOException, InterruptedException, TimeoutException {
+  BatchesResult batches() throws IOException, InterruptedException {
     int jobs = options.number("jobs", 200_000);
     String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
@@ -68,7 +67,7 @@ final class BenchScenarios {
 
   /// Measures the delivery of many jobs that are due at the same instant. Options: `--jobs`,
   /// `--ahead` (seconds until they are due) and `--warmup` (a number of deliveries).
-  BurstResult deliveries() throws IOException, InterruptedException, TimeoutException {
+  BurstResult deliveries() throws IOException, InterruptedException {
     int jobs = options.number("jobs", 20_000);
     try (BenchCluster nodes = BenchCluster.start(options);
         SinkServer sink = new SinkServer(jobs)) {
@@ -89,7 +88,7 @@ final class BenchScenarios {
 
   /// Returns the size of the database per finished one-time job with a generated ID and a payload
   /// of 100 bytes. Option: `--jobs`.
-  double bytesPerJob() throws IOException, InterruptedException, TimeoutException {
+  double bytesPerJob() throws IOException, InterruptedException {
     int jobs = options.number("jobs", 50_000);
     try (BenchCluster nodes = BenchCluster.start(options);
         SinkServer sink = new SinkServer(0).idle()) {
@@ -97,10 +96,8 @@ final class BenchScenarios {
           "{\"delay\":\"1s\",\"payload\":\"%s\",\"webhook_url\":\"%s\"}"
               .formatted("x".repeat(98), sink.url());
       nodes.create(jobs, _ -> json);
-      Await.<IOException>until(
-          Duration.ofMinutes(10),
-          () -> nodes.completedJobs() == jobs,
-          () -> "jobs are still pending");
+      Await.within(Duration.ofMinutes(10))
+          .untilValue(jobs + " jobs have completed", () -> nodes.completedJobs(), it -> it == jobs);
       // A shutdown moves the write-ahead log into the database.
       nodes.leader().terminate(Duration.ofMinutes(1));
       return (double) Files.size(nodes.leader().data().resolve("state/scheduled.db")) / jobs;
@@ -108,8 +105,7 @@ final class BenchScenarios {
   }
 
   /// Delivers `jobs` jobs, before any CPU quota applies.
-  void warmUp(BenchCluster nodes, int jobs)
-      throws IOException, InterruptedException, TimeoutException {
+  void warmUp(BenchCluster nodes, int jobs) throws IOException, InterruptedException {
     if (jobs > 0) {
       try (SinkServer sink = new SinkServer(jobs)) {
         Instant due = ahead(options.number("ahead", 15));
@@ -121,7 +117,7 @@ final class BenchScenarios {
 
   /// Measures how late calls start while many other jobs are stored. Options: `--rate --spread
   /// --pending --ahead --warmup`.
-  LatenessResult lateness() throws IOException, InterruptedException, TimeoutException {
+  LatenessResult lateness() throws IOException, InterruptedException {
     int rate = options.number("rate", 200);
     int jobs = rate * options.number("spread", 60);
     int pending = options.number("pending", 1_000_000);
@@ -159,7 +155,7 @@ final class BenchScenarios {
   /// --warmup`. No job is due twice during the measurement, but each execution computes and stores
   /// the job's next scheduled time. The jobs aren't created in the order in which they are due, so
   /// consecutive executions are scattered across the store.
-  String recurring() throws IOException, InterruptedException, TimeoutException {
+  String recurring() throws IOException, InterruptedException {
     int rate = options.number("rate", 2_000);
     int jobs = options.number("jobs", 1_000_000);
     int measured = Math.min(jobs, rate * options.number("seconds", 60));

@@ -5,7 +5,6 @@ import io.scheduleddb.bench.chart.Scale;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /// One line of a chart, and the benchmark that measures its points.
@@ -46,8 +45,7 @@ record ChartCurve(
   @FunctionalInterface
   interface Measurement {
     /// Returns the point's value for each chart.
-    Map<Picture, Double> at(int x, BenchOptions options)
-        throws IOException, InterruptedException, TimeoutException;
+    Map<Picture, Double> at(int x, BenchOptions options) throws IOException, InterruptedException;
   }
 
   static List<ChartCurve> all() {
@@ -129,7 +127,7 @@ record ChartCurve(
   }
 
   private static Map<Picture, Double> stored(int x, BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     LatenessResult result = new BenchScenarios(options.with("pending", x)).lateness();
     System.out.print(result);
     return Map.of(

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeoutException;
 
 /// Measures and draws the charts of `docs/scaling.md`. Each point is a separate run. The runs of
 /// different curves are interleaved, so that a temporary slowdown of the machine doesn't distort
@@ -71,7 +70,7 @@ final class ChartScenario {
           all.computeIfAbsent(picture, _ -> new TreeMap<>())
               .computeIfAbsent((double) x, _ -> new ArrayList<>())
               .add(value));
-    } catch (IllegalStateException | TimeoutException e) {
+    } catch (IllegalStateException e) {
       // The other points are still useful.
       System.out.println("failed      " + e.getMessage());
     }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeoutException;
 
 /// Measures how many jobs concurrent callers create per second, with the Java client and with
 /// db-scheduler on PostgreSQL. The two alternate, so that background load affects both equally.
@@ -20,7 +19,7 @@ final class ClientCreatesScenario {
     this.options = options;
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     Path programs = PostgresServer.programs();
     if (programs == null || PeerBenchmark.missing() != null) {
       throw new IllegalStateException(PeerBenchmark.missing());

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// Compares two images, alternating between them so that background load affects both equally. The
@@ -47,8 +46,7 @@ final class ComparisonScenario {
 
   @FunctionalInterface
   private interface Measurement {
-    Map<String, Double> of(BenchOptions options)
-        throws IOException, InterruptedException, TimeoutException;
+    Map<String, Double> of(BenchOptions options) throws IOException, InterruptedException;
   }
 
   /// Accepts `--with` (the other image), `--rounds` and `--figures` (keys of [#ALL]).
@@ -56,7 +54,7 @@ final class ComparisonScenario {
     this.options = options;
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     String other = options.text("with", "");
     if (other.isEmpty()) {
       throw new IllegalArgumentException("compare needs another image: --with FOLDER");
@@ -95,7 +93,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> creates(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     CreatesResult result = new BenchScenarios(options.or("warmup", 15).or("seconds", 10)).creates();
     return figures(
         "creates per second",
@@ -105,7 +103,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> batches(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     BatchesResult result = new BenchScenarios(options).batches();
     return figures(
         "jobs per second in batches",
@@ -115,7 +113,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> deliveries(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     BurstResult result = new BenchScenarios(options.or("warmup", 20_000)).deliveries();
     return figures(
         "deliveries per second",
@@ -125,7 +123,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> lateness(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     LatenessResult result = new BenchScenarios(options.or("spread", 30)).lateness();
     return figures(
         "lateness with a million jobs, p99, ms",
@@ -135,7 +133,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> cold(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     BurstResult result =
         new BenchScenarios(options.cold().or("jobs", 3_000).or("ahead", 15)).deliveries();
     return figures(
@@ -146,14 +144,14 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> light(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     return Map.of(
         "CPU under light load after a start, s",
         LightLoadScenario.cpuSeconds(options.cold().or("nodes", 3)));
   }
 
   private static Map<String, Double> start(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     List<Double> seconds = new ArrayList<>();
     for (int i = 0; i < STARTS; i++) {
       long begin = System.nanoTime();
@@ -165,7 +163,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> idle(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     try (BenchCluster nodes = BenchCluster.start(options)) {
       CountDownLatch never = new CountDownLatch(1);
       never.await(SETTLING.toMillis(), TimeUnit.MILLISECONDS);
@@ -180,7 +178,7 @@ final class ComparisonScenario {
   }
 
   private static Map<String, Double> disk(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     return Map.of("disk per finished job, bytes", new BenchScenarios(options).bytesPerJob());
   }
 

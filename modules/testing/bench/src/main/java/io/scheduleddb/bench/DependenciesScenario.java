@@ -3,7 +3,6 @@ package io.scheduleddb.bench;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -15,7 +14,7 @@ final class DependenciesScenario {
     this.options = options.or("ahead", 10);
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     try (BenchCluster nodes = BenchCluster.start(options)) {
       new BenchScenarios(options).warmUp(nodes, options.number("warmup", 20_000));
       return chain(nodes) + fanOut(nodes);

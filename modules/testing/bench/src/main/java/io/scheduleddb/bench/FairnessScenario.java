@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -25,7 +24,7 @@ final class FairnessScenario {
     this.options = options.or("warmup", 40_000).or("ahead", 20).or("per-host", 128);
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     boolean expensive = options.has("expensive");
     int burst = options.number("jobs", expensive ? 1_000 : 100_000);
     int hosts = options.number("hosts", 1);

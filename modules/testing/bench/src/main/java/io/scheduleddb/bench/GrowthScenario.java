@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -43,7 +42,7 @@ final class GrowthScenario {
 
   @FunctionalInterface
   private interface Step {
-    void run() throws IOException, InterruptedException, TimeoutException;
+    void run() throws IOException, InterruptedException;
   }
 
   /// Accepts `--jobs` and `--memory`.
@@ -52,7 +51,7 @@ final class GrowthScenario {
   }
 
   /// Passes each result to `report` as soon as it is known.
-  void measure(Consumer<String> report) throws IOException, InterruptedException, TimeoutException {
+  void measure(Consumer<String> report) throws IOException, InterruptedException {
     Map<String, String> settings =
         Map.of("QUEUE_JOB_LIMIT", "1000000000", "EXECUTION_HISTORY_RETENTION", "1m");
     try (BenchCluster nodes = BenchCluster.start(options, settings)) {
@@ -108,7 +107,7 @@ final class GrowthScenario {
   }
 
   private static String query(BenchCluster nodes, String path)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     List<Double> millis = new ArrayList<>();
     // A query that scans all jobs runs only once.
     while (millis.size() < REPEATS && (millis.isEmpty() || millis.getLast() < 1e3)) {
@@ -118,27 +117,27 @@ final class GrowthScenario {
   }
 
   /// Waits until the finished jobs expire, and times their purge from its first deletion on.
-  private static String purge(BenchCluster nodes)
-      throws IOException, InterruptedException, TimeoutException {
+  private static String purge(BenchCluster nodes) throws IOException, InterruptedException {
     long finished = nodes.completedJobs();
-    Await.<IOException>until(
-        TIMEOUT, () -> nodes.completedJobs() < finished, () -> "nothing was purged");
+    Await.within(TIMEOUT)
+        .untilValue("the purge begins", () -> nodes.completedJobs(), it -> it < finished);
     return seconds(
             "purge",
             () ->
-                Await.<IOException>until(
-                    TIMEOUT,
-                    () -> nodes.completedJobs() <= finished - PURGED_JOBS / 2,
-                    () -> "the purge didn't continue"))
+                Await.within(TIMEOUT)
+                    .until(
+                        "half of the jobs are purged",
+                        () -> nodes.completedJobs() <= finished - PURGED_JOBS / 2))
         + " for "
         + PURGED_JOBS / 2
         + " jobs";
   }
 
-  private static void restart(ServerProcess node) throws InterruptedException, TimeoutException {
+  private static void restart(ServerProcess node) throws InterruptedException {
     node.terminate(TIMEOUT);
     node.start();
-    Await.until(TIMEOUT, () -> node.responses("/health/ready"), node::lastOutput);
+    Await.within(TIMEOUT)
+        .until("the node is ready", () -> node.responses("/health/ready"), node::lastOutput);
   }
 
   /// Downloads a backup and discards it. The command would share the node's memory limit.
@@ -155,17 +154,16 @@ final class GrowthScenario {
     }
   }
 
-  private static void join(ServerCluster cluster) throws InterruptedException, TimeoutException {
+  private static void join(ServerCluster cluster) throws InterruptedException {
     cluster.add(Map.of()).start();
     cluster.awaitMembers(TIMEOUT, cluster.nodes());
   }
 
-  private static String seconds(String name, Step step)
-      throws IOException, InterruptedException, TimeoutException {
+  private static String seconds(String name, Step step) throws IOException, InterruptedException {
     return String.format(Locale.ROOT, "%-11s %.1f s", name, time(step));
   }
 
-  private static double time(Step step) throws IOException, InterruptedException, TimeoutException {
+  private static double time(Step step) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     step.run();
     return (System.nanoTime() - begin) / 1e9;

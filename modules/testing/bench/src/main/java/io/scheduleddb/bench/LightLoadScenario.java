@@ -2,7 +2,6 @@ package io.scheduleddb.bench;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.util.concurrent.TimeoutException;
 
 /// Measures the CPU time that new nodes use under a light load. One client creates jobs one at a
 /// time, and each is due a second later.
@@ -10,8 +9,7 @@ final class LightLoadScenario {
   private LightLoadScenario() {}
 
   /// Returns the CPU seconds of all nodes from readiness on. Options: `--rate --seconds`.
-  static double cpuSeconds(BenchOptions options)
-      throws IOException, InterruptedException, TimeoutException {
+  static double cpuSeconds(BenchOptions options) throws IOException, InterruptedException {
     int rate = options.number("rate", 10);
     int jobs = rate * options.number("seconds", 120);
     try (BenchCluster nodes = BenchCluster.start(options);

@@ -3,7 +3,6 @@ package io.scheduleddb.bench;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeoutException;
 
 /// Measures a burst of deliveries under the CPU limit of each overlay: on a new node, on a warm
 /// node, and with a warm db-scheduler that shares the limit with its PostgreSQL. The result is a
@@ -22,7 +21,7 @@ final class OverlaysScenario {
     this.options = options.or("jobs", 3_000).or("warmup", 20_000);
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     StringBuilder table =
         new StringBuilder("| Overlay | New node | Warm node | db-scheduler |\n|---|---|---|---|\n");
     for (Overlay overlay : OVERLAYS) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 
 /// Checks that a node holds many waiting jobs, open leases and idle polls at once in its default
 /// heap. It fails unless every poll then receives a job.
@@ -26,7 +25,7 @@ final class WorkerCapacityScenario {
     this.options = options;
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     int waiting = options.number("jobs", 1_000_000);
     int leases = options.number("leases", 100_000);
     int pollers = options.number("pollers", 2_000);

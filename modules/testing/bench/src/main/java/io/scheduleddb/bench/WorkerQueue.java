@@ -5,7 +5,6 @@ import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeoutException;
 
 /// A queue of empty worker jobs with the handler `noop`.
 record WorkerQueue(BenchCluster nodes, String name) {
@@ -24,11 +23,11 @@ record WorkerQueue(BenchCluster nodes, String name) {
   }
 
   /// Waits until jobs wait for a worker and the log is idle, so that all of them are in the queue.
-  void awaitQueued() throws IOException, InterruptedException, TimeoutException {
-    Await.<IOException>until(
-        TIMEOUT,
-        () -> count("waiting") > 0 && logEntriesDuring(Duration.ofSeconds(2)) == 0,
-        () -> "the jobs are still being queued");
+  void awaitQueued() throws IOException, InterruptedException {
+    Await.within(TIMEOUT)
+        .until(
+            "all jobs are queued",
+            () -> count("waiting") > 0 && logEntriesDuring(Duration.ofSeconds(2)) == 0);
   }
 
   /// Returns how many entries the log gains during `span`.

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeoutException;
 
 /// Compares the Java worker with a BullMQ worker on Redis. The two alternate, each on a new server.
 /// One worker process first drains a full queue of empty jobs, and then receives jobs that become
@@ -50,7 +49,7 @@ final class WorkersScenario {
     seconds = options.number("seconds", 30);
   }
 
-  String measure() throws IOException, InterruptedException, TimeoutException {
+  String measure() throws IOException, InterruptedException {
     List<Figures> ours = new ArrayList<>();
     List<Figures> theirs = new ArrayList<>();
     StringBuilder text = new StringBuilder();
@@ -64,7 +63,7 @@ final class WorkersScenario {
     return text + line("median", Figures.median(ours), Figures.median(theirs));
   }
 
-  private Figures measureJavaWorker() throws IOException, InterruptedException, TimeoutException {
+  private Figures measureJavaWorker() throws IOException, InterruptedException {
     try (BenchCluster nodes = BenchCluster.start(options)) {
       WorkerQueue queue = new WorkerQueue(nodes, "bench");
       queue.add(warmup + jobs);

@@ -51,10 +51,11 @@ class ClusterIT {
       node.awaitHealthy(WAIT_TIMEOUT);
       Manifest container = rendering.database().containers().getFirst();
       for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
-        Await.until(
-            WAIT_TIMEOUT,
-            () -> node.responses(container.text(probe + ".httpGet.path")),
-            node::lastOutput);
+        Await.within(WAIT_TIMEOUT)
+            .until(
+                probe + " succeeds",
+                () -> node.responses(container.text(probe + ".httpGet.path")),
+                node::lastOutput);
       }
       Manifest template = rendering.database().manifest();
       String metrics = template.map("spec.template.metadata.annotations").get("prometheus.io/path");
@@ -82,7 +83,9 @@ class ClusterIT {
     try (Pods pods = new Pods(rendering, folder)) {
       pods.nodes.forEach(ServerProcess::start);
       for (ServerProcess each : pods.nodes) {
-        Await.until(WAIT_TIMEOUT, () -> each.responses("/health/ready"), each::lastOutput);
+        Await.within(WAIT_TIMEOUT)
+            .until(
+                each.node() + " is ready", () -> each.responses("/health/ready"), each::lastOutput);
       }
       ServerProcess stays = pods.nodes.getFirst();
       awaitMembers(stays, pods.nodes);
@@ -108,17 +111,18 @@ class ClusterIT {
   }
 
   private static void lead(ServerProcess node) throws Exception {
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> {
-          NodeStatus status = NodeStatus.of(node.api());
-          if (status == null || !status.leads()) {
-            node.api().post("/cluster/leader", "{\"node_id\":\"" + node.node() + "\"}");
-            return false;
-          }
-          return true;
-        },
-        node::lastOutput);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            node.node() + " leads",
+            () -> {
+              NodeStatus status = NodeStatus.of(node.api());
+              if (status == null || !status.leads()) {
+                node.api().post("/cluster/leader", "{\"node_id\":\"" + node.node() + "\"}");
+                return false;
+              }
+              return true;
+            },
+            node::lastOutput);
   }
 
   private static void create(ServerProcess node, String id) throws Exception {
@@ -131,13 +135,14 @@ class ClusterIT {
   private static void awaitMembers(ServerProcess asked, List<ServerProcess> members)
       throws Exception {
     Set<String> names = members.stream().map(ServerProcess::node).collect(Collectors.toSet());
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> {
-          NodeStatus status = NodeStatus.of(asked.api());
-          return status != null && status.memberNodes().equals(names);
-        },
-        asked::lastOutput);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "the members are " + names,
+            () -> {
+              NodeStatus status = NodeStatus.of(asked.api());
+              return status != null && status.memberNodes().equals(names);
+            },
+            asked::lastOutput);
   }
 
   /// Terminates the nodes concurrently and returns their exit codes.

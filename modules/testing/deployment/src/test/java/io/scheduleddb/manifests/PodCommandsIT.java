@@ -35,7 +35,11 @@ class PodCommandsIT {
     NodePlace place = NodePlace.onLoopback("n1");
     Map<String, String> pod = hardenedPod(place);
     try (ServerProcess node = new ServerProcess(IMAGE, folder, place, pod).start()) {
-      Await.until(TIMEOUT, () -> node.run(TIMEOUT, "health") == 0, node::lastOutput);
+      Await.within(TIMEOUT)
+          .until(
+              "the health command succeeds",
+              () -> node.run(TIMEOUT, "health") == 0,
+              node::lastOutput);
       assertEquals(0, node.run(TIMEOUT, "cluster", "status"), node::lastOutput);
       String backup = folder.resolve("backup.db").toString();
       assertEquals(0, node.run(TIMEOUT, "backup", "--output", backup), node::lastOutput);

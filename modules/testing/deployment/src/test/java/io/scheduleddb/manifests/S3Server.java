@@ -72,7 +72,11 @@ final class S3Server implements AutoCloseable {
     secret.put("RCLONE_S3_ENDPOINT", "http://127.0.0.1:" + port);
     secret.put("RCLONE_S3_ACCESS_KEY_ID", "access");
     secret.put("RCLONE_S3_SECRET_ACCESS_KEY", "secret");
-    Await.until(timeout, this::isListening, () -> Shell.run(folder, "tail", "weed.log"));
+    Await.within(timeout)
+        .until(
+            "the S3 server listens",
+            this::isListening,
+            () -> Shell.run(folder, "tail", "weed.log"));
     Shell.run(folder, secret, "rclone", "--config=/dev/null", "mkdir", ":s3:" + bucket);
     return secret;
   }

@@ -153,7 +153,11 @@ class ScheduledBackupsIT {
     String address = "127.0.0.1:" + NodePlace.freePort();
     Process process = startThePod(address);
     try {
-      Await.until(TIMEOUT, () -> scrape(address).contains(LAST_SUCCESS + "1"), this::log);
+      Await.within(TIMEOUT)
+          .until(
+              "the metrics report a successful backup",
+              () -> scrape(address).contains(LAST_SUCCESS + "1"),
+              this::log);
       String response = scrape(address);
       assertTrue(response.contains("Content-Type: text/plain"), response);
       String rules =
@@ -180,9 +184,14 @@ class ScheduledBackupsIT {
       pod.remove("SCHEDULED_DB_CA_FILE");
       Process process = startThePod(address);
       try {
-        Await.until(TIMEOUT, () -> log().contains("is retried in"), this::log);
+        Await.within(TIMEOUT)
+            .until("a retry is logged", () -> log().contains("is retried in"), this::log);
         late.start().awaitHealthy(TIMEOUT);
-        Await.until(TIMEOUT, () -> scrape(address).contains(LAST_SUCCESS + "1"), this::log);
+        Await.within(TIMEOUT)
+            .until(
+                "the metrics report a successful backup",
+                () -> scrape(address).contains(LAST_SUCCESS + "1"),
+                this::log);
         assertEquals(1, backups("list").lines().count());
       } finally {
         kill(process);

@@ -38,8 +38,11 @@ class WorkerExampleIT {
           "{\"id\":\"may\",\"delay\":\"0s\",\"queue\":\"%s\",\"handler\":\"report\",\"payload\":\"May\"}"
               .formatted(queue);
       assertTrue(node.api().post("/jobs", job).isOk());
-      Await.until(
-          TIMEOUT, () -> node.api().get("/metrics").body().contains(waiting), node::lastOutput);
+      Await.within(TIMEOUT)
+          .until(
+              "the metrics contain " + waiting,
+              () -> node.api().get("/metrics").body().contains(waiting),
+              node::lastOutput);
       String metrics = node.api().get("/metrics").body();
       Pattern.compile("scheduled_db_\\w+(?=\\{)")
           .matcher(Files.readString(FILES.resolve("prometheus-adapter.yaml")))
@@ -48,10 +51,11 @@ class WorkerExampleIT {
 
       Process worker = startWorker(example.workloads().getFirst(), node.url());
       try {
-        Await.until(
-            TIMEOUT,
-            () -> "completed".equals(node.api().get("/jobs/may").json().get("status")),
-            () -> Shell.run(folder, "cat", "worker.log"));
+        Await.within(TIMEOUT)
+            .until(
+                "the job completes",
+                () -> "completed".equals(node.api().get("/jobs/may").json().get("status")),
+                () -> Shell.run(folder, "cat", "worker.log"));
         String output = Files.readString(folder.resolve("worker.log"));
         assertTrue(output.contains("Making the report for \"May\""), output);
       } finally {

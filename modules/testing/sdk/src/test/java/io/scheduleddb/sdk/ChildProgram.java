@@ -3,6 +3,7 @@ package io.scheduleddb.sdk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,14 +74,15 @@ public final class ChildProgram implements AutoCloseable {
   }
 
   public void awaitOutput(String text) throws Exception {
-    PollingWait.until(
+    Await.LONG.untilValue(
         "the program prints " + text,
         () -> {
           boolean wasAlive = process.isAlive();
           String printed = Files.readString(output);
           assertTrue(wasAlive || printed.contains(text), printed);
-          return printed.contains(text);
-        });
+          return printed;
+        },
+        printed -> printed.contains(text));
   }
 
   /// Sends SIGKILL and waits for the process to end.

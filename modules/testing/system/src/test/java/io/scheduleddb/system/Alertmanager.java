@@ -49,10 +49,11 @@ final class Alertmanager implements AutoCloseable {
 
   private static String awaitAddress(Path log) throws Exception {
     Matcher listening = LISTENING.matcher("");
-    Await.until(
-        Clusters.WAIT_TIMEOUT,
-        () -> listening.reset(Files.readString(log)).find(),
-        () -> "see " + log);
+    Await.within(Clusters.WAIT_TIMEOUT)
+        .until(
+            "Alertmanager logs its address",
+            () -> listening.reset(Files.readString(log)).find(),
+            () -> "see " + log);
     return listening.group(1);
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.CollectedSpan;
@@ -55,12 +56,14 @@ class AnyNodeIT {
   /// The receiving node's trace shows where it forwarded the command and when it applied it.
   private static void assertForwardingIsTraced(
       Collector collector, ServerProcess asked, ServerProcess leader) throws Exception {
-    NodeUnderTest.until(() -> {
-      List<CollectedSpan> applied = spans(collector, "apply", asked);
-      return spans(collector, "propose", asked).stream()
-          .filter(propose -> propose.attribute("scheduled_db.leader").equals(leader.node()))
-          .anyMatch(propose -> applied.stream().anyMatch(apply -> apply.isChildOf(propose)));
-    });
+    Await.LONG.until(
+        "the propose and apply spans are collected",
+        () -> {
+          List<CollectedSpan> applied = spans(collector, "apply", asked);
+          return spans(collector, "propose", asked).stream()
+              .filter(propose -> propose.attribute("scheduled_db.leader").equals(leader.node()))
+              .anyMatch(propose -> applied.stream().anyMatch(apply -> apply.isChildOf(propose)));
+        });
   }
 
   private static List<CollectedSpan> spans(Collector collector, String name, ServerProcess node) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -51,14 +52,16 @@ class ApiKeysIT {
         assertEquals(200, read(node, key), node.node());
       }
       leader.kill();
-      NodeUnderTest.until(
-          () -> send(last, key, "POST", "/jobs", "{" + Clusters.LATER + "}").status() == 201);
+      Await.LONG.untilValue(
+          "the key is accepted",
+          () -> send(last, key, "POST", "/jobs", "{" + Clusters.LATER + "}").status(),
+          it -> it == 201);
       Path backup = folder.resolve("backup.db");
       assertEquals(0, last.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()));
       assertFalse(holds(backup, key.substring(17)), "the secret is in the backup");
       String path = "/keys/" + issued.json().get("id");
       assertEquals(204, send(last, ADMIN, "DELETE", path, "").status());
-      NodeUnderTest.until(() -> read(first, key) == 401);
+      Await.LONG.untilValue("the key is rejected", () -> read(first, key), it -> it == 401);
       assertFalse(first.output().contains(key) || last.output().contains(key));
     }
   }

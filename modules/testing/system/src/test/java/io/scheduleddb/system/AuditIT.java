@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,8 +46,12 @@ class AuditIT {
       assertEquals(401, node.api().send("GET", "/jobs", "", wrong).status());
       Path backup = folder.resolve("backup.db");
       assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()));
-      NodeUnderTest.until(() -> log(node).contains("GET /backup"));
-      NodeUnderTest.until(() -> log(node).contains("unauthorized"));
+      Await.LONG.untilValue(
+          "the backup is audited", () -> log(node), it -> it.contains("GET /backup"));
+      Await.LONG.untilValue(
+          "the unauthorized request is audited",
+          () -> log(node),
+          it -> it.contains("unauthorized"));
       String log = log(node);
       assertTrue(log.contains("\"action\":\"POST /jobs\",\"subject\":\"nightly\""), log);
       assertTrue(log.contains("\"action\":\"DELETE /jobs/{id}\",\"subject\":\"nightly\""), log);

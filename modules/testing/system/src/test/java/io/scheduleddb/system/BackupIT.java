@@ -51,7 +51,10 @@ class BackupIT {
         cluster.node(3).start();
         cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
         assertHolds(cluster.node(3).api(), left);
-        NodeUnderTest.until(() -> responded(receiver, "again").size() == 2);
+        Await.LONG.untilValue(
+            "the job 'again' has two responses",
+            () -> responded(receiver, "again").size(),
+            it -> it == 2);
         assertJobsContinue(receiver, cluster.node(2));
       }
     }
@@ -67,14 +70,19 @@ class BackupIT {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       ServerProcess follower = cluster.others(leader).getFirst();
       create(leader, receiver, "done", "\"delay\":\"0s\"");
-      NodeUnderTest.until(() -> leader.api().get("/jobs/done").body().contains("\"completed\""));
+      Await.LONG.untilValue(
+          "the job completes",
+          () -> leader.api().get("/jobs/done").body(),
+          it -> it.contains("\"completed\""));
       Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
       AtomicBoolean enough = new AtomicBoolean();
       Thread writer = Thread.ofVirtual().start(() -> write(leader, acknowledged, enough));
       receiver.on("/again", Behavior.status(503));
       create(leader, receiver, "again", "\"delay\":\"0s\"," + SOON_AGAIN);
       create(leader, receiver, "tick", "\"interval\":\"1s\",\"delivery\":\"at_most_once\"");
-      Await.until(WAIT_TIMEOUT, () -> acknowledged.size() > 50, () -> "write under way");
+      Await.within(WAIT_TIMEOUT)
+          .untilValue(
+              "more than 50 writes are acknowledged", () -> acknowledged.size(), it -> it > 50);
       List<String> before = List.copyOf(acknowledged);
       String history = leader.api().get("/jobs/done/executions").body();
       assertEquals(
@@ -84,8 +92,11 @@ class BackupIT {
       assertEquals(List.of(), partials());
       int ticks = responded(receiver, "tick").size();
       receiver.on("/again", Behavior.status(200));
-      NodeUnderTest.until(() ->
-          responded(receiver, "again").size() == 1 && responded(receiver, "tick").size() > ticks);
+      Await.LONG.until(
+          "the jobs 'again' and 'tick' are called",
+          () ->
+              responded(receiver, "again").size() == 1
+                  && responded(receiver, "tick").size() > ticks);
       enough.set(true);
       writer.join();
       return new Left(before, history, id(leader.api()));
@@ -143,7 +154,10 @@ class BackupIT {
     assertEquals(again.getFirst().webhookId(), again.getLast().webhookId());
     assertTrue(again.getLast().fence() > again.getFirst().fence(), again::toString);
     int before = responded(receiver, "tick").size();
-    NodeUnderTest.until(() -> responded(receiver, "tick").size() > before);
+    Await.LONG.untilValue(
+        "the job 'tick' is called again",
+        () -> responded(receiver, "tick").size(),
+        it -> it > before);
     List<Received> ticks = responded(receiver, "tick");
     assertEquals(ticks.size(), ticks.stream().map(Received::webhookId).distinct().count());
     assertTrue(ticks.getLast().fence() > again.getFirst().fence(), ticks::toString);

@@ -151,13 +151,13 @@ final class Browser implements AutoCloseable {
 
   /// Waits until the page shows this text.
   Browser sees(String text) throws Exception {
-    await(() -> text().contains(text), text);
+    await("the page shows " + text, () -> text().contains(text));
     return this;
   }
 
   /// Waits until the page no longer shows this text.
   Browser stopsSeeing(String text) throws Exception {
-    await(() -> !text().contains(text), "end of " + text);
+    await("the page no longer shows " + text, () -> !text().contains(text));
     return this;
   }
 
@@ -194,7 +194,7 @@ final class Browser implements AutoCloseable {
   /// Selects a file in the page's file input.
   Browser upload(Path file) throws Exception {
     By input = By.cssSelector("input[type=file]");
-    await(() -> !driver.findElements(input).isEmpty(), "file input");
+    await("the page has a file input", () -> !driver.findElements(input).isEmpty());
     driver.findElement(input).sendKeys(file.toString());
     return this;
   }
@@ -227,9 +227,8 @@ final class Browser implements AutoCloseable {
                 """));
   }
 
-  private void await(Await.Condition<Exception> condition, String what) throws Exception {
-    Await.until(
-        WAIT_TIMEOUT, () -> holds(condition), () -> "no " + what + " on the page:\n" + text());
+  private void await(String description, Await.Condition<Exception> condition) throws Exception {
+    Await.within(WAIT_TIMEOUT).until(description, () -> holds(condition), this::text);
   }
 
   private static boolean holds(Await.Condition<Exception> condition) throws Exception {
@@ -265,6 +264,7 @@ final class Browser implements AutoCloseable {
   /// Waits for an element and uses it, retrying if the page replaces it in between.
   private void use(String path, Consumer<WebElement> action) throws Exception {
     await(
+        "the page has a usable " + path,
         () -> {
           Optional<WebElement> shown = findUsable(path);
           try {
@@ -276,8 +276,7 @@ final class Browser implements AutoCloseable {
             return false;
           }
           return shown.isPresent();
-        },
-        path);
+        });
   }
 
   /// Returns the accessibility violations that axe finds on the page.

@@ -1,11 +1,11 @@
 package io.scheduleddb.system;
 
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.receiver.Behavior;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,7 +49,10 @@ class BulkActionsIT {
   }
 
   private static void awaitJob(String id, String json) throws Exception {
-    until(() -> api.get("/jobs/" + id).body().contains(json));
+    Await.LONG.untilValue(
+        "job " + id + " contains " + json,
+        () -> api.get("/jobs/" + id).body(),
+        it -> it.contains(json));
   }
 
   private static void createJobsInEveryState(String prefix) throws Exception {
@@ -96,7 +99,10 @@ class BulkActionsIT {
       assertFalse(node.node.output().contains("q=" + action + "."), action);
       String result = api.post(path, body).body();
       assertTrue(result.startsWith(counts), action + ": " + result);
-      until(() -> node.node.output().contains("q=" + action + "."));
+      Await.LONG.untilValue(
+          "the " + action + " request is logged",
+          () -> node.node.output(),
+          it -> it.contains("q=" + action + "."));
     }
   }
 
@@ -112,7 +118,8 @@ class BulkActionsIT {
     assertEquals(1, node.receiver.received().stream().filter(c -> c.job().equals("lost")).count());
 
     assertEquals(202, api.post("/executions/redeliver?job=lost", "{}").status());
-    until(() -> node.node.output().contains("redeliver"));
+    Await.LONG.untilValue(
+        "the redelivery is logged", () -> node.node.output(), it -> it.contains("redeliver"));
   }
 
   @Test

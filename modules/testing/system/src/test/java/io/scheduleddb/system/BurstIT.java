@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
@@ -42,7 +43,7 @@ class BurstIT {
       create(api, "h", HANGING, due, hangs.url("/"));
       create(api, "g", JOBS, due, good.url("/"));
       arrived.await();
-      NodeUnderTest.until(() -> completed(api) == JOBS);
+      Await.LONG.untilValue(JOBS + " jobs have completed", () -> completed(api), it -> it == JOBS);
       Set<String> delivered = new HashSet<>();
       for (Received one : good.received()) {
         assertTrue(delivered.add(one.job()), one.job() + " was delivered twice");

@@ -4,6 +4,7 @@ import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
@@ -45,7 +46,8 @@ class CallDelegationIT {
       String secret = "{\"value\":\"known\"}";
       assertEquals(201, leader.api().send("PUT", "/secrets/path", secret, Map.of()).status());
       burst(leader, "a", receiver);
-      NodeUnderTest.until(() -> completed(leader) == JOBS);
+      Await.LONG.untilValue(
+          JOBS + " jobs have completed", () -> completed(leader), it -> it == JOBS);
       assertEquals(JOBS, receiver.received().size());
       assertEquals(Set.of("n1", "n2", "n3"), callers(leader, "a"));
 
@@ -53,10 +55,13 @@ class CallDelegationIT {
       CountDownLatch killed = new CountDownLatch(1);
       receiver.on("/known", Behavior.counting(arrivals, after(killed)));
       burst(leader, "b", receiver);
-      assertTrue(arrivals.await(WAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(
+          arrivals.await(WAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS),
+          () -> "timed out waiting for " + arrivals.getCount() + " more calls");
       helping(cluster.others(leader)).kill();
       killed.countDown();
-      NodeUnderTest.until(() -> completed(leader) == 2 * JOBS);
+      Await.LONG.untilValue(
+          2 * JOBS + " jobs have completed", () -> completed(leader), it -> it == 2 * JOBS);
       Set<String> delivered =
           receiver.received().stream().map(Received::webhookId).collect(Collectors.toSet());
       assertEquals(2 * JOBS, delivered.size());
@@ -75,14 +80,16 @@ class CallDelegationIT {
   /// Returns a follower that is currently making calls. Nodes update that count every second.
   private static ServerProcess helping(List<ServerProcess> helpers) throws Exception {
     AtomicReference<ServerProcess> found = new AtomicReference<>();
-    NodeUnderTest.until(() -> {
-      for (ServerProcess helper : helpers) {
-        if (callsForLeader(helper) > 0) {
-          found.set(helper);
-        }
-      }
-      return found.get() != null;
-    });
+    Await.LONG.until(
+        "a follower makes calls for the leader",
+        () -> {
+          for (ServerProcess helper : helpers) {
+            if (callsForLeader(helper) > 0) {
+              found.set(helper);
+            }
+          }
+          return found.get() != null;
+        });
     return found.get();
   }
 

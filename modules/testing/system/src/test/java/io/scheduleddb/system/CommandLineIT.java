@@ -151,13 +151,17 @@ class CommandLineIT {
             .start();
     try {
       Path log = folder.resolve("receiver.log");
-      Await.until(
-          WAIT_TIMEOUT, () -> Files.readString(log).contains("on port " + port), log::toString);
+      Await.within(WAIT_TIMEOUT)
+          .untilValue(
+              "the log mentions port " + port,
+              () -> Files.readString(log),
+              it -> it.contains("on port " + port));
       run("scheduled-db jobs trigger cat", 0);
-      Await.until(
-          WAIT_TIMEOUT,
-          () -> run("scheduled-db jobs history cat", 0).contains("completed"),
-          () -> "see " + log);
+      Await.within(WAIT_TIMEOUT)
+          .until(
+              "the job completes",
+              () -> run("scheduled-db jobs history cat", 0).contains("completed"),
+              () -> "see " + log);
       assertTrue(run("scheduled-db jobs history cat -o json", 0).contains("input"));
       assertTrue(Files.readString(folder.resolve("ran")).startsWith("20"));
       String unsigned = "curl -s -o /dev/null -w '%{http_code}' -d x http://127.0.0.1:" + port;

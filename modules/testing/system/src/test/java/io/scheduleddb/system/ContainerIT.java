@@ -63,7 +63,11 @@ class ContainerIT {
     create(others.getFirst(), job("before", "8s", receiver));
     lost.kill();
     create(others.getLast(), job("after", "1s", receiver));
-    Await.until(WAIT_TIMEOUT, () -> delivered(receiver, "before", "after"), others.get(0)::log);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "both jobs are delivered",
+            () -> delivered(receiver, "before", "after"),
+            others.get(0)::log);
     lost.startAgain();
     lost.await("/health/ready", WAIT_TIMEOUT);
     try (ApiClient api = lost.api()) {
@@ -108,7 +112,8 @@ class ContainerIT {
           each.await("/health/ready", WAIT_TIMEOUT);
           create(each, job(each.name(), "1s", receiver));
         }
-        Await.until(WAIT_TIMEOUT, () -> delivered(receiver, "n1", "n2"), readOnly::log);
+        Await.within(WAIT_TIMEOUT)
+            .until("both jobs are delivered", () -> delivered(receiver, "n1", "n2"), readOnly::log);
       }
       assertEquals(0, writable.stop(WAIT_TIMEOUT), writable::log);
       // Podman mounts its own files there.

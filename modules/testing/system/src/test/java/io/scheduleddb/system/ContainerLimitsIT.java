@@ -61,10 +61,11 @@ class ContainerLimitsIT {
       try (Receiver receiver = new Receiver(containers.here()).on("/", counting);
           ApiClient api = node.api()) {
         create(api, receiver.url("/"));
-        Await.until(
-            WAIT_TIMEOUT.multipliedBy(2),
-            () -> delivered.getCount() == 0 || !node.isRunning(),
-            () -> delivered.getCount() + " aren't delivered");
+        Await.within(WAIT_TIMEOUT.multipliedBy(2))
+            .until(
+                "all jobs are delivered",
+                () -> delivered.getCount() == 0 || !node.isRunning(),
+                () -> delivered.getCount() + " aren't delivered");
       }
       assertTrue(node.isRunning(), node::log);
       System.out.printf(

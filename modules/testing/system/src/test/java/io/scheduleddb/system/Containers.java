@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
 
 /// Runs the image under test with `podman`, on a private network with name resolution. As in
 /// Kubernetes, each container has no capabilities, can't gain any, and can write only to its
@@ -86,9 +85,12 @@ final class Containers implements AutoCloseable {
     }
 
     /// Waits until a GET of `path` returns 200, and returns how long that took.
-    Duration await(String path, Duration timeout) throws InterruptedException, TimeoutException {
+    Duration await(String path, Duration timeout) throws InterruptedException {
       try (ApiClient api = api()) {
-        Duration took = Await.until(timeout, () -> !isRunning() || responses(api, path), this::log);
+        Duration took =
+            Await.within(timeout)
+                .until(
+                    path + " returns 200", () -> !isRunning() || responses(api, path), this::log);
         if (!isRunning()) {
           throw new IllegalStateException(name + " has ended: " + log());
         }

@@ -1,12 +1,12 @@
 package io.scheduleddb.system;
 
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.receiver.Behavior;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +82,8 @@ class DashboardEditingIT {
   @Test
   void editingACompletedJobDoesNotRunItAgain() throws Exception {
     node.create("done", "\"timestamp\":\"2020-01-01T00:00:00.719Z\"", "/done");
-    until(() -> "completed".equals(field("/jobs/done", "status")));
+    Await.LONG.untilValue(
+        "the job completes", () -> field("/jobs/done", "status"), "completed"::equals);
     browser.open("jobs/done?edit=1").type("Name", "Renamed");
     save();
     browser.click("Edit").type("Payload", PAYLOAD).click("Save").sees("19.90").sees("History");
@@ -230,7 +231,10 @@ class DashboardEditingIT {
             .formatted(node.receiver.url("/gone"));
     node.create("notifies", "\"interval\":\"24h\",\"on_failure\":" + rule, "/gone");
     send("POST", "/jobs/notifies/trigger", "{}");
-    until(() -> api.get("/jobs?label=notice_of:notifies&status=failed").body().contains("notice-"));
+    Await.LONG.untilValue(
+        "the notification fails",
+        () -> api.get("/jobs?label=notice_of:notifies&status=failed").body(),
+        it -> it.contains("notice-"));
     browser.open("jobs/notifies?edit=1").type("Payload", PAYLOAD);
     save();
     assertStored("notifies", rule);

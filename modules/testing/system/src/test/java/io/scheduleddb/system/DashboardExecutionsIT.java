@@ -1,11 +1,11 @@
 package io.scheduleddb.system;
 
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.receiver.Behavior;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,10 @@ class DashboardExecutionsIT {
   }
 
   private static void awaitExecution(String job, String state) throws Exception {
-    until(() -> api.get("/executions?job=" + job + "&status=" + state).body().contains(job));
+    Await.LONG.untilValue(
+        "an execution of " + job + " is " + state,
+        () -> api.get("/executions?job=" + job + "&status=" + state).body(),
+        it -> it.contains(job));
   }
 
   @Test
@@ -54,7 +57,10 @@ class DashboardExecutionsIT {
     assertEquals(201, api.send("PUT", "/namespaces/fresh", "{}", Map.of()).status());
     browser.open("fresh", "now").click("Start with an example").type("Delay", "0s");
     browser.click("Create").sees("The job was created.");
-    until(() -> api.get("/namespaces/fresh/jobs/hello").body().contains("\"completed\""));
+    Await.LONG.untilValue(
+        "the job completes",
+        () -> api.get("/namespaces/fresh/jobs/hello").body(),
+        it -> it.contains("\"completed\""));
     browser.click("Overview").click("30 days").sees("Calls per 6 hours").sees("100%");
 
     browser.run("document.querySelector('[role=slider]').focus()");

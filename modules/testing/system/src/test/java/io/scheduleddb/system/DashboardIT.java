@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
@@ -79,12 +80,18 @@ class DashboardIT {
             + "\"webhook_url\":\""
             + receiver.url("/broken")
             + "\"}");
-    NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"status\":\"failed\""));
+    Await.LONG.untilValue(
+        "the job fails",
+        () -> api.get("/jobs/invoice").body(),
+        it -> it.contains("\"status\":\"failed\""));
     browser.open("failures").type("Label", "customer:42").sees("answered 500");
     receiver.on("/broken", Behavior.status(204));
     browser.click("Redeliver all").sees("Redeliver 1 execution?").confirm("Redeliver");
     browser.sees("1 execution queued for redelivery.");
-    NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"completed\""));
+    Await.LONG.untilValue(
+        "the job completes",
+        () -> api.get("/jobs/invoice").body(),
+        it -> it.contains("\"completed\""));
   }
 
   @Test
@@ -193,7 +200,10 @@ class DashboardIT {
   void everyPageIsAccessibleFitsAPhoneAndLogsNoErrors() throws Exception {
     create("{\"id\":\"shown\",\"interval\":\"1h\",\"webhook_url\":\"" + receiver.url("/") + "\"}");
     Object execution = api.post("/jobs/shown/trigger", "{}").json().get("scheduled_at");
-    NodeUnderTest.until(() -> api.get("/jobs/shown/executions").body().contains("completed"));
+    Await.LONG.untilValue(
+        "an execution completes",
+        () -> api.get("/jobs/shown/executions").body(),
+        it -> it.contains("completed"));
     List<String> pages =
         List.of(
             "now",

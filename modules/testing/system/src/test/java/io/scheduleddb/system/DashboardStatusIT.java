@@ -2,12 +2,12 @@ package io.scheduleddb.system;
 
 import static io.scheduleddb.system.NodeUnderTest.IMAGE;
 import static io.scheduleddb.system.NodeUnderTest.WAIT_TIMEOUT;
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
@@ -66,13 +66,19 @@ class DashboardStatusIT {
             .formatted(receiver.url("/broken"));
     assertEquals(201, api.post("/jobs", job).status());
     assertEquals(201, api.post("/jobs", "{\"id\":\"idle\",\"delay\":\"1h\"}").status());
-    until(() -> api.get("/jobs/flaky").body().contains("\"retrying\":true"));
+    Await.LONG.untilValue(
+        "the job is retrying",
+        () -> api.get("/jobs/flaky").body(),
+        it -> it.contains("\"retrying\":true"));
 
     browser.open("jobs").sees("2 found").select("Status", "Retrying").sees("1 found");
     browser.sees("Retrying, attempt 2 of 14, next at ");
     assertFalse(browser.has("Run now"));
     browser.click("Retry now").sees("Retry 1 job?").confirm("Retry now").sees("1 retried.");
-    until(() -> api.get("/jobs/flaky").body().contains("\"attempts_made\":2"));
+    Await.LONG.untilValue(
+        "the job has made two attempts",
+        () -> api.get("/jobs/flaky").body(),
+        it -> it.contains("\"attempts_made\":2"));
 
     // Changing a retrying job must not add an execution either.
     browser.open("jobs/flaky?edit=1").type("URL to call", receiver.url("/fixed"));
@@ -80,7 +86,10 @@ class DashboardStatusIT {
     browser.sees("Retrying, attempt 3 of 14, next at ");
     assertFalse(browser.has("Run now"));
     browser.click("Retry now");
-    until(() -> api.get("/jobs/flaky").body().contains("\"status\":\"completed\""));
+    Await.LONG.untilValue(
+        "the job completes",
+        () -> api.get("/jobs/flaky").body(),
+        it -> it.contains("\"status\":\"completed\""));
     List<Received> calls = receiver.received();
     assertEquals(List.of(1, 2, 3), calls.stream().map(Received::attempt).toList());
     assertEquals(1, calls.stream().map(Received::webhookId).distinct().count());

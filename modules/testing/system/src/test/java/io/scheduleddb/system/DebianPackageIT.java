@@ -126,10 +126,9 @@ class DebianPackageIT {
         "curl --silent --output /dev/null --write-out %{http_code} localhost:"
             + port
             + "/health/ready || true";
-    Await.until(
-        NodeUnderTest.WAIT_TIMEOUT,
-        () -> machine.run("sh", "-c", ask).equals("200"),
-        () -> "not ready");
+    Await.within(NodeUnderTest.WAIT_TIMEOUT)
+        .untilValue(
+            "the service is ready", () -> machine.run("sh", "-c", ask), it -> it.equals("200"));
   }
 
   /// Packages the image with this version and returns the package's path inside the machine.

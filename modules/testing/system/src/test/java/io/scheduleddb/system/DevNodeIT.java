@@ -130,7 +130,7 @@ class DevNodeIT {
       assertTrue(JsonObject.parse(line).string("url").isPresent(), line);
       assertFalse(isEmpty(folder));
       node.getOutputStream().close();
-      assertTrue(node.waitFor(60, TimeUnit.SECONDS), "it runs on");
+      assertTrue(node.waitFor(60, TimeUnit.SECONDS), "timed out waiting until the node exits");
       assertEquals(0, node.exitValue());
       assertTrue(isEmpty(folder));
     } finally {

@@ -1,11 +1,11 @@
 package io.scheduleddb.system;
 
 import static io.scheduleddb.system.NodeUnderTest.WAIT_TIMEOUT;
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.receiver.Received;
 import java.io.BufferedReader;
@@ -93,11 +93,10 @@ class DiskFaultIT {
     assertTrue(fatal.contains(why) && !fatal.contains("\n"), test.node.output());
 
     test.restart();
-    until(() ->
-        test.receiver.received().stream()
-            .map(Received::job)
-            .collect(Collectors.toSet())
-            .containsAll(acknowledged));
+    Await.LONG.untilValue(
+        "all acknowledged jobs are delivered",
+        () -> test.receiver.received().stream().map(Received::job).collect(Collectors.toSet()),
+        it -> it.containsAll(acknowledged));
   }
 
   /// Makes `call` fail on `file`, and returns once the fault is active.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,12 +25,18 @@ class DiskIT {
       test.node.set("QUEUE_STORAGE_LIMIT", "1MB");
       test.restart();
       String job = "{\"delay\":\"1h\",\"webhook_url\":\"" + test.receiver.url("/hook") + "\"}";
-      NodeUnderTest.until(() -> test.api.post("/jobs", job).status() == 507);
+      Await.LONG.untilValue(
+          "creating a job returns 507",
+          () -> test.api.post("/jobs", job).status(),
+          it -> it == 507);
       Response refused = test.api.post("/jobs", job);
       assertEquals(507, refused.status(), refused.body());
       assertTrue(refused.body().contains("limit: 1 MB on the disk, current: "), refused.body());
       assertEquals(204, test.api.delete("/jobs/unwanted").status());
-      NodeUnderTest.until(() -> test.api.get("/jobs/due/status").body().contains("\"completed\""));
+      Await.LONG.untilValue(
+          "the job completes",
+          () -> test.api.get("/jobs/due/status").body(),
+          it -> it.contains("\"completed\""));
       assertEquals(1, test.receiver.received().size());
     }
   }

@@ -49,14 +49,15 @@ class FailoverIT {
       client.jobs().create(NewJob.after("export").id("report").webhookUrl(receiver.url("/report")));
 
       try (var _ = client.worker("q").handle("export", export).start()) {
-        Await.until(WAIT_TIMEOUT, () -> runs.get() > 0, () -> "the handler has started");
+        Await.within(WAIT_TIMEOUT).until("the handler has started", () -> runs.get() > 0);
         leader.kill();
         leaderKilled.countDown();
         cluster.awaitAgreed(WAIT_TIMEOUT, followers);
-        Await.until(
-            WAIT_TIMEOUT,
-            () -> client.jobs().get("report").status() == JobStatus.COMPLETED,
-            () -> "the dependent job has completed");
+        Await.within(WAIT_TIMEOUT)
+            .untilEquals(
+                "the dependent job",
+                JobStatus.COMPLETED,
+                () -> client.jobs().get("report").status());
       }
 
       assertEquals(1, runs.get());

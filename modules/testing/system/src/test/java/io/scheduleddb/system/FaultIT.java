@@ -2,7 +2,6 @@ package io.scheduleddb.system;
 
 import static io.scheduleddb.system.NodeUnderTest.IMAGE;
 import static io.scheduleddb.system.NodeUnderTest.WAIT_TIMEOUT;
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,11 +38,14 @@ class FaultIT {
         String due = "\"timestamp\":\"" + first.plusMillis(400L * i) + "\"";
         test.create("j" + i, due, "/hook");
       }
-      until(() -> !test.receiver.received().isEmpty());
+      Await.LONG.untilValue("a call arrives", () -> test.receiver.received(), it -> !it.isEmpty());
       test.node.pause();
       Await.pause(Duration.ofSeconds(5));
       test.node.resume();
-      until(() -> test.receiver.received().stream().map(Received::job).distinct().count() == 20);
+      Await.LONG.untilValue(
+          "20 jobs are delivered",
+          () -> test.receiver.received().stream().map(Received::job).distinct().count(),
+          it -> it == 20);
       assertEquals(0, test.node.terminate(WAIT_TIMEOUT));
       assertEquals(20, test.receiver.received().size());
       for (Received received : test.receiver.received()) {
@@ -70,7 +72,10 @@ class FaultIT {
       assertFalse(output.contains("org.apache.ratis"), output);
 
       test.restart();
-      until(() -> test.api.get("/jobs/hung/status").body().contains("\"completed\""));
+      Await.LONG.untilValue(
+          "the job completes",
+          () -> test.api.get("/jobs/hung/status").body(),
+          it -> it.contains("\"completed\""));
       Received again = test.receiver.received().getLast();
       assertEquals(2, again.attempt());
       String history = test.api.get("/jobs/hung/executions").body();
@@ -117,7 +122,8 @@ class FaultIT {
 
       Files.delete(database);
       test.restart();
-      until(() -> test.api.get("/jobs/kept").status() == 200);
+      Await.LONG.untilValue(
+          "the job is readable", () -> test.api.get("/jobs/kept").status(), it -> it == 200);
     }
   }
 

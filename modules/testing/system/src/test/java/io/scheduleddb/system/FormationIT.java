@@ -67,8 +67,14 @@ class FormationIT {
       ServerProcess first = cluster.node(1).start();
       Duration live = Clusters.isStrict() ? Duration.ofSeconds(10) : WAIT_TIMEOUT;
       Duration started = Clusters.isStrict() ? Duration.ofSeconds(2) : WAIT_TIMEOUT;
-      Await.until(live, () -> first.responses("/health/live"), first::lastOutput);
-      Await.until(started, () -> first.responses("/health/started"), first::lastOutput);
+      Await.within(live)
+          .until(
+              "the first node is live", () -> first.responses("/health/live"), first::lastOutput);
+      Await.within(started)
+          .until(
+              "the first node has started",
+              () -> first.responses("/health/started"),
+              first::lastOutput);
       assertTrue(first.isUnready(), first::lastOutput);
       String health = first.api().get("/health").body();
       assertTrue(health.contains("wait"), health);
@@ -96,8 +102,11 @@ class FormationIT {
       assertEquals(64, mistaken.awaitEnd(WAIT_TIMEOUT), mistaken::lastOutput);
       assertTrue(mistaken.lastOutput().contains("SLOT_GAP"), mistaken::lastOutput);
       for (ServerProcess stranger : strangers) {
-        Await.until(
-            WAIT_TIMEOUT, () -> stranger.responses("/health/started"), stranger::lastOutput);
+        Await.within(WAIT_TIMEOUT)
+            .until(
+                stranger.node() + " has started",
+                () -> stranger.responses("/health/started"),
+                stranger::lastOutput);
       }
       Await.pause(Duration.ofSeconds(5));
       for (ServerProcess stranger : strangers) {

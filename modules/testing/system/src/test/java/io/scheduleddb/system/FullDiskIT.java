@@ -1,10 +1,10 @@
 package io.scheduleddb.system;
 
 import static io.scheduleddb.system.NodeUnderTest.WAIT_TIMEOUT;
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -31,7 +31,7 @@ class FullDiskIT {
   private static void create(ServerProcess node, String prefix, int jobs) throws Exception {
     for (int i = 0; i < jobs; i++) {
       String id = prefix + i;
-      until(() -> create(node, id) / 100 == 2);
+      Await.LONG.until("job " + id + " is created", () -> create(node, id) / 100 == 2);
     }
   }
 
@@ -54,9 +54,12 @@ class FullDiskIT {
       for (int i = 0; i < jobs; i++) {
         test.api.delete("/jobs/job-" + i);
       }
-      until(() -> node.data().resolve("state/scheduled.db").toFile().length() < 6 << 20);
+      Await.LONG.untilValue(
+          "the database is smaller than 6 MB",
+          () -> node.data().resolve("state/scheduled.db").toFile().length(),
+          it -> it < 6 << 20);
       Files.delete(disk.path().resolve("filler"));
-      until(() -> create(node, "after") == 201);
+      Await.LONG.untilValue("a job can be created", () -> create(node, "after"), it -> it == 201);
     }
   }
 
@@ -74,8 +77,11 @@ class FullDiskIT {
         node.kill();
         node.set("QUEUE_STORAGE_LIMIT", "1MB").start();
       }
-      until(() ->
-          cluster.node(1).responses("/health/ready") && cluster.node(2).responses("/health/ready"));
+      Await.LONG.until(
+          "nodes 1 and 2 are ready",
+          () ->
+              cluster.node(1).responses("/health/ready")
+                  && cluster.node(2).responses("/health/ready"));
       // Less than the leader's 32 MB, but enough once the node's own 10 MB are gone.
       disk.fill(30 << 20);
 

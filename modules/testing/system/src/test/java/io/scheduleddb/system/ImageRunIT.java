@@ -52,7 +52,8 @@ class ImageRunIT {
           api.send(
               "PUT", "/namespaces/billing", "{\"max_jobs\":100,\"max_bytes\":10000000}", Map.of());
       assertEquals(201, named.status(), named.body());
-      Await.until(WAIT_TIMEOUT, () -> !receiver.received().isEmpty(), node::lastOutput);
+      Await.within(WAIT_TIMEOUT)
+          .until("a call arrives", () -> !receiver.received().isEmpty(), node::lastOutput);
       assertFalse(receiver.received().getFirst().headers().containsKey("traceparent"));
       assertEquals(200, api.get("/health").status());
       assertEquals(

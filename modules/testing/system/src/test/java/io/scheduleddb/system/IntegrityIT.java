@@ -83,8 +83,11 @@ class IntegrityIT {
       }
       damaged.forEach(ServerProcess::start);
       for (ServerProcess node : damaged) {
-        Await.until(
-            WAIT_TIMEOUT, () -> node.output().contains("event=rebuilding"), node::lastOutput);
+        Await.within(WAIT_TIMEOUT)
+            .until(
+                "the node starts rebuilding",
+                () -> node.output().contains("event=rebuilding"),
+                node::lastOutput);
         assertEquals(503, node.api().get("/jobs/payment?consistency=local").status());
       }
       assertEquals(0, intact.terminate(WAIT_TIMEOUT), intact::lastOutput);

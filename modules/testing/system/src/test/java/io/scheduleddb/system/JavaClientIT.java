@@ -10,6 +10,7 @@ import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.Jobs;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.File;
@@ -102,7 +103,10 @@ class JavaClientIT {
               .redirectErrorStream(true)
               .redirectOutput(outputFile.toFile())
               .start();
-      NodeUnderTest.until(() -> receiving.output().contains("says {text=Call Ada}"));
+      Await.LONG.untilValue(
+          "the receiver prints the payload",
+          () -> receiving.output(),
+          it -> it.contains("says {text=Call Ada}"));
       assertEquals(0, reminder.waitFor(), () -> "see " + outputFile);
       assertTrue(Files.readString(outputFile).contains(" is due at "), () -> "see " + outputFile);
     }

@@ -2,6 +2,7 @@ package io.scheduleddb.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.monitoring.MonitoringFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,7 +26,8 @@ final class ListeningProgram implements AutoCloseable {
     command.redirectErrorStream(true).redirectOutput(output.toFile());
     ListeningProgram program = new ListeningProgram(command.start(), output);
     try {
-      NodeUnderTest.until(() -> accepts(port) || !program.process.isAlive());
+      Await.LONG.until(
+          "the program listens on port " + port, () -> accepts(port) || !program.process.isAlive());
       assertTrue(program.process.isAlive(), program::output);
       return program;
     } catch (Exception | Error e) {

@@ -90,7 +90,7 @@ class ManyConnectionsIT {
 
   private static void assertServes(ServerProcess node) throws Exception {
     assertFalse(node.output().contains("OutOfMemoryError"), node::lastOutput);
-    Await.until(BURST_TIME, () -> responds(node), node::lastOutput);
+    Await.within(BURST_TIME).until("the node responds", () -> responds(node), node::lastOutput);
     assertFalse(node.output().contains(" error "), node::lastOutput);
   }
 

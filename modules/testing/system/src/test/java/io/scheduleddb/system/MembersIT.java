@@ -57,10 +57,12 @@ class MembersIT {
     Response response = new Operator(cluster.node(1).api()).remove(leaving.node());
     assertEquals(204, response.status(), response.body());
     cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes().subList(0, number - 1));
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> leaving.isUnready() && leaving.api().get("/health").body().contains("was removed"),
-        cluster::describe);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "the node reports its removal",
+            () ->
+                leaving.isUnready() && leaving.api().get("/health").body().contains("was removed"),
+            cluster::describe);
     leaving.kill();
   }
 

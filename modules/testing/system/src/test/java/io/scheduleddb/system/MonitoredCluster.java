@@ -60,10 +60,11 @@ final class MonitoredCluster implements AutoCloseable {
   /// Waits a few seconds until all nodes have been scraped. Earlier events wouldn't appear as an
   /// increase.
   void awaitScraped() throws Exception {
-    Await.until(
-        Clusters.WAIT_TIMEOUT,
-        () -> prometheus.query("scheduled_db_ready == 1").size() == cluster.nodes().size(),
-        prometheus::output);
+    Await.within(Clusters.WAIT_TIMEOUT)
+        .until(
+            "Prometheus reports all nodes as ready",
+            () -> prometheus.query("scheduled_db_ready == 1").size() == cluster.nodes().size(),
+            prometheus::output);
   }
 
   /// Generates a mixed workload: calls that succeed, fail, time out or get 410, a cancelled job, a
@@ -114,15 +115,16 @@ final class MonitoredCluster implements AutoCloseable {
   /// Waits until the firing alerts satisfy `holds`.
   void awaitFiring(String expected, Act meanwhile, Predicate<Set<String>> holds) throws Exception {
     Set<String> firing = new TreeSet<>();
-    Await.until(
-        Clusters.WAIT_TIMEOUT,
-        () -> {
-          meanwhile.go();
-          firing.clear();
-          firing.addAll(prometheus.firing());
-          return holds.test(firing);
-        },
-        () -> expected + " shall fire, but " + firing + " do\n" + prometheus.output());
+    Await.within(Clusters.WAIT_TIMEOUT)
+        .until(
+            "these alerts fire: " + expected,
+            () -> {
+              meanwhile.go();
+              firing.clear();
+              firing.addAll(prometheus.firing());
+              return holds.test(firing);
+            },
+            () -> firing + " are firing\n" + prometheus.output());
   }
 
   /// Waits until at least these alerts fire.

@@ -70,20 +70,21 @@ class MonitoringIT {
 
   private static void everyPanelShowsSomething(PrometheusProcess prometheus) throws Exception {
     Set<String> empty = new TreeSet<>();
-    Await.until(
-        Clusters.WAIT_TIMEOUT,
-        () -> {
-          empty.clear();
-          for (Panel panel : SHIPPED.dashboard().panels()) {
-            for (Query query : panel.queries()) {
-              if (!showsSomething(prometheus, query)) {
-                empty.add(panel.title() + ": " + query.expression());
+    Await.within(Clusters.WAIT_TIMEOUT)
+        .until(
+            "every panel has data",
+            () -> {
+              empty.clear();
+              for (Panel panel : SHIPPED.dashboard().panels()) {
+                for (Query query : panel.queries()) {
+                  if (!showsSomething(prometheus, query)) {
+                    empty.add(panel.title() + ": " + query.expression());
+                  }
+                }
               }
-            }
-          }
-          return empty.isEmpty();
-        },
-        () -> "nothing in\n" + String.join("\n", empty));
+              return empty.isEmpty();
+            },
+            () -> "no data in\n" + String.join("\n", empty));
   }
 
   private static boolean showsSomething(PrometheusProcess prometheus, Query query)
@@ -102,7 +103,9 @@ class MonitoringIT {
     for (AdapterRule rule : SHIPPED.adapterRules()) {
       awaitSeries(prometheus, rule.discovery());
       String query = rule.query("here", "qa-scheduled-db") + " >= 0";
-      Await.until(Clusters.WAIT_TIMEOUT, () -> prometheus.query(query).size() == 1, () -> query);
+      Await.within(Clusters.WAIT_TIMEOUT)
+          .untilValue(
+              query + " returns one series", () -> prometheus.query(query).size(), it -> it == 1);
     }
   }
 
@@ -120,10 +123,11 @@ class MonitoringIT {
 
   /// A scrape that times out hides a node's series until the next scrape.
   private static void awaitSeries(PrometheusProcess prometheus, String selector) throws Exception {
-    Await.until(
-        Clusters.WAIT_TIMEOUT,
-        () -> !prometheus.query(selector).isEmpty(),
-        () -> "no series " + selector);
+    Await.within(Clusters.WAIT_TIMEOUT)
+        .untilValue(
+            "the series " + selector + " exists",
+            () -> prometheus.query(selector),
+            it -> !it.isEmpty());
   }
 
   private static void fillADisk(MonitoredCluster monitored) throws Exception {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
@@ -38,7 +39,10 @@ final class NewFeatures implements AutoCloseable {
             .formatted(receiver.url("/"), receiver.url("/broken"));
     Response response = node.api().post("/jobs/batch?atomic=true", jobs);
     assertTrue(response.isOk(), response::toString);
-    NodeUnderTest.until(() -> node.api().get("/jobs/retrying/executions").body().contains("500"));
+    Await.LONG.untilValue(
+        "an attempt fails with 500",
+        () -> node.api().get("/jobs/retrying/executions").body(),
+        it -> it.contains("500"));
   }
 
   /// Asserts that an upgraded node refuses each feature, and names the nodes in `outdated`.
@@ -62,7 +66,10 @@ final class NewFeatures implements AutoCloseable {
 
   /// Asserts that each feature is accepted once the node has learned of the last upgrade.
   void assertAccepted(ServerProcess node) throws Exception {
-    NodeUnderTest.until(() -> node.api().post("/deliveries/resume", "{}").isOk());
+    Await.LONG.untilValue(
+        "deliveries are resumed",
+        () -> node.api().post("/deliveries/resume", "{}"),
+        it -> it.isOk());
     assertEquals(404, node.api().get("/jobs/new-first").status(), "a refused batch stores nothing");
     assertEach(node, Response::isOk);
   }

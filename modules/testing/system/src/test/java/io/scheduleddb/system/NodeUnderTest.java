@@ -3,7 +3,6 @@ package io.scheduleddb.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
@@ -37,11 +36,6 @@ final class NodeUnderTest implements AutoCloseable {
     String job =
         "{\"id\":\"%s\",%s,\"webhook_url\":\"%s\"}".formatted(id, when, receiver.url(path));
     assertEquals(201, api.post("/jobs", job).status());
-  }
-
-  /// Polls until the condition holds, for at most a minute.
-  static void until(Await.Condition<Exception> condition) throws Exception {
-    Await.until(Duration.ofMinutes(1), condition, () -> "see what the test waits for");
   }
 
   void restart() throws Exception {

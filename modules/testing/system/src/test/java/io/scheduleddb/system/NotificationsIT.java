@@ -1,6 +1,5 @@
 package io.scheduleddb.system;
 
-import static io.scheduleddb.system.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import io.scheduleddb.client.NotificationRule;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -64,7 +64,10 @@ class NotificationsIT {
             "ON_FAILURE_HEADERS", "X-Team=SECRET");
     node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings);
     api = new ApiClient(node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).url());
-    until(() -> send(ADMIN, "POST", TEST, "{}").isOk());
+    Await.LONG.untilValue(
+        "the test notification is accepted",
+        () -> send(ADMIN, "POST", TEST, "{}"),
+        it -> it.isOk());
   }
 
   @AfterAll
@@ -107,10 +110,16 @@ class NotificationsIT {
       assertTrue(client.notifications().test(rule).isDelivered());
       assertEquals(1, alertmanager.firing("ScheduledDbTestNotification").size());
       expect(200, "POST", TEST, "{'job':'report','event':'recovered'}");
-      until(() -> alertmanager.firing("ScheduledDbTestNotification").isEmpty());
+      Await.LONG.untilValue(
+          "the test alert is resolved",
+          () -> alertmanager.firing("ScheduledDbTestNotification"),
+          it -> it.isEmpty());
 
       client.jobs().trigger("report");
-      until(() -> !alertmanager.firing("ScheduledDbJobFailed").isEmpty());
+      Await.LONG.untilValue(
+          "the job failure alert fires",
+          () -> alertmanager.firing("ScheduledDbJobFailed"),
+          it -> !it.isEmpty());
       Map<String, @Nullable Object> alert = alertmanager.firing("ScheduledDbJobFailed").getFirst();
       assertEquals("report", Json.child(alert, "labels").get("job_id"));
       assertTrue(alert.toString().contains("summary=R&D <1> failed"), alert::toString);
@@ -119,7 +128,10 @@ class NotificationsIT {
 
       receiver.on("/report", Behavior.status(200));
       client.jobs().trigger("report");
-      until(() -> alertmanager.firing("ScheduledDbJobFailed").isEmpty());
+      Await.LONG.untilValue(
+          "the job failure alert is resolved",
+          () -> alertmanager.firing("ScheduledDbJobFailed"),
+          it -> it.isEmpty());
     }
   }
 
@@ -130,11 +142,14 @@ class NotificationsIT {
         "POST",
         "/jobs",
         "{'id':'a','delay':'0s','webhook_url':'%s'}".formatted(receiver.url("/broken")));
-    until(() ->
-        api.get("/metrics")
-            .body()
-            .matches("(?s).*notifications_total\\{[^}]*\"failed\"[^}]*} 1.*"));
-    until(() -> node.output().contains("event=notification-failed"));
+    Await.LONG.untilValue(
+        "the metrics count a failed notification",
+        () -> api.get("/metrics").body(),
+        it -> it.matches("(?s).*notifications_total\\{[^}]*\"failed\"[^}]*} 1.*"));
+    Await.LONG.untilValue(
+        "the failed notification is logged",
+        () -> node.output(),
+        it -> it.contains("event=notification-failed"));
     assertFalse(node.output().contains("SECRET"), node::output);
 
     String reader =

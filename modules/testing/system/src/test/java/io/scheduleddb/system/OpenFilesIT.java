@@ -30,11 +30,16 @@ class OpenFilesIT {
     try (ServerProcess node = new ServerProcess(NodeUnderTest.IMAGE, folder, place(), Map.of())) {
       node.start().awaitHealthy(NodeUnderTest.WAIT_TIMEOUT);
       flood(node.place());
-      Await.until(NodeUnderTest.WAIT_TIMEOUT, () -> node.responses("/health/ready"), node::output);
+      Await.within(NodeUnderTest.WAIT_TIMEOUT)
+          .until("the node is ready", () -> node.responses("/health/ready"), node::output);
       assertTrue(node.output().contains("event=few-files limit=" + FILES), node::output);
       // For a moment no file can be opened at all, which permanently stops the listener.
       allow(3, node);
-      Await.until(NodeUnderTest.WAIT_TIMEOUT, () -> !isServed(node.place()), node::output);
+      Await.within(NodeUnderTest.WAIT_TIMEOUT)
+          .until(
+              "the node stops serving new connections",
+              () -> !isServed(node.place()),
+              node::output);
       allow(FILES, node);
       assertEquals(70, node.awaitEnd(NodeUnderTest.WAIT_TIMEOUT), node.output());
     }

@@ -8,6 +8,7 @@ import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Behavior;
@@ -49,7 +50,10 @@ class PausedRestoreIT {
 
         Map<String, String> token = Map.of("Authorization", "Bearer " + ServerCluster.TOKEN);
         assertEquals(200, api.send("POST", "/deliveries/resume", "{}", token).status());
-        NodeUnderTest.until(() -> api.get("/jobs/a").body().contains("\"completed\""));
+        Await.LONG.untilValue(
+            "the job completes",
+            () -> api.get("/jobs/a").body(),
+            it -> it.contains("\"completed\""));
         List<String> ids = receiver.received().stream().map(Received::webhookId).toList();
         assertEquals(List.of(ids.getFirst(), ids.getFirst()), ids);
         assertTrue(api.get("/metrics").body().contains("scheduled_db_lateness_seconds_count 0"));
@@ -67,7 +71,10 @@ class PausedRestoreIT {
           """
               .formatted(receiver.url("/a"));
       assertTrue(node.api().post("/jobs", job).isOk());
-      NodeUnderTest.until(() -> node.api().get("/jobs/a").body().contains("\"retrying\":true"));
+      Await.LONG.untilValue(
+          "the job is retrying",
+          () -> node.api().get("/jobs/a").body(),
+          it -> it.contains("\"retrying\":true"));
       assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup), node::lastOutput);
     }
   }

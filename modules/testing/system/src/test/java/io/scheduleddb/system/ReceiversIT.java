@@ -3,6 +3,7 @@ package io.scheduleddb.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.nio.file.Files;
@@ -62,11 +63,14 @@ class ReceiversIT {
           "{\"id\":\"%s\",\"delay\":\"0s\",\"webhook_url\":\"http://localhost:%d/\",\"payload\":\"é\"}"
               .formatted(language, port);
       assertEquals(201, node.api.post("/jobs", job).status());
-      NodeUnderTest.until(() -> isDelivered(language, 1));
+      Await.LONG.until(
+          "the first call to " + language + " is delivered", () -> isDelivered(language, 1));
       String again = "/executions/redeliver?status=completed&job=" + language;
       assertEquals(202, node.api.post(again, "{}").status());
-      NodeUnderTest.until(() -> isDelivered(language, 2));
-      NodeUnderTest.until(() -> receiver.output().contains("to do: "));
+      Await.LONG.until(
+          "the second call to " + language + " is delivered", () -> isDelivered(language, 2));
+      Await.LONG.untilValue(
+          "the receiver prints the payload", () -> receiver.output(), it -> it.contains("to do: "));
       done = receiver.output().lines().filter(line -> line.startsWith("to do: ")).toList();
     }
     assertEquals(1, done.size(), done::toString);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.monitoring.MonitoringFiles;
 import io.scheduleddb.testkit.receiver.Behavior;
@@ -86,7 +87,9 @@ final class ReleasedClients implements AutoCloseable {
     for (int i = 0; i < programs.size(); i++) {
       Program program = programs.get(i);
       long rounds = before.get(i);
-      NodeUnderTest.until(() -> program.rounds() > rounds || !program.process().isAlive());
+      Await.LONG.until(
+          "the client finishes another round",
+          () -> program.rounds() > rounds || !program.process().isAlive());
       assertTrue(program.process().isAlive(), program::output);
     }
   }
@@ -95,7 +98,9 @@ final class ReleasedClients implements AutoCloseable {
   void finish() throws Exception {
     Files.createFile(folder.resolve("stop"));
     for (Program program : programs) {
-      assertTrue(program.process().waitFor(2, TimeUnit.MINUTES), program::output);
+      assertTrue(
+          program.process().waitFor(2, TimeUnit.MINUTES),
+          () -> "timed out waiting until the client exits: " + program.output());
       assertEquals(0, program.process().exitValue(), program::output);
       Set<String> uncalled = new HashSet<>();
       program

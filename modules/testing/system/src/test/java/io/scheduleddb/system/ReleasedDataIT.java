@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -97,7 +98,7 @@ class ReleasedDataIT {
 
   private static void assertSaysTheSame(String release, ServerProcess node) throws Exception {
     ApiClient api = node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).api();
-    NodeUnderTest.until(() -> api.get("/health/ready").isOk());
+    Await.LONG.untilValue("the node is ready", () -> api.get("/health/ready"), it -> it.isOk());
     List<String> differences = new ArrayList<>();
     List<String> responses = Files.readAllLines(RELEASED.resolve(release).resolve("answers.txt"));
     for (String line : responses) {

@@ -82,10 +82,12 @@ class RollingRestartIT {
     Clusters.lead(cluster, cluster.node(2));
     replaced.kill();
     // A crash, unlike a shutdown, is still a warning.
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> warnings(List.of(cluster.node(2))).stream().anyMatch(line -> line.contains("n1~")),
-        cluster::describe);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "a warning mentions n1",
+            () ->
+                warnings(List.of(cluster.node(2))).stream().anyMatch(line -> line.contains("n1~")),
+            cluster::describe);
     replaced.wipe();
     relocatable.move(replaced);
     replaced.start();

@@ -57,27 +57,30 @@ class SecretKeysIT {
   private void neverBecomesReady(ServerProcess odd) throws Exception {
     odd.kill();
     odd.start();
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> {
-          assertFalse(odd.responses("/health/ready"));
-          return odd.isUnready() && odd.api().get("/health").body().contains(UNREADABLE);
-        },
-        odd::lastOutput);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "the node reports an unreadable secret",
+            () -> {
+              assertFalse(odd.responses("/health/ready"));
+              return odd.isUnready() && odd.api().get("/health").body().contains(UNREADABLE);
+            },
+            odd::lastOutput);
     assertEquals(409, put(odd).status());
   }
 
   private static void givesUpTheLeadership(ServerCluster cluster, ServerProcess odd)
       throws Exception {
     int before = odd.output().length();
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> new Operator(cluster.node(1).api()).lead(odd.node()).isOk(),
-        cluster::describe);
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> odd.output().indexOf("event=leadership-handed-over", before) >= 0,
-        cluster::describe);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "leadership is transferred to " + odd.node(),
+            () -> new Operator(cluster.node(1).api()).lead(odd.node()).isOk(),
+            cluster::describe);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            odd.node() + " gives up leadership",
+            () -> odd.output().indexOf("event=leadership-handed-over", before) >= 0,
+            cluster::describe);
   }
 
   /// Follows the manual, and stores the secret after every step.
@@ -98,10 +101,11 @@ class SecretKeysIT {
   }
 
   private static void awaitUnreadable(ServerProcess node) throws Exception {
-    Await.until(
-        WAIT_TIMEOUT,
-        () -> node.isUnready() && node.output().contains("event=secrets-unreadable"),
-        node::lastOutput);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "the node reports an unreadable secret",
+            () -> node.isUnready() && node.output().contains("event=secrets-unreadable"),
+            node::lastOutput);
   }
 
   private Path keys(ServerProcess node, String lines) throws IOException {

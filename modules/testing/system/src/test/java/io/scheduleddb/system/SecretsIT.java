@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Collector;
 import java.io.IOException;
@@ -83,7 +84,9 @@ class SecretsIT {
               .post("/jobs", job.replaceFirst("\\{", "{\"oidc_audience\":\"pay\","))
               .status());
       assertEquals(201, node.api().post("/jobs", job).status());
-      NodeUnderTest.until(() -> calls.size() >= 6 && !collector.spans("deliver").isEmpty());
+      Await.LONG.until(
+          "six calls and a deliver span have arrived",
+          () -> calls.size() >= 6 && !collector.spans("deliver").isEmpty());
       assertTrue(calls.getFirst().contains("/bot" + SECRET), calls.getFirst());
       assertTrue(calls.getFirst().contains("Bearer " + SECRET), calls.getFirst());
       Path backup = folder.resolve("backup.db");

@@ -26,7 +26,8 @@ class StopIT {
     try (ServerProcess node =
         ServerProcess.started(NodeUnderTest.IMAGE.toAbsolutePath(), folder, Map.of())) {
       for (int steps = 0; steps < 5; steps++) {
-        Await.until(Clusters.WAIT_TIMEOUT, () -> node.responses("/health/live"), node::output);
+        Await.within(Clusters.WAIT_TIMEOUT)
+            .until("the node is live", () -> node.responses("/health/live"), node::output);
         Await.pause(STEP.multipliedBy(steps));
         assertEquals(0, node.terminate(Clusters.WAIT_TIMEOUT), node.output());
         node.start();
@@ -44,7 +45,8 @@ class StopIT {
       ServerProcess node = cluster.node(1);
       for (int steps = 0; steps < 2; steps++) {
         node.start();
-        Await.until(Clusters.WAIT_TIMEOUT, () -> node.responses("/health/live"), node::output);
+        Await.within(Clusters.WAIT_TIMEOUT)
+            .until("the node is live", () -> node.responses("/health/live"), node::output);
         Await.pause(STEP.multipliedBy(steps));
         assertEquals(0, node.terminate(Clusters.WAIT_TIMEOUT), node.output());
       }

@@ -62,7 +62,8 @@ final class ThrowAwayMachine implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    Await.until(WAIT_TIMEOUT, () -> !process.isAlive() || isBooted(), this::log);
+    Await.within(WAIT_TIMEOUT)
+        .until("the machine has booted", () -> !process.isAlive() || isBooted(), this::log);
     Assumptions.assumeTrue(process.isAlive(), () -> "no machine can be booted here: " + log());
   }
 

@@ -51,8 +51,11 @@ class TimeZoneDataIT {
       node.terminate(WAIT_TIMEOUT);
 
       node.set("TIME_ZONE_DATA", data("2999a", builtIn)).start().awaitHealthy(WAIT_TIMEOUT);
-      Await.until(
-          WAIT_TIMEOUT, () -> node.output().contains("event=time-zone-impact"), node::output);
+      Await.within(WAIT_TIMEOUT)
+          .until(
+              "the node logs the time zone impact",
+              () -> node.output().contains("event=time-zone-impact"),
+              node::output);
       assertContains("version=2999a jobs=1 unknown_zone=0", node.output());
       String metrics = api.get("/metrics").body();
       assertContains("scheduled_db_time_zone_data_info{version=\"2999a\"", metrics);

@@ -63,7 +63,8 @@ class TlsIT {
       BigInteger before = serial(leader);
       authority.certify("node");
       for (ServerProcess node : List.of(leader, follower)) {
-        NodeUnderTest.until(() -> !serial(node).equals(before));
+        Await.LONG.untilValue(
+            "the node serves a new certificate", () -> serial(node), it -> !it.equals(before));
       }
       leader.kill();
       cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader).subList(0, 2));
@@ -117,8 +118,11 @@ class TlsIT {
     forged.put("TLS_CA_FILE", folder.resolve("ca/ca.crt").toString());
     ServerProcess stranger = cluster.add(forged);
     stranger.start();
-    Await.until(
-        WAIT_TIMEOUT, () -> stranger.output().contains("event=started"), stranger::lastOutput);
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            stranger.node() + " has started",
+            () -> stranger.output().contains("event=started"),
+            stranger::lastOutput);
     Await.pause(Duration.ofSeconds(5));
     assertTrue(stranger.isRunning(), stranger::lastOutput);
     NodeStatus status = Objects.requireNonNull(NodeStatus.of(member.api()));

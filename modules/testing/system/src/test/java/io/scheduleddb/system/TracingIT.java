@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.CollectedSpan;
 import io.scheduleddb.testkit.receiver.Collector;
@@ -51,7 +52,7 @@ class TracingIT {
 
   /// Waits for a delivery span after the first `before`.
   private CollectedSpan awaitDelivery(int before) throws Exception {
-    NodeUnderTest.until(() -> delivery(before) != null);
+    Await.LONG.until("the deliver span is collected", () -> delivery(before) != null);
     return delivery(before);
   }
 
@@ -134,9 +135,11 @@ class TracingIT {
     collector.close();
     try (ServerProcess node = node(collector.url())) {
       createEverySecond(node.awaitHealthy(WAIT_TIMEOUT));
-      NodeUnderTest.until(() -> node.output().contains("spans were lost"));
+      Await.LONG.untilValue(
+          "lost spans are logged", () -> node.output(), it -> it.contains("spans were lost"));
       int before = receiver.received().size();
-      NodeUnderTest.until(() -> receiver.received().size() > before);
+      Await.LONG.untilValue(
+          "another call arrives", () -> receiver.received().size(), it -> it > before);
       long start = System.nanoTime();
       assertEquals(0, node.terminate(WAIT_TIMEOUT));
       System.out.println("stopped in " + (System.nanoTime() - start) / 1_000_000 + " ms");

@@ -41,10 +41,11 @@ class TrustStoreIT {
           "{\"id\":\"a\",\"delay\":\"0s\",\"webhook_method\":\"GET\",\"webhook_url\":\"%s/health\"}"
               .formatted(node.url());
       assertEquals(201, node.api().post("/jobs", job).status());
-      Await.until(
-          WAIT_TIMEOUT,
-          () -> node.api().get("/jobs/a").body().contains("\"status\":\"completed\""),
-          node::output);
+      Await.within(WAIT_TIMEOUT)
+          .until(
+              "the job completes",
+              () -> node.api().get("/jobs/a").body().contains("\"status\":\"completed\""),
+              node::output);
       assertEquals(0, node.run(WAIT_TIMEOUT, "jobs", "list", "-s", node.url()), node::output);
 
       node.set("SSL_CERT_FILE", "");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
@@ -110,7 +111,10 @@ class UpgradeIT {
       }
       try (ServerCluster cluster = cluster(NEW, tls)) {
         ApiClient api = cluster.form(WAIT_TIMEOUT).api();
-        NodeUnderTest.until(() -> api.get("/jobs/soon").body().contains("\"completed\""));
+        Await.LONG.untilValue(
+            "the job completes",
+            () -> api.get("/jobs/soon").body(),
+            it -> it.contains("\"completed\""));
         assertEquals(List.of("soon"), receiver.received().stream().map(Received::job).toList());
         assertEquals(401, get(api, "/jobs/old", "no-key").status());
         assertEquals(201, api.send("PUT", "/namespaces/billing", "{}", Map.of()).status());

@@ -82,8 +82,8 @@ class WorkIT {
   }
 
   private static void awaitOutput(String command, String text) throws Exception {
-    Await.until(
-        WAIT_TIMEOUT, () -> run(command).contains(text), () -> command + " to show " + text);
+    Await.within(WAIT_TIMEOUT)
+        .untilValue(command + " prints " + text, () -> run(command), it -> it.contains(text));
   }
 
   private static void awaitResponse(String path, String text) throws Exception {

@@ -69,7 +69,7 @@ class WorkerPoolIT {
       boolean ended = shell.waitFor(120 + JOBS / 5, TimeUnit.SECONDS);
       String printed = Files.readString(output);
       String context = printed + Files.readString(here.resolve("workers.log"));
-      assertTrue(ended, context);
+      assertTrue(ended, "timed out waiting until the example exits: " + context);
       assertEquals(0, shell.exitValue(), context);
       MarkdownPage.assertShown(EXAMPLE, block("text"), printed);
     } finally {

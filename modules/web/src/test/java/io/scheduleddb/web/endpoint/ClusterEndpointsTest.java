@@ -209,7 +209,7 @@ final class ClusterEndpointsTest {
     assertArrayEquals(content, response.body());
     assertEquals("3/4711", response.headers().firstValue("Scheduled-Db-Position").orElse(""));
     assertEquals("00ff", response.headers().firstValue("Scheduled-Db-Sha256").orElse(""));
-    assertTrue(server.cluster.awaitClosedCopy());
+    server.cluster.awaitClosedCopy("/cluster/snapshot");
     HttpRequest.Builder head = known("/cluster/snapshot").method("HEAD", BodyPublishers.noBody());
     assertEquals(200, server.send(head).statusCode());
     assertEquals(1, server.cluster.openedCopies.get());
@@ -237,7 +237,7 @@ final class ClusterEndpointsTest {
             + StubCluster.ID
             + ", clusterName=test, slotGap=PT10S, node=n1, createdAt=2026-06-01T12:00:00.123Z]",
         server.cluster.asked.getLast());
-    assertTrue(server.cluster.awaitClosedCopy());
+    server.cluster.awaitClosedCopy("/cluster/snapshot");
   }
 
   @Test

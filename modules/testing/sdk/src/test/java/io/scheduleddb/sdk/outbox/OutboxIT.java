@@ -18,9 +18,9 @@ import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.outbox.OutboxStatus;
 import io.scheduleddb.outbox.RejectedOperation;
 import io.scheduleddb.sdk.ChildProgram;
-import io.scheduleddb.sdk.PollingWait;
 import io.scheduleddb.sdk.TestDatabase;
 import io.scheduleddb.sdk.outbox.StallingApplication.Step;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +131,7 @@ class OutboxIT {
       }
       // A job that was already sent runs, and its idempotency key expires, before it is sent again.
       NODE.advance(Duration.ofDays(3));
-      PollingWait.until(
+      Await.LONG.until(
           "the database releases the lock",
           () -> {
             survivor.flush();
@@ -201,7 +201,7 @@ class OutboxIT {
       }
       connection.commit();
     }
-    PollingWait.until("the outbox is empty", () -> outbox.status().equals(EMPTY));
+    Await.LONG.untilValue("the outbox is empty", () -> outbox.status(), it -> it.equals(EMPTY));
     instances.forEach(Outbox::close);
     assertEquals(count, jobs().size());
     for (Job job : jobs()) {

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
-import io.scheduleddb.sdk.PollingWait;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,8 @@ class ScheduledMethodsIT extends ShopTestBase {
     assertEquals(
         List.of("shop.Orders.report", "sweep"),
         NODE.client().jobs().list(new JobFilter().queue("shop")).map(Job::id).sorted().toList());
-    PollingWait.until("the application is healthy", () -> HealthProbe.of(context).startsWith("UP"));
+    Await.LONG.untilValue(
+        "the application is healthy", () -> HealthProbe.of(context), it -> it.startsWith("UP"));
     assertTrue(HealthProbe.of(context).contains("jobsSynchronized=true"));
   }
 }

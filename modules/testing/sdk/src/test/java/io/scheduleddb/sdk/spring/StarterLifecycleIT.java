@@ -10,10 +10,10 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.ChildProgram;
-import io.scheduleddb.sdk.PollingWait;
 import io.scheduleddb.spring.JobDeclarations;
 import io.scheduleddb.spring.ScheduledDbAutoConfiguration;
 import io.scheduleddb.spring.ScheduledJob;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.io.File;
 import java.nio.file.Path;
@@ -118,8 +118,10 @@ class StarterLifecycleIT {
   void neverOverwritesSomebodyElsesJob() throws Exception {
     Job other = NODE.client().jobs().create(NewJob.in(Duration.ofDays(1)).id("report"));
     ConfigurableApplicationContext context = start();
-    PollingWait.until(
-        "health shows the conflict", () -> HealthProbe.of(context).contains("did not declare it"));
+    Await.LONG.untilValue(
+        "health shows the conflict",
+        () -> HealthProbe.of(context),
+        it -> it.contains("did not declare it"));
     assertEquals(other.revision(), report().revision());
   }
 
@@ -138,7 +140,8 @@ class StarterLifecycleIT {
     NODE.client().jobs().trigger("report");
     reports.started.await();
     Thread closing = Thread.ofPlatform().start(context::close);
-    PollingWait.until("the context waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
+    Await.LONG.untilValue(
+        "the context waits", () -> closing.getState(), it -> it == Thread.State.TIMED_WAITING);
     reports.finish.countDown();
     closing.join();
     assertEquals(
@@ -167,7 +170,7 @@ class StarterLifecycleIT {
             "demo.Demo",
             "--scheduled-db.url=" + NODE.url())) {
       program.awaitOutput("Started Demo");
-      PollingWait.until(
+      Await.LONG.until(
           "the job exists", () -> NODE.client().jobs().find("demo.Demo.report").isPresent());
       NODE.advance(Duration.ofSeconds(5));
       program.awaitOutput("Sending the report");

@@ -8,9 +8,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.outbox.Outbox;
-import io.scheduleddb.sdk.PollingWait;
 import io.scheduleddb.sdk.spring.ShopApplication.Reminder;
 import io.scheduleddb.spring.ScheduledDbJobs;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +27,7 @@ class TransactionalJobsIT extends ShopTestBase {
   @Autowired private Outbox outbox;
 
   private void awaitSent() throws Exception {
-    PollingWait.until("the outbox is sent", () -> outbox.status().pending() == 0);
+    Await.LONG.untilValue("the outbox is sent", () -> outbox.status().pending(), it -> it == 0);
   }
 
   private static String result(String id) {

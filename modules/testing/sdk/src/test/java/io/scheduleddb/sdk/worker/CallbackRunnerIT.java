@@ -16,7 +16,7 @@ import io.scheduleddb.client.StopReason;
 import io.scheduleddb.client.WebhookVerifier;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.junit.ScheduledDbExtension;
-import io.scheduleddb.sdk.PollingWait;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -92,11 +92,13 @@ class CallbackRunnerIT {
         };
     for (NewJob job : List.of(job("wrapped"), job("raw").payloadOnly())) {
       String id = NODE.client().jobs().create(job.payload(7)).id();
-      PollingWait.until(
+      Await.LONG.until(
           "the job waits for its retry", () -> NODE.client().jobs().get(id).isRetrying());
       NODE.advance(Duration.ofMinutes(1));
-      PollingWait.until(
-          "it completes", () -> NODE.client().jobs().get(id).status() == JobStatus.COMPLETED);
+      Await.LONG.untilValue(
+          "the job completes",
+          () -> NODE.client().jobs().get(id).status(),
+          it -> it == JobStatus.COMPLETED);
     }
     assertEquals(List.of("7 {\"at\":\"Zürich\"}", "7 {\"at\":\"Zürich\"}"), resumed);
   }
@@ -107,7 +109,7 @@ class CallbackRunnerIT {
     handler = _ -> finish.await();
     NODE.client().jobs().create(job("a"));
     NODE.client().jobs().create(job("b"));
-    PollingWait.until("both jobs were called", () -> statuses.size() == 2);
+    Await.LONG.untilValue("both jobs were called", () -> statuses.size(), it -> it == 2);
     finish.countDown();
     assertEquals(List.of(202, 503), statuses.stream().sorted().toList());
   }

@@ -19,7 +19,7 @@ import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.ChildProgram;
-import io.scheduleddb.sdk.PollingWait;
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class JavaWorkerIT {
   }
 
   private static Execution finished(String id) throws Exception {
-    PollingWait.until(
+    Await.LONG.until(
         id + " has finished",
         () -> NODE.client().jobs().executions(id).anyMatch(each -> each.outcome().isPresent()));
     return NODE.client().jobs().executions(id).findFirst().orElseThrow();
@@ -113,7 +113,7 @@ class JavaWorkerIT {
       new CountDownLatch(1).await();
     });
     NODE.client().jobs().create(job("long"));
-    PollingWait.until(
+    Await.LONG.until(
         "the progress is listed",
         () ->
             NODE.client()
@@ -230,7 +230,7 @@ class JavaWorkerIT {
             text -> text.replace("http://localhost:8080", NODE.url()),
             ChildProgram.TEST_CLASS_PATH,
             "Greeter")) {
-      PollingWait.until("the job exists", () -> NODE.client().jobs().find("greet").isPresent());
+      Await.LONG.until("the job exists", () -> NODE.client().jobs().find("greet").isPresent());
       NODE.advance(Duration.ofSeconds(5));
       program.awaitOutput("Hello, Ada");
     }

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 
 /// Performs administrative operations with the cluster token, through any node.
 public record Operator(ApiClient api) {
@@ -27,7 +26,7 @@ public record Operator(ApiClient api) {
   /// Makes every node hash its content at the same log index, and returns the distinct hashes.
   /// Consistent replicas produce exactly one.
   public Set<String> contentHashes(List<ServerProcess> nodes, Duration timeout)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     NodeStatus before = NodeStatus.of(api);
     Response response = api.send("POST", "/cluster/check", "{}", TOKEN);
     if (!response.isOk()) {
@@ -35,19 +34,20 @@ public record Operator(ApiClient api) {
     }
     long from = before == null ? 0 : before.commitIndex();
     Set<String> hashes = new HashSet<>();
-    Await.until(
-        timeout,
-        () -> {
-          Set<Long> indexes = new HashSet<>();
-          hashes.clear();
-          for (ServerProcess node : nodes) {
-            NodeStatus status = NodeStatus.of(node.api());
-            indexes.add(status == null ? -1L : status.contentIndex());
-            hashes.add(status == null ? "" : status.contentHash());
-          }
-          return indexes.size() == 1 && indexes.iterator().next() > from;
-        },
-        () -> "no common index for the hashes " + hashes);
+    Await.within(timeout)
+        .until(
+            "all nodes have a digest for the same index",
+            () -> {
+              Set<Long> indexes = new HashSet<>();
+              hashes.clear();
+              for (ServerProcess node : nodes) {
+                NodeStatus status = NodeStatus.of(node.api());
+                indexes.add(status == null ? -1L : status.contentIndex());
+                hashes.add(status == null ? "" : status.contentHash());
+              }
+              return indexes.size() == 1 && indexes.iterator().next() > from;
+            },
+            () -> "the digests are " + hashes);
     return Set.copyOf(hashes);
   }
 }

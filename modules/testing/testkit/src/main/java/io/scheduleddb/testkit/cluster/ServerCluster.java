@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +109,7 @@ public final class ServerCluster implements AutoCloseable {
   }
 
   /// Starts all nodes, waits until they form a cluster, and returns the leader.
-  public ServerProcess form(Duration timeout) throws InterruptedException, TimeoutException {
+  public ServerProcess form(Duration timeout) throws InterruptedException {
     nodes.forEach(ServerProcess::start);
     return awaitMembers(timeout, nodes);
   }
@@ -118,23 +117,25 @@ public final class ServerCluster implements AutoCloseable {
   /// Waits until `members` are ready and agree on a leader, and until that leader's member list
   /// contains exactly these nodes. Returns that leader.
   public ServerProcess awaitMembers(Duration timeout, List<ServerProcess> members)
-      throws InterruptedException, TimeoutException {
+      throws InterruptedException {
     Set<String> names = members.stream().map(ServerProcess::node).collect(Collectors.toSet());
-    Await.until(
-        timeout,
-        () -> {
-          ServerProcess leader = agreed(members);
-          NodeStatus status = leader == null ? null : NodeStatus.of(leader.api());
-          return status != null && status.memberNodes().equals(names);
-        },
-        this::describe);
+    Await.within(timeout)
+        .until(
+            "the members are " + names,
+            () -> {
+              ServerProcess leader = agreed(members);
+              NodeStatus status = leader == null ? null : NodeStatus.of(leader.api());
+              return status != null && status.memberNodes().equals(names);
+            },
+            this::describe);
     return awaitAgreed(timeout, members);
   }
 
   /// Waits until `members` are ready and agree on a leader, and returns it.
   public ServerProcess awaitAgreed(Duration timeout, List<ServerProcess> members)
-      throws InterruptedException, TimeoutException {
-    Await.until(timeout, () -> agreed(members) != null, this::describe);
+      throws InterruptedException {
+    Await.within(timeout)
+        .until("the members agree on a leader", () -> agreed(members) != null, this::describe);
     ServerProcess leader = agreed(members);
     return leader != null ? leader : awaitAgreed(timeout, members);
   }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,14 +119,13 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /// Runs a command of the image with this node's settings and returns its exit code.
-  public int run(Duration timeout, String... arguments)
-      throws InterruptedException, TimeoutException {
+  public int run(Duration timeout, String... arguments) throws InterruptedException {
     return awaitEnd(launch(builder(arguments)), timeout, arguments);
   }
 
   /// Like [#run], with `in` as standard input and `out` as standard output.
   public int pipe(Duration timeout, Path in, Path out, String... arguments)
-      throws InterruptedException, TimeoutException {
+      throws InterruptedException {
     ProcessBuilder builder = builder(arguments).redirectErrorStream(false);
     builder.redirectInput(in.toFile()).redirectOutput(out.toFile());
     builder.redirectError(ProcessBuilder.Redirect.appendTo(output.toFile()));
@@ -135,10 +133,10 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   private static int awaitEnd(Process command, Duration timeout, String... arguments)
-      throws InterruptedException, TimeoutException {
+      throws InterruptedException {
     if (!command.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
       command.destroyForcibly().waitFor();
-      throw new TimeoutException(List.of(arguments) + " is still running after " + timeout);
+      throw new WaitTimeoutException(timeout, "the command " + List.of(arguments) + " exits");
     }
     return command.exitValue();
   }
@@ -148,12 +146,12 @@ public final class ServerProcess implements AutoCloseable {
     return process != null && process.isAlive();
   }
 
-  /// Waits until `GET /health` returns 200. A [TimeoutException] includes the end of the output.
-  public ServerProcess awaitHealthy(Duration timeout)
-      throws TimeoutException, InterruptedException {
-    Await.until(timeout, () -> !isRunning() || responses("/health"), this::describe);
+  /// Waits until `GET /health` returns 200. A failure includes the end of the output.
+  public ServerProcess awaitHealthy(Duration timeout) throws InterruptedException {
+    Await.within(timeout)
+        .until("the node is healthy", () -> !isRunning() || responses("/health"), this::describe);
     if (!isRunning()) {
-      throw new TimeoutException(describe());
+      throw new IllegalStateException("the node exited before it was healthy: " + describe());
     }
     return this;
   }
@@ -195,16 +193,16 @@ public final class ServerProcess implements AutoCloseable {
     CommandLine.run("sh", "-c", "kill -" + name + " " + pid());
   }
 
-  /// Sends SIGTERM and returns the exit code. Throws [TimeoutException] after `timeout`.
-  public int terminate(Duration timeout) throws InterruptedException, TimeoutException {
+  /// Sends SIGTERM and returns the exit code. Throws after `timeout`.
+  public int terminate(Duration timeout) throws InterruptedException {
     process().destroy();
     return awaitEnd(timeout);
   }
 
   /// Waits for the process and returns its exit code. Throws [TimeoutException] after `timeout`.
-  public int awaitEnd(Duration timeout) throws InterruptedException, TimeoutException {
+  public int awaitEnd(Duration timeout) throws InterruptedException {
     if (!process().waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-      throw new TimeoutException("still running after " + timeout + ": " + describe());
+      throw new WaitTimeoutException(timeout, "the node exits; state: " + describe());
     }
     return exitCode();
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// A real Prometheus as a child process.
@@ -34,7 +33,7 @@ public final class PrometheusProcess implements AutoCloseable {
 
   /// Starts Prometheus with its data in `folder`, and waits until it responds.
   public static PrometheusProcess start(Path folder, PrometheusTestConfig config)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException {
     NodePlace place = NodePlace.onLoopback("prometheus");
     Path file = config.write(folder, place.httpAddress());
     Path log = folder.resolve("prometheus.log");
@@ -48,8 +47,9 @@ public final class PrometheusProcess implements AutoCloseable {
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     PrometheusProcess prometheus = new PrometheusProcess(builder.start(), place.url(), log);
     try {
-      Await.until(WAIT_TIMEOUT, prometheus::isReady, () -> MonitoringFiles.text(log));
-    } catch (InterruptedException | TimeoutException e) {
+      Await.within(WAIT_TIMEOUT)
+          .until("Prometheus is ready", prometheus::isReady, () -> MonitoringFiles.text(log));
+    } catch (RuntimeException e) {
       prometheus.close();
       throw e;
     }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Waits until a cluster is idle: nothing is due, no job is open, and every running node has
@@ -20,23 +19,26 @@ import org.jspecify.annotations.Nullable;
 record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
 
   /// Blocks until the cluster is idle or `timeout` has elapsed. The checkers report any jobs that
-  /// are still open. Throws [TimeoutException] if a node doesn't catch up.
-  void await(Duration timeout) throws InterruptedException, TimeoutException {
+  /// are still open. Throws an exception if a node doesn't catch up.
+  void await(Duration timeout) throws InterruptedException {
     Instant end = Instant.now().plus(timeout);
-    Await.until(
-        timeout.plusSeconds(1),
-        () ->
-            Instant.now().isAfter(end)
-                || Instant.now().isAfter(lastDue)
-                    && cluster.running().stream().allMatch(this::idle),
-        cluster::describe);
+    Await.within(timeout.plusSeconds(1))
+        .until(
+            "all nodes are idle",
+            () ->
+                Instant.now().isAfter(end)
+                    || Instant.now().isAfter(lastDue)
+                        && cluster.running().stream().allMatch(this::idle),
+            cluster::describe);
     long committed = -1;
     for (ServerProcess node : cluster.running()) {
       NodeStatus status = NodeStatus.of(node.api());
       committed = Math.max(committed, status == null ? -1 : status.commitIndex());
     }
     long target = committed;
-    Await.until(Duration.ofSeconds(30), () -> haveApplied(target), cluster::describe);
+    Await.within(Duration.ofSeconds(30))
+        .until(
+            "all nodes have applied index " + target, () -> haveApplied(target), cluster::describe);
   }
 
   private boolean haveApplied(long index) throws InterruptedException {

@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -189,7 +188,7 @@ public final class Trial implements AutoCloseable {
 
   /// Stops the clients, waits until all due executions have finished or the wait times out, and
   /// checks every running node.
-  public TrialReport finish() throws InterruptedException, ExecutionException, TimeoutException {
+  public TrialReport finish() throws InterruptedException, ExecutionException {
     over.countDown();
     for (Future<?> client : running) {
       client.get();
