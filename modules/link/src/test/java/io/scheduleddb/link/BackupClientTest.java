@@ -64,8 +64,8 @@ final class BackupClientTest {
         + "\"\r\n\r\n";
   }
 
-  private static ScriptedServer sending(String head, byte[] body, int length) {
-    return new ScriptedServer(out -> {
+  private static ScriptedPeer sending(String head, byte[] body, int length) {
+    return new ScriptedPeer(out -> {
       out.write(head.getBytes(StandardCharsets.US_ASCII));
       out.write(body, 0, length);
       if (length < body.length) {
@@ -74,21 +74,21 @@ final class BackupClientTest {
     });
   }
 
-  private BackupClient.Received download(ScriptedServer server, String path) {
+  private BackupClient.Received download(ScriptedPeer server, String path) {
     try (server) {
       return client.download(
           URI.create("http://" + server.address() + path), Channels.newChannel(out));
     }
   }
 
-  private String failure(ScriptedServer server) {
+  private String failure(ScriptedPeer server) {
     return String.valueOf(
         assertThrows(PeerLinkException.class, () -> download(server, "")).getMessage());
   }
 
   @Test
   void returnsTheBackupsMetadataAndName() {
-    ScriptedServer server = sending(head(digest, "prod-4711.db"), FILE, FILE.length);
+    ScriptedPeer server = sending(head(digest, "prod-4711.db"), FILE, FILE.length);
     BackupClient.Received received = download(server, "/behind/a/proxy/");
     assertEquals("prod-4711.db", received.name());
     assertEquals(new LogPosition(3, 4711), received.position());
@@ -101,33 +101,32 @@ final class BackupClientTest {
 
   @Test
   void rejectsATruncatedCorruptOrInvalidBackup() {
-    ScriptedServer cut = sending(head(digest, "a.db"), FILE, FILE.length / 2);
+    ScriptedPeer cut = sending(head(digest, "a.db"), FILE, FILE.length / 2);
     assertTrue(failure(cut).contains("sent no complete response"));
     byte[] other = FILE.clone();
     other[77] ^= 1;
-    ScriptedServer changed = sending(head(digest, "a.db"), other, other.length);
+    ScriptedPeer changed = sending(head(digest, "a.db"), other, other.length);
     assertTrue(failure(changed).contains("sent a backup with hash"));
     for (String name : new String[] {"../../etc/passwd", ".hidden", ""}) {
-      ScriptedServer server = sending(head(digest, name), FILE, FILE.length);
+      ScriptedPeer server = sending(head(digest, name), FILE, FILE.length);
       assertTrue(failure(server).contains("is not a backup"), name);
     }
-    ScriptedServer unsigned = sending(head("sha-256=:AP8=:", "a.db"), FILE, FILE.length);
+    ScriptedPeer unsigned = sending(head("sha-256=:AP8=:", "a.db"), FILE, FILE.length);
     assertTrue(failure(unsigned).contains("is not a backup"));
-    ScriptedServer page =
-        ScriptedServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nhi");
+    ScriptedPeer page = ScriptedPeer.responding("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nhi");
     assertTrue(failure(page).contains("is not a backup"));
   }
 
   @Test
   void aTlsAlertOnAPlainConnectionSuggestsHttps() {
-    String message = failure(ScriptedServer.respondingAndClosing("\025\003\003\000\002\002P"));
+    String message = failure(ScriptedPeer.respondingAndClosing("\025\003\003\000\002\002P"));
     assertTrue(message.contains("connect with an https:// URL"), message);
   }
 
   @Test
   void abortsAStalledDownload() {
-    ScriptedServer silent =
-        new ScriptedServer(out -> {
+    ScriptedPeer silent =
+        new ScriptedPeer(out -> {
           out.write(head(digest, "a.db").getBytes(StandardCharsets.US_ASCII));
           out.write(FILE, 0, 100_000);
           out.flush();
@@ -146,8 +145,8 @@ final class BackupClientTest {
   void propagatesTheNodesRejection() {
     String problem =
         "{\"type\":\"/problems/capacity\",\"title\":\"t\",\"status\":507,\"detail\":\"1 MB free\"}";
-    ScriptedServer full =
-        ScriptedServer.responding(
+    ScriptedPeer full =
+        ScriptedPeer.responding(
             "HTTP/1.1 507 Full\r\nContent-Type: application/problem+json\r\nContent-Length: "
                 + problem.length()
                 + "\r\n\r\n"
@@ -174,7 +173,7 @@ final class BackupClientTest {
           @Override
           public void close() {}
         };
-    try (ScriptedServer server = sending(head(digest, "a.db"), FILE, FILE.length)) {
+    try (ScriptedPeer server = sending(head(digest, "a.db"), FILE, FILE.length)) {
       URI address = URI.create("http://" + server.address());
       UncheckedIOException failure =
           assertThrows(UncheckedIOException.class, () -> client.download(address, closed));

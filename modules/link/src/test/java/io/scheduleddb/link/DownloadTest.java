@@ -72,14 +72,14 @@ final class DownloadTest {
     }
   }
 
-  private static ScriptedServer sending(String head, byte[] body) {
-    return new ScriptedServer(out -> {
+  private static ScriptedPeer sending(String head, byte[] body) {
+    return new ScriptedPeer(out -> {
       out.write(head.getBytes(StandardCharsets.US_ASCII));
       out.write(body);
     });
   }
 
-  private String refused(HttpPeerLink link, ScriptedServer server) {
+  private String refused(HttpPeerLink link, ScriptedPeer server) {
     try (server) {
       PeerLinkException failure =
           assertThrows(PeerLinkException.class, () -> link.download(server.address(), into));
@@ -91,7 +91,7 @@ final class DownloadTest {
   @Test
   void downloadsACopyWithItsPosition() throws IOException {
     Files.writeString(into, "what a broken attempt left".repeat(1 << 20));
-    try (ScriptedServer server = sending(head("3/4711", hash(), COPY.length), COPY)) {
+    try (ScriptedPeer server = sending(head("3/4711", hash(), COPY.length), COPY)) {
       assertEquals(new LogPosition(3, 4711), link.download(server.address(), into));
       assertArrayEquals(COPY, Files.readAllBytes(into));
       assertTrue(server.heads.getFirst().startsWith("GET /cluster/snapshot "));
@@ -116,7 +116,7 @@ final class DownloadTest {
   void rejectsATruncatedCopy() {
     refused(
         link,
-        new ScriptedServer(out -> {
+        new ScriptedPeer(out -> {
           out.write(head("3/1", hash(), COPY.length).getBytes(StandardCharsets.US_ASCII));
           out.write(COPY, 0, COPY.length - 1);
           throw new IOException("the other node dies");
@@ -127,15 +127,15 @@ final class DownloadTest {
   void abortsAStalledDownload() {
     String stopped = refused(hasty, sending(head("3/1", hash(), COPY.length), new byte[100]));
     assertTrue(stopped.contains("stopped sending"), stopped);
-    String nothing = refused(hasty, new ScriptedServer(out -> {}));
+    String nothing = refused(hasty, new ScriptedPeer(out -> {}));
     assertTrue(nothing.contains("stopped sending"), nothing);
   }
 
   /// Each piece arrives within the idle timeout, but the whole copy takes longer than that.
   @Test
   void continuesWhileBytesArrive() {
-    ScriptedServer slow =
-        new ScriptedServer(out -> {
+    ScriptedPeer slow =
+        new ScriptedPeer(out -> {
           out.write(head("3/1", hash(), COPY.length).getBytes(StandardCharsets.US_ASCII));
           for (int at = 0; at < COPY.length; at += COPY.length / 10) {
             out.write(COPY, at, COPY.length / 10);
@@ -160,7 +160,7 @@ final class DownloadTest {
             + body.length()
             + "\r\n\r\n"
             + body;
-    try (ScriptedServer server = ScriptedServer.responding(response)) {
+    try (ScriptedPeer server = ScriptedPeer.responding(response)) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.download(server.address(), into));
       assertEquals(Problem.Kind.CAPACITY, refusal.problem().kind());

@@ -30,7 +30,7 @@ final class HealthClientTest {
 
   private NodeHealth ask(String status, String body) {
     String head = "HTTP/1.1 %s\r\nContent-Length: %d\r\n\r\n".formatted(status, body.length());
-    try (ScriptedServer server = ScriptedServer.responding(head + body)) {
+    try (ScriptedPeer server = ScriptedPeer.responding(head + body)) {
       return client.ask(URI.create("http://" + server.address() + "/"));
     }
   }
@@ -59,7 +59,7 @@ final class HealthClientTest {
   void timesOut() {
     Duration soon = Duration.ofMillis(200);
     LinkOptions.Limits limits = new LinkOptions.Limits(soon, soon, soon, soon, 1024, 1024);
-    try (ScriptedServer server = new ScriptedServer(out -> {});
+    try (ScriptedPeer server = new ScriptedPeer(out -> {});
         HealthClient hasty = new HealthClient(new LinkOptions(null, limits))) {
       URI address = URI.create("http://" + server.address());
       assertThrows(PeerLinkException.class, () -> hasty.ask(address));

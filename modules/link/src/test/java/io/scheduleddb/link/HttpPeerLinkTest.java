@@ -98,7 +98,7 @@ final class HttpPeerLinkTest {
             + CLUSTER
             + "\",\"slot_gap\":\"PT10S\",\"stage\":\"member\",\"endorses\":\"n1\","
             + "\"leader\":\"n1:8080\",\"later\":{\"a\":[1]},";
-    try (ScriptedServer server = ScriptedServer.responding(ok(body + members))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(ok(body + members))) {
       assertEquals(
           new PeerStatus(
               N2,
@@ -123,23 +123,23 @@ final class HttpPeerLinkTest {
   @ValueSource(
       strings = {"", "<html>", "[]", "{}", "{\"peer_id\":7}", "{\"peer_id\":\"n1\",\"a\":", "nul"})
   void rejectsAnInvalidStatus(String body) {
-    try (ScriptedServer server = ScriptedServer.responding(ok(body))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(ok(body))) {
       expect(assertThrows(PeerLinkException.class, () -> link.self(server.address())), true);
     }
   }
 
   @Test
   void reportsTheResultOfEachRequestOnce() throws IOException {
-    try (ScriptedServer server = ScriptedServer.responding(ok("{}"))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(ok("{}"))) {
       link.send(server.address(), Topic.READ, new byte[1], LONG).join();
     }
     assertEquals(Map.of(RequestResult.OK, 1), reported);
-    try (ScriptedServer server = ScriptedServer.responding(problem(409, "conflict"))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(problem(409, "conflict"))) {
       sending(server.address(), LONG);
       assertThrows(ProblemException.class, () -> link.download(server.address(), Path.of("none")));
     }
     assertEquals(Map.of(RequestResult.OK, 1, RequestResult.REFUSED, 2), reported);
-    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
+    try (ScriptedPeer silent = new ScriptedPeer(out -> {})) {
       sending(silent.address(), SHORT);
     }
     sending("127.0.0.1:" + closedPort(), LONG);
@@ -155,7 +155,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void sendsJoinRemoveAndLeadRequests() {
-    try (ScriptedServer server = ScriptedServer.responding(ok("{}"))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(ok("{}"))) {
       String address = server.address();
       link.join(address, new JoinRequest(N2, "c", CLUSTER, Duration.ofSeconds(10)), LONG);
       link.remove(address, "n2~1f/é", LONG);
@@ -187,7 +187,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void sendsBytesAndReturnsBytes() throws Exception {
-    try (ScriptedServer server = ScriptedServer.responding(ok("\u0000\u00ff"))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(ok("\u0000\u00ff"))) {
       byte[] response = link.send(server.address(), Topic.PULSE, new byte[] {1}, LONG).get();
       assertArrayEquals(new byte[] {0, (byte) 0xff}, response);
       assertTrue(server.heads.getFirst().startsWith("POST /cluster/link/pulse HTTP/1.1\n"));
@@ -196,12 +196,12 @@ final class HttpPeerLinkTest {
 
   @Test
   void reportsARejectionWithItsKind() {
-    try (ScriptedServer server = ScriptedServer.responding(problem(503, "unavailable"))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(problem(503, "unavailable"))) {
       ProblemException refusal =
           assertInstanceOf(ProblemException.class, sending(server.address(), LONG));
       assertEquals(Problem.of(Problem.Kind.UNAVAILABLE, "so it is"), refusal.problem());
     }
-    try (ScriptedServer server = ScriptedServer.responding(problem(401, "unauthorized"))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(problem(401, "unauthorized"))) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.lead(server.address(), "n1", LONG));
       assertEquals(Problem.Kind.UNAUTHORIZED, refusal.problem().kind());
@@ -215,7 +215,7 @@ final class HttpPeerLinkTest {
             problem(400, "of-a-later-version"),
             "HTTP/1.1 404 No\r\nContent-Type: text/html\r\nContent-Length: 2\r\n\r\n{}",
             "HTTP/1.1 302 There\r\nLocation: http://127.0.0.1:1/\r\nContent-Length: 0\r\n\r\n")) {
-      try (ScriptedServer server = ScriptedServer.responding(response)) {
+      try (ScriptedPeer server = ScriptedPeer.responding(response)) {
         expect(sending(server.address(), LONG), true);
       }
     }
@@ -267,18 +267,18 @@ final class HttpPeerLinkTest {
 
   @Test
   void timesOut() {
-    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
+    try (ScriptedPeer silent = new ScriptedPeer(out -> {})) {
       expect(sending(silent.address(), SHORT), true);
     }
-    try (ScriptedServer slow =
-        ScriptedServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nslow")) {
+    try (ScriptedPeer slow =
+        ScriptedPeer.responding("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nslow")) {
       expect(sending(slow.address(), SHORT), true);
       awaitEnd(slow);
     }
   }
 
   /// Waits until the client has closed the connection of the first request.
-  private static void awaitEnd(ScriptedServer server) {
+  private static void awaitEnd(ScriptedPeer server) {
     Await.SHORT.until(
         "the client closes its connection",
         () -> server.connections.stream().anyMatch(c -> c.isClosed()));
@@ -286,7 +286,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void closesTheConnectionOfACancelledRequest() {
-    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
+    try (ScriptedPeer silent = new ScriptedPeer(out -> {})) {
       var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       Await.SHORT.until("the request arrives", () -> !silent.heads.isEmpty());
       response.cancel(true);
@@ -298,7 +298,7 @@ final class HttpPeerLinkTest {
   void aTruncatedResponseLeavesTheOutcomeUnknown() {
     for (String cut :
         List.of("", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nab")) {
-      try (ScriptedServer server = ScriptedServer.respondingAndClosing(cut)) {
+      try (ScriptedPeer server = ScriptedPeer.respondingAndClosing(cut)) {
         expect(sending(server.address(), LONG), true);
         assertEquals(1, server.heads.size(), "asked again");
       }
@@ -308,11 +308,11 @@ final class HttpPeerLinkTest {
   @Test
   void readsNoMoreThanTheLimit() {
     int large = LinkOptions.Limits.DEFAULT.messageBytes() + 1;
-    try (ScriptedServer server = ScriptedServer.responding(ok("a".repeat(large)))) {
+    try (ScriptedPeer server = ScriptedPeer.responding(ok("a".repeat(large)))) {
       expect(sending(server.address(), LONG), true);
     }
-    try (ScriptedServer endless =
-        ScriptedServer.responding("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(large))) {
+    try (ScriptedPeer endless =
+        ScriptedPeer.responding("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(large))) {
       expect(sending(endless.address(), LONG), true);
       expect(assertThrows(PeerLinkException.class, () -> link.self(endless.address())), true);
     }
@@ -320,7 +320,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void closeAbortsRequestsInFlight() {
-    try (ScriptedServer silent = new ScriptedServer(out -> {})) {
+    try (ScriptedPeer silent = new ScriptedPeer(out -> {})) {
       var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       link.close();
       expect(failure(response), true);

@@ -6,7 +6,7 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import org.junit.jupiter.api.Test;
 
-class FenceWindowTest {
+class SimulatedFenceWindowTest {
   @Test
   void simulationsUseTheSameWindowAsTheLog() {
     assertEquals(ConsensusOptions.Pace.DEFAULT.fence(), SimulationSettings.FENCE);

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A server that responds to each request with arbitrary, possibly invalid bytes from a script. It
 /// records connections and request heads.
-final class ScriptedServer implements AutoCloseable {
+final class ScriptedPeer implements AutoCloseable {
   final List<Socket> connections = new CopyOnWriteArrayList<>();
   final List<String> heads = new CopyOnWriteArrayList<>();
   private final ServerSocket socket;
@@ -27,7 +27,7 @@ final class ScriptedServer implements AutoCloseable {
     void play(OutputStream out) throws IOException;
   }
 
-  ScriptedServer(Script script) {
+  ScriptedPeer(Script script) {
     this.script = script;
     try {
       socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -38,13 +38,13 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   /// Returns a server that sends this response and then waits for the next request.
-  static ScriptedServer responding(String response) {
-    return new ScriptedServer(out -> out.write(response.getBytes(StandardCharsets.ISO_8859_1)));
+  static ScriptedPeer responding(String response) {
+    return new ScriptedPeer(out -> out.write(response.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   /// Returns a server that sends this response and closes the connection.
-  static ScriptedServer respondingAndClosing(String response) {
-    return new ScriptedServer(out -> {
+  static ScriptedPeer respondingAndClosing(String response) {
+    return new ScriptedPeer(out -> {
       out.write(response.getBytes(StandardCharsets.ISO_8859_1));
       throw new SocketException("this is the end");
     });
