@@ -616,6 +616,7 @@
       <modules>
         <module>modules/outbox</module>
         <module>modules/spring</module>
+        <module>modules/testing/public-api</module>
         <module>modules/testing/sdk</module>
         <module>modules/testing/sdk-boot4</module>
       </modules>

@@ -1,0 +1,77 @@
+// Checks that the SDK still has the API of every release. To record a new release, run this test with its version in
+// the environment variable RECORD_API. Nothing rewrites the file of an earlier release.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { it } from 'node:test';
+import { listApi } from './support/api-listing.js';
+import { PACKAGE } from './support/openapi.js';
+
+const RELEASED = `${PACKAGE}test/released`;
+
+function currentApi(): string[] {
+  const output = `${PACKAGE}target/declarations`;
+  rmSync(output, { recursive: true, force: true });
+  const options = ['--project', 'tsconfig.package.json', '--emitDeclarationOnly', '--removeComments'];
+  execFileSync(`${PACKAGE}../../node_modules/.bin/tsc`, [...options, '--outDir', output], { cwd: PACKAGE });
+  const { name, exports } = JSON.parse(readFileSync(`${PACKAGE}package.json`, 'utf8'));
+  const entries = Object.keys(exports).map((path) => [name + path.slice(1), basename(exports[path].types, '.d.ts')]);
+  const files = readdirSync(output).map((file) => [basename(file, '.d.ts'), readFileSync(`${output}/${file}`, 'utf8')]);
+  return listApi(Object.fromEntries(entries), Object.fromEntries(files));
+}
+
+it('nothing released is removed or changed', () => {
+  const current = currentApi();
+  const version = process.env.RECORD_API;
+  if (version) writeFileSync(`${RELEASED}/${version}.txt`, `${current.join('\n')}\n`, { flag: 'wx' });
+  for (const release of readdirSync(RELEASED)) {
+    const facts = readFileSync(`${RELEASED}/${release}`, 'utf8').trimEnd().split('\n');
+    assert.ok(facts.length > 400, `recorded facts: ${facts.length}`);
+    const missing = facts.filter((fact) => !current.includes(fact));
+    assert.ok(missing.length === 0, `removed or changed since ${release}:\n${missing.join('\n')}`);
+  }
+});
+
+const SAMPLE = `export declare class Jobs extends Base {
+    get(id: string, options?: GetOptions): Job;
+}
+declare class Base {
+    close(): void;
+}
+export interface GetOptions {
+    mode?: 'fast' | 'exact';
+}
+export interface Job {
+    owner: Owner;
+}
+type Owner = string;
+`;
+
+function isCompatible(before: string, after: string): boolean {
+  assert.ok(SAMPLE.includes(before), before);
+  const list = (index: string) => listApi({ sample: 'index' }, { index });
+  const changed = list(SAMPLE.replaceAll(before, after));
+  return list(SAMPLE).every((fact) => changed.includes(fact));
+}
+
+it('optional additions and internal changes are compatible', () => {
+  assert.ok(isCompatible('GetOptions)', 'GetOptions, more?: number)'));
+  assert.ok(isCompatible("'fast'", "'fast' | 'new'"));
+  assert.ok(isCompatible('mode?', 'added?: number;\n    mode?'));
+  assert.ok(isCompatible('owner:', 'added: number;\n    owner:'));
+  assert.ok(isCompatible('id:', 'jobId:'));
+  assert.ok(isCompatible('Base', 'Resource'));
+});
+
+it('removals, changes and required additions are incompatible', () => {
+  assert.ok(!isCompatible('export interface Job', 'interface Job'));
+  assert.ok(!isCompatible('close', 'private close'));
+  assert.ok(!isCompatible("'fast' | ", ''));
+  assert.ok(!isCompatible('options?', 'options'));
+  assert.ok(!isCompatible('id: string', 'id: number'));
+  assert.ok(!isCompatible('): Job', '): Job | undefined'));
+  assert.ok(!isCompatible('owner:', 'owner?:'));
+  assert.ok(!isCompatible('= string', '= number'));
+  assert.ok(!isCompatible('mode?', 'added: number;\n    mode?'));
+});
