@@ -45,14 +45,6 @@ class ReleasedDataIT {
     }
   }
 
-  /// Returns the fixtures whose backups are restored. The others come from development versions,
-  /// and their backups need the same migrations as their data directories.
-  static List<String> restored() throws Exception {
-    List<String> development =
-        List.of("20fa503d", "3ad362b9", "6194ea2d", "bda42fb3", "c14c2876", "d74cd4d5");
-    return releases().stream().filter(name -> !development.contains(name)).toList();
-  }
-
   /// Creates a node with the keys that `scripts/keep-data` uses.
   private ServerProcess node() throws Exception {
     Path admin = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator");
@@ -82,7 +74,7 @@ class ReleasedDataIT {
   }
 
   @ParameterizedTest
-  @MethodSource("restored")
+  @MethodSource("releases")
   void restoresABackup(String release) throws Exception {
     Path backup = folder.resolve("backup.db");
     Path packed = RELEASED.resolve(release).resolve("backup.db.gz");
