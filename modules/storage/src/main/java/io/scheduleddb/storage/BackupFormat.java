@@ -13,6 +13,7 @@ import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.ContentHash;
+import io.scheduleddb.storage.table.DigestLayout;
 import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.StatusCountTable;
 import java.nio.file.Path;
@@ -146,10 +147,7 @@ public final class BackupFormat {
     DatabaseFiles.requireSound(file, session);
     Found found = Objects.requireNonNull(session.sql(LOAD).first(Found::read), "no label");
     int schema = Schema.version(session);
-    // This release can compute the digest only for the current schema and for the schema of release
-    // 1.0.
-    boolean comparable = schema == Schema.CURRENT || schema == ContentHash.BASE_SCHEMA;
-    if (comparable && !found.digest.equals(ContentHash.of(session, LABEL))) {
+    if (DigestLayout.isDefined(schema) && !found.digest.equals(ContentHash.of(session, LABEL))) {
       throw SqliteStorageException.unsuitable(
           file, "is damaged: its content doesn't match its digest");
     }

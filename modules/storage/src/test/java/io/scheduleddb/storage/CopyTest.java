@@ -47,11 +47,13 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.CheckedTable;
+import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SharedLockTest;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.CheckedTables;
 import io.scheduleddb.storage.table.ContentHash;
+import io.scheduleddb.storage.table.DigestLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -280,7 +282,11 @@ class CopyTest {
       }
     }
     assertEquals(
-        tables, new TreeSet<>(ContentHash.TABLES.stream().map(ContentHash.Table::name).toList()));
+        tables,
+        new TreeSet<>(
+            DigestLayout.of(Schema.CURRENT).tables().stream()
+                .map(DigestLayout.Table::name)
+                .toList()));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.sqlite;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,23 @@ public record CheckedTable(
   /// Leaves existing rows without a checksum when the store is migrated.
   public CheckedTable withoutBackfill() {
     return new CheckedTable(name, key, columns, searchColumns, false);
+  }
+
+  /// Returns this table as an earlier schema has it, without the columns that were appended since.
+  /// Returns nothing if that schema lacks the table or its checksums.
+  public Optional<CheckedTable> asStoredIn(Session session) {
+    List<String> stored =
+        session.sql("SELECT name FROM pragma_table_info(?)").text(name).all(Row::text);
+    if (!stored.contains("checksum")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CheckedTable(
+            name,
+            key,
+            columns.stream().filter(stored::contains).toList(),
+            searchColumns.stream().filter(stored::contains).toList(),
+            required));
   }
 
   static List<String> names(String list) {

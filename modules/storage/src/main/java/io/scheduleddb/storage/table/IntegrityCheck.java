@@ -12,9 +12,6 @@ import java.util.List;
 /// Verifies a whole database. Also backfills row checksums after a migration has added them to the
 /// schema.
 public final class IntegrityCheck {
-  /// The first schema with row checksums.
-  private static final int FIRST_SCHEMA = 23;
-
   /// A schema script creates this table to request a backfill.
   private static final String PENDING = "checksum_backfill";
 
@@ -31,7 +28,11 @@ public final class IntegrityCheck {
       throw session.damaged(verdict.replace("*** in database main ***\n", ""));
     }
     List<CheckedTable> checked =
-        Schema.version(session) < FIRST_SCHEMA ? List.of() : CheckedTables.ALL;
+        Schema.version(session) == Schema.CURRENT
+            ? CheckedTables.ALL
+            : CheckedTables.ALL.stream()
+                .flatMap(table -> table.asStoredIn(session).stream())
+                .toList();
     List<String> others = new ArrayList<>(session.sql(TABLES).all(Row::text));
     for (CheckedTable table : checked) {
       others.remove(table.name());

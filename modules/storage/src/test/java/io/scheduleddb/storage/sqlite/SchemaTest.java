@@ -8,7 +8,7 @@ import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StoreSamples;
-import io.scheduleddb.storage.table.ContentHash;
+import io.scheduleddb.storage.table.DigestLayout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class SchemaTest {
       assertTrue(looksUpRows(session, "SELECT revision, status FROM job INDEXED BY job_by_state"));
       assertTrue(
           looksUpRows(session, "SELECT outcome, recorded_at FROM ledger INDEXED BY ledger_by_age"));
-      for (ContentHash.Table table : ContentHash.TABLES) {
+      for (DigestLayout.Table table : DigestLayout.of(Schema.CURRENT).tables()) {
         for (StoredIndex index : StoredIndex.of(session, table.name())) {
           assertFalse(looksUpRows(session, index.scan(table.name())), index.name());
         }

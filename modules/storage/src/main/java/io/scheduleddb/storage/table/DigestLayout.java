@@ -1,0 +1,66 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.Invariant;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+
+/// What the [ContentHash] of one schema covers, as defined by the resource `digest-N.txt`. Every
+/// new schema needs such a file. Released files never change, because backups contain their
+/// digests.
+public record DigestLayout(List<Table> tables) {
+  /// The schema of release 1.1. It and every later schema have a layout.
+  private static final int REQUIRED_SINCE = 30;
+
+  /// The schemas of releases 0.1 and 1.0. No other schema before 1.1 was released.
+  private static final Set<Integer> EARLIER_RELEASES = Set.of(14, 20);
+
+  private static final int ALL_COLUMNS = Integer.MAX_VALUE;
+
+  public DigestLayout {
+    tables = List.copyOf(tables);
+  }
+
+  /// One line of the file.
+  ///
+  /// @param baseColumns how many leading columns the base hash covers at most
+  /// @param query selects the rows in key order
+  public record Table(String name, int baseColumns, String query) {
+    private static Table parse(String line) {
+      String[] fields = line.split(" +", 3);
+      Invariant.check(fields.length == 3, "an incomplete line in a digest layout", line);
+      int base = fields[1].equals("all") ? ALL_COLUMNS : Integer.parseInt(fields[1]);
+      return new Table(fields[0], base, fields[2]);
+    }
+  }
+
+  /// Returns whether a schema has a layout, which is false only for old development versions.
+  public static boolean isDefined(int schema) {
+    return schema >= REQUIRED_SINCE || EARLIER_RELEASES.contains(schema);
+  }
+
+  /// Reads the layout of a schema, and fails if its file is missing.
+  public static DigestLayout of(int schema) {
+    String name = String.format(Locale.ROOT, "/META-INF/scheduled-db/digest-%03d.txt", schema);
+    try (InputStream file = DigestLayout.class.getResourceAsStream(name)) {
+      byte[] bytes = Objects.requireNonNull(file, name + " is missing").readAllBytes();
+      return new DigestLayout(
+          new String(bytes, StandardCharsets.UTF_8)
+              .lines()
+              .filter(line -> !line.isBlank() && !line.startsWith("#"))
+              .map(Table::parse)
+              .toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean hasAdditions() {
+    return tables.stream().anyMatch(table -> table.baseColumns != ALL_COLUMNS);
+  }
+}

@@ -1,0 +1,101 @@
+package io.scheduleddb.storage;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.storage.sqlite.Schema;
+import io.scheduleddb.storage.sqlite.SqliteStorageException;
+import io.scheduleddb.storage.table.DigestLayout;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Verifies the backup that each release wrote (`scripts/keep-data`), intact and altered.
+class ReleasedBackupTest {
+  private static final Path RELEASED = Path.of("../testing/system/src/test/resources/released");
+  private static final String WRONG_DIGEST = "doesn't match its digest";
+
+  @TempDir Path directory;
+
+  static List<String> releases() throws IOException {
+    try (Stream<Path> all = Files.list(RELEASED)) {
+      return all.filter(Files::isDirectory).map(each -> each.getFileName().toString()).toList();
+    }
+  }
+
+  @Test
+  void noLayoutIsMissing() {
+    IntStream.rangeClosed(1, Schema.CURRENT)
+        .filter(DigestLayout::isDefined)
+        .forEach(schema -> assertFalse(DigestLayout.of(schema).tables().isEmpty()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void anIntactBackupIsAcceptedAndMigrated(String release) throws IOException {
+    Path backup = unpack(release);
+    assertTrue(DigestLayout.isDefined(BackupFormat.verify(backup).schema()));
+    BackupFormat.unlabel(backup);
+    try (SqliteJobStore store = StoreSamples.open(backup);
+        FrozenState frozen = store.freeze()) {
+      frozen.verify();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void anAlteredLabelIsRefused(String release) throws Exception {
+    assertRefused(release, "UPDATE backup_label SET slot_gap = slot_gap + 1", WRONG_DIGEST);
+  }
+
+  /// Deleting rows leaves all pages, indexes and row checksums valid.
+  @ParameterizedTest
+  @MethodSource("releases")
+  void missingRowsOfAnyTableAreRefused(String release) throws Exception {
+    String tables =
+        "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'backup_label'";
+    int altered = 0;
+    for (String table : RawDatabase.ask(unpack(release), tables).lines().toList()) {
+      if (!RawDatabase.ask(unpack(release), "SELECT 1 FROM " + table + " LIMIT 1").isEmpty()) {
+        assertRefused(release, "DELETE FROM " + table, WRONG_DIGEST);
+        altered++;
+      }
+    }
+    assertTrue(altered >= 10, "tables with rows: " + altered);
+  }
+
+  /// Snapshots have no digest, so they depend on this check during a rolling upgrade.
+  @Test
+  void theRowChecksumsOfAnEarlierReleaseAreVerified() throws Exception {
+    assertRefused("1.1", "UPDATE job SET revision = revision + 1", "checksum");
+  }
+
+  private void assertRefused(String release, String change, String reason) throws Exception {
+    Path backup = unpack(release);
+    RawDatabase.run(backup, change);
+    var refusal =
+        assertThrows(SqliteStorageException.class, () -> BackupFormat.verify(backup), change);
+    assertTrue(String.valueOf(refusal.getMessage()).contains(reason), change + ": " + refusal);
+  }
+
+  private Path unpack(String release) throws IOException {
+    Path backup = directory.resolve("backup.db");
+    Path packed = RELEASED.resolve(release).resolve("backup.db.gz");
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(packed))) {
+      Files.copy(in, backup, StandardCopyOption.REPLACE_EXISTING);
+    }
+    return backup;
+  }
+}
