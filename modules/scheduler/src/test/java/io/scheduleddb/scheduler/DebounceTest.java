@@ -12,7 +12,6 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.testkit.fuzzing.Simulate;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,11 +107,16 @@ class DebounceTest {
     assertEquals(List.of("4@13"), calls());
   }
 
-  /// In this history, a failover ends a round shortly before its execution is due.
+  /// The fourth request arrives before the new leader has the slot, so it ends the round shortly
+  /// before its execution is due. The fifth must not withdraw that execution.
   @Test
   void maxDelayHoldsAcrossAFailover() {
-    String[] history = {"--only", "relative-times", "--seed", "8"};
-    assertEquals(0, Simulate.run(new TestSchedulers(), history));
+    requestAt(1, 4, 8);
+    advanceTo(11);
+    simulation.crash();
+    replace(job.copy().set(JobSchema.PAYLOAD, Integer.toString(++requests)));
+    requestAt(12);
+    assertEquals(List.of("5@13", "5@17"), calls());
   }
 
   @Test

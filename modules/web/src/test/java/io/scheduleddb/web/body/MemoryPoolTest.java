@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class MemoryPoolTest {
   private static final int MEGA = 1 << 20;
@@ -65,17 +66,21 @@ final class MemoryPoolTest {
   }
 
   @Test
-  void blocksUntilMemoryIsReleased() {
+  @Timeout(60)
+  void blocksUntilMemoryIsReleased() throws Exception {
     MemoryPool pool = new MemoryPool(MEGA, Duration.ofMinutes(1));
     MemoryPool.Part first = pool.part();
     first.reserve(MEGA);
-    var second =
-        CompletableFuture.runAsync(() -> {
-          try (MemoryPool.Part part = pool.part()) {
-            part.reserve(MEGA);
-          }
-        });
-    first.close();
-    second.join();
+    try (MemoryPool.Part second = pool.part()) {
+      FutureTask<Boolean> reservation = new FutureTask<>(() -> second.reserve(MEGA), true);
+      Thread waiter = Thread.ofPlatform().daemon().start(reservation);
+      while (waiter.isAlive() && waiter.getState() != Thread.State.TIMED_WAITING) {
+        Thread.yield();
+      }
+      assertFalse(reservation.isDone(), "the reservation didn't wait");
+      first.close();
+      reservation.get();
+      assertFalse(pool.part().tryReserve(MEGA), "the reservation took no memory");
+    }
   }
 }

@@ -28,7 +28,6 @@ public final class RandomHistory implements AutoCloseable {
   private static final int STEPS = 40;
   private static final int MAX_NOTIFICATION_WAITS = 90;
   private static final Duration QUIET = Duration.ofSeconds(60);
-  private static final int MAX_BACKLOG_WAITS = 60;
 
   /// A job whose next execution is later than this is still catching up.
   private static final Duration BACKLOG_LATENESS = Duration.ofSeconds(5);
@@ -144,20 +143,9 @@ public final class RandomHistory implements AutoCloseable {
     throw new AssertionError("no leader was elected");
   }
 
-  /// Waits while the backlog of recurring jobs shrinks. At the lowest catch-up rate, one call per
-  /// second, that can outlast [#QUIET]. A job that is stuck or falls further behind ends the wait,
-  /// and the final checks report it.
   private void awaitBacklog() {
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
-    Duration backlog = backlog(leader);
-    for (int waits = 0; waits < MAX_BACKLOG_WAITS && backlog.isPositive(); waits++) {
-      cluster.advance(Duration.ofSeconds(10));
-      Duration before = backlog;
-      backlog = backlog(leader);
-      if (backlog.compareTo(before) >= 0) {
-        return;
-      }
-    }
+    BacklogWait.await(() -> backlog(leader), cluster::advance);
   }
 
   /// Returns the total lateness of the active recurring jobs that are still catching up.
