@@ -4,31 +4,36 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
-import io.scheduleddb.testkit.fuzzing.RandomHistory;
+import io.scheduleddb.testkit.fuzzing.HistoryKind;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs some of the testkit's random histories on the SQLite store. The others use an in-memory
-/// store, which is faster and has the same contract.
+/// Runs a few seeds of every kind of history on the SQLite store. The other simulation tests use an
+/// in-memory store, which is faster and has the same contract.
 ///
-/// To run more, use `-Dhistories=5000`. To run one, use `-Dhistories=1 -Dseed=1234`.
+/// `-Dhistories=5000` sets the total, which is rounded up so that all kinds run the same seeds.
+/// `-Dseed=1234` sets the first seed.
 class SqliteHistoryTest {
   @TempDir Path directory;
 
-  static LongStream seeds() {
+  static Stream<Arguments> histories() {
     long first = Long.getLong("seed", 1);
-    return LongStream.range(first, first + Integer.getInteger("histories", 25));
+    int kinds = HistoryKind.values().length;
+    int seeds = Math.ceilDiv(Integer.getInteger("histories", 2 * kinds), kinds);
+    return LongStream.range(first, first + seeds)
+        .boxed()
+        .flatMap(seed -> Stream.of(HistoryKind.values()).map(kind -> Arguments.of(kind, seed)));
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void keepsEveryPromise(long seed) {
-    try (RandomHistory history = new RandomHistory(seed, new TestSchedulers(), this::store, null)) {
-      history.run();
-    }
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @MethodSource("histories")
+  void keepsEveryPromise(HistoryKind kind, long seed) {
+    kind.run(seed, new TestSchedulers(), this::store, null);
   }
 
   private JobStore store(String node) {

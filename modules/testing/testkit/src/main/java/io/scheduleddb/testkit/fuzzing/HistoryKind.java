@@ -1,15 +1,18 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The kinds of histories. Every seed runs the main one, and a fraction of the seeds run each of
 /// the others. To add a kind, write a class that starts from a [HistorySetup], and list it here.
-enum HistoryKind {
+public enum HistoryKind {
   MAIN(1, 0, null),
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
@@ -51,18 +54,29 @@ enum HistoryKind {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /// Runs this kind of history for a seed, with in-memory stores.
+  void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+    MemoryJobStore.Files files = new MemoryJobStore.Files();
+    run(seed, schedulers, _ -> new MemoryJobStore(files), reader);
+  }
+
   /// Runs this kind of history for a seed.
   ///
+  /// @param stores opens the store of a node, given its name
   /// @param reader receives each line of the trace; null for no trace
   /// @throws FailedHistoryException if a promise is broken or an invariant of the product fails
-  void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+  public void run(
+      long seed,
+      SchedulerFactory schedulers,
+      Function<String, JobStore> stores,
+      @Nullable Consumer<String> reader) {
     if (history == null) {
-      try (RandomHistory main = RandomHistory.inMemory(seed, schedulers, reader)) {
+      try (RandomHistory main = new RandomHistory(seed, schedulers, stores, reader)) {
         main.run();
       }
       return;
     }
-    HistorySetup setup = new HistorySetup(seed, schedulers, reader);
+    HistorySetup setup = new HistorySetup(seed, schedulers, stores, reader);
     try (setup) {
       history.accept(setup);
     } catch (RuntimeException | AssertionError failure) {

@@ -1,33 +1,40 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
-import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What every [HistoryKind] other than the main one starts from: a random generator, a trace, and a
-/// cluster with in-memory stores.
+/// cluster.
 final class HistorySetup implements AutoCloseable {
   final Random random;
   final SimulationTrace trace;
 
+  private final Function<String, JobStore> stores;
   private SchedulerFactory schedulers;
   private @Nullable SimulatedCluster cluster;
 
-  HistorySetup(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+  HistorySetup(
+      long seed,
+      SchedulerFactory schedulers,
+      Function<String, JobStore> stores,
+      @Nullable Consumer<String> reader) {
     // The first values of `Random` are similar for consecutive seeds.
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.trace = new SimulationTrace(reader);
+    this.stores = stores;
     this.schedulers = schedulers;
   }
 
@@ -45,7 +52,6 @@ final class HistorySetup implements AutoCloseable {
   }
 
   SimulatedCluster start(int nodes, boolean skewed, boolean delegation) {
-    MemoryJobStore.Files files = new MemoryJobStore.Files();
     List<Duration> clocks =
         Stream.generate(() -> skewed ? SimulationSettings.drawClock(random) : Duration.ZERO)
             .limit(nodes)
@@ -57,7 +63,7 @@ final class HistorySetup implements AutoCloseable {
                 SimulatedCluster.START,
                 Duration.ofSeconds(10),
                 clocks,
-                _ -> new MemoryJobStore(files),
+                stores,
                 schedulers,
                 delegation));
     return cluster;
