@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,10 @@ class FenceHeaderTest {
     return simulation.deliveries().stream().map(Delivery::fence).toList();
   }
 
+  private List<Long> recorded(String id) {
+    return simulation.history(id).getFirst().attempts().stream().map(Attempt::fence).toList();
+  }
+
   private void assertIncreasing(int calls) {
     assertEquals(calls, sent().size());
     assertEquals(sent().stream().distinct().sorted().toList(), sent());
@@ -50,9 +55,7 @@ class FenceHeaderTest {
     simulation.advance(Duration.ofSeconds(30));
 
     assertIncreasing(3);
-    assertEquals(
-        sent(),
-        simulation.history("a").getFirst().attempts().stream().map(Attempt::fence).toList());
+    assertEquals(sent(), recorded("a"));
   }
 
   @Test
@@ -70,8 +73,12 @@ class FenceHeaderTest {
   void fencesIncreaseAndAttemptsAreRecordedDuringAndAfterARollingUpgrade() {
     simulation.format = 17;
     simulation.apply(JobSamples.once("a", in(1)));
+    simulation.settle();
+    long grant = simulation.store().reader().grants().getFirst().fence();
     simulation.advance(Duration.ofSeconds(30));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
+    // Nodes of release 1.0 accept only the fence of the grant, which all three attempts share.
+    assertEquals(Collections.nCopies(3, grant), recorded("a"));
 
     // The format rises while a call is in flight.
     simulation.apply(JobSamples.once("b", in(31)));
@@ -80,5 +87,6 @@ class FenceHeaderTest {
     simulation.advance(Duration.ofSeconds(30));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
     assertIncreasing(6);
+    assertEquals(sent().subList(4, 6), recorded("b").subList(1, 3));
   }
 }
