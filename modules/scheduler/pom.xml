@@ -35,6 +35,17 @@
       <artifactId>scheduled-db-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Runs tests with a forced log gate, and to record their logs. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,0 +1,64 @@
+package io.scheduleddb.scheduler.replay;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.log.LogFormat;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/// Decides whether a test fails if a use site of a gate is forced on. Works only in an
+/// [InstrumentingLoader].
+public final class GateDetector implements Predicate<String> {
+  /// The tests of the gates outside the state machine, and of limits too high for a compact log.
+  private static final List<String> TESTS =
+      List.of(
+          "FenceHeaderTest#fencesIncreaseAndAttemptsAreRecordedDuringAndAfterARollingUpgrade",
+          "OneTimeOverlapTest#thePolicyTakesEffectOnlyAfterARollingUpgrade",
+          "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
+          "OldLimitsTest#queuesAreLimitedPerCluster",
+          "OldLimitsTest#secretsAreLimitedPerCluster",
+          "OldLimitsTest#apiKeysAreLimitedPerCluster",
+          "OldLimitsTest#calendarsAreUnlimited");
+
+  private final List<ProbedLog> logs =
+      LogFiles.readAll(LogFiles.RELEASED).stream()
+          .filter(log -> log.steps().stream().anyMatch(step -> step.format() < LogFormat.NEWEST))
+          .map(ProbedLog::of)
+          .sorted(Comparator.comparingInt(ProbedLog::size))
+          .toList();
+  private final Map<String, Set<String>> gatesByTest = new HashMap<>();
+
+  public GateDetector() {
+    for (String test : TESTS) {
+      assertTrue(passes(test, ""), test + " fails although no gate is forced");
+      gatesByTest.put(test, Probes.gates());
+    }
+  }
+
+  @Override
+  public boolean test(String site) {
+    String gate = Probes.gate(site, true);
+    return logs.stream().anyMatch(log -> log.detects(gate))
+        || TESTS.stream()
+            .anyMatch(test -> gatesByTest.get(test).contains(gate) && !passes(test, gate));
+  }
+
+  private static boolean passes(String test, String forcedGate) {
+    Probes.reset(forcedGate);
+    var method =
+        DiscoverySelectors.selectMethod(
+            GateDetector.class.getClassLoader(), "io.scheduleddb.scheduler." + test);
+    SummaryGeneratingListener results = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(LauncherDiscoveryRequestBuilder.request().selectors(method).build(), results);
+    return results.getSummary().getTestsSucceededCount() == 1;
+  }
+}

@@ -1,0 +1,78 @@
+package io.scheduleddb.scheduler.replay.state;
+
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.store.QueueStore;
+import java.util.Set;
+
+/// Queues, their tickets and the order in which the tickets wait.
+final class QueueRows {
+  private QueueRows() {}
+
+  static void add(Set<String> names, Rows rows) {
+    for (Queue queue : rows.reader().queues().queues("", Rows.ALL)) {
+      rows.put("queue " + queue.name(), fields(queue));
+    }
+    QueueStore.Writer queues = rows.writer().queues();
+    for (String name : names) {
+      rows.put(
+          "queue_state " + name,
+          new Fields()
+              .add("next_start_micros", queues.nextStart(name))
+              .add("held_until", queues.heldUntil(name))
+              .add("admitted", queues.count(name, QueueTicket.Stage.ADMITTED, Rows.ALL))
+              .addAll(
+                  "order", queues.first(name, QueueTicket.Stage.QUEUE, Rows.ALL), QueueRows::key));
+    }
+  }
+
+  static Fields fields(Queue queue) {
+    return new Fields()
+        .add("name", queue.name())
+        .add("rate", queue.rate(), QueueRows::text)
+        .add("concurrency", queue.concurrency())
+        .add("key_concurrency", queue.keyConcurrency())
+        .add("signing_secret", queue.signingSecret())
+        .add("on_failure", queue.notifications().onFailure(), NotificationRule::text)
+        .add("on_success", queue.notifications().onSuccess(), NotificationRule::text)
+        .add("oauth", queue.oauth(), OAuthClient::text)
+        .add("paused", queue.paused())
+        .add("reason", queue.reason());
+  }
+
+  static Fields fields(QueueTicket ticket) {
+    QueueTicket.Work work = ticket.work();
+    return new Fields()
+        .add("queue", ticket.placement().queue())
+        .add("priority", ticket.placement().priority())
+        .add("key", ticket.placement().key())
+        .add("stage", text(ticket.stage()))
+        .add("tried", ticket.tried())
+        .add("handler", work, QueueTicket.Work::handler)
+        .add("deadline", work == null ? null : work.deadline())
+        .add("since", ticket.since())
+        .add("asked", ticket.asked());
+  }
+
+  static String key(QueueTicket ticket) {
+    return Rows.key(ticket.job(), ticket.due());
+  }
+
+  static String text(Queue.Rate rate) {
+    return rate.starts() + "/" + rate.period().toMillis();
+  }
+
+  private static String text(QueueTicket.Stage stage) {
+    return switch (stage) {
+      case AHEAD -> "upcoming";
+      case KEY -> "awaits_key";
+      case QUEUE -> "awaits_queue";
+      case ADMITTED -> "admitted";
+      case RETRY -> "retry";
+      case READY -> "ready";
+      case LEASED -> "leased";
+    };
+  }
+}
