@@ -484,6 +484,8 @@
               <java.util.logging.config.file>${test.logging}</java.util.logging.config.file>
             </systemPropertyVariables>
             <groups>${test.unit.tags}</groups>
+            <!-- The default order depends on the file system, and so differs between clones. -->
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

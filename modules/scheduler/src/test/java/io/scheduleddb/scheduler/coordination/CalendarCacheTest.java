@@ -46,6 +46,9 @@ class CalendarCacheTest {
     long[] steps = {0};
     WorkMeter meter = more -> steps[0] += more;
     for (String zone : ZoneId.getAvailableZoneIds()) {
+      if (zone.startsWith("Test/")) {
+        continue; // Other tests register such a zone, and may leave it without rules.
+      }
       assertTrue(meter.measure(() -> cache.excludes("large", zone, EXCLUDED)));
     }
     assertTrue(steps[0] < 10_000, steps[0] + " steps");
