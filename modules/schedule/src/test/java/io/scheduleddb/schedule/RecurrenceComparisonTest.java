@@ -12,6 +12,7 @@ import org.dmfs.rfc5545.DateTime;
 import org.dmfs.rfc5545.recur.InvalidRecurrenceRuleException;
 import org.dmfs.rfc5545.recur.RecurrenceRuleIterator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares random rules with the lib-recur library, in local time.
@@ -20,6 +21,7 @@ class RecurrenceComparisonTest {
   private static final int EXECUTIONS = 20;
 
   @Test
+  @Tag("extended")
   void isDueWhenLibRecurSays() throws InvalidRecurrenceRuleException {
     int compared = 0;
     for (int seed = 0; seed < RULES; seed++) {

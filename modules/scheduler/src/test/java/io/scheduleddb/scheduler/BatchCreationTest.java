@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ class BatchCreationTest {
   }
 
   @Test
+  @Tag("extended")
   void aKeyIsForgottenADayAfterItsFirstUse() {
     simulation.apply(new JobCommand.UseKey(KEY));
     simulation.advance(Duration.ofHours(23));

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -181,6 +182,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("extended")
   void retryAfterIsHonoredForADay() {
     simulation.receiver = _ -> new Response(429, Duration.ofMillis(3), HOUR);
     simulation.apply(JobSamples.once("r", in(5)));

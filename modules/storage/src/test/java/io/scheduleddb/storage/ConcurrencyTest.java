@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ class ConcurrencyTest {
   /// A reader that sees the WAL index in the middle of a commit briefly takes the write lock. A
   /// transaction that began by reading would then fail when it tried to write.
   @Test
+  @Tag("extended")
   void readersNeverMakeTheWriterFail() throws InterruptedException {
     AtomicBoolean done = new AtomicBoolean();
     try (JobStore store = StoreSamples.open(directory.resolve("scheduled.db"))) {

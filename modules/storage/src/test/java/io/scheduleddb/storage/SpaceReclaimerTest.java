@@ -8,6 +8,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class SpaceReclaimerTest {
   }
 
   @Test
+  @Tag("extended")
   void aStoreWithoutAutoVacuumIsRewrittenAndCanShrinkFromThenOn() throws Exception {
     open().close();
     RawDatabase.run(directory.resolve("a.db"), "PRAGMA auto_vacuum = NONE; VACUUM");

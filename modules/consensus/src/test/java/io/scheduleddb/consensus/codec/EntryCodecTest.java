@@ -181,6 +181,7 @@ class EntryCodecTest {
   }
 
   @Test
+  @Tag("extended")
   void arbitraryBytesAreDecodedOrRejected() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
