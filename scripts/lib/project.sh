@@ -35,10 +35,11 @@ EOF
   exit 1
 }
 
-# Prints the module path for the simulation.
+# Prints the module path or class path for the testkit, which must have been compiled.
 simulation_path() {
   path=
   for module in api schedule scheduler testing/testkit; do path=$path:modules/$module/target/classes; done
+  for jar in modules/testing/testkit/target/lib/*.jar; do path=$path:$jar; done
   echo "${path#:}"
 }
 

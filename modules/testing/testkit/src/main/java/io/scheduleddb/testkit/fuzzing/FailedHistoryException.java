@@ -8,6 +8,7 @@ import java.util.List;
 public final class FailedHistoryException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  private final HistoryKind kind;
   private final long seed;
 
   FailedHistoryException(
@@ -16,6 +17,7 @@ public final class FailedHistoryException extends RuntimeException {
         "%s%n%nseed %d at %s: %s%nto reproduce: scripts/simulate --trace --seed %d --only %s"
             .formatted(String.join("\n", last), seed, at, what(failure), seed, kind.text()),
         failure);
+    this.kind = kind;
     this.seed = seed;
   }
 
@@ -23,6 +25,10 @@ public final class FailedHistoryException extends RuntimeException {
     return failure instanceof BrokenPromiseException
         ? String.valueOf(failure.getMessage())
         : failure.toString();
+  }
+
+  HistoryKind kind() {
+    return kind;
   }
 
   public long seed() {

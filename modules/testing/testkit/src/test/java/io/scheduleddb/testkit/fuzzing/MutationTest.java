@@ -1,8 +1,10 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,14 @@ class MutationTest {
   @Test
   void mutationsExist() {
     assertTrue(all().size() >= 30, () -> "only " + all().size());
+  }
+
+  @Test
+  void eachMutationHasARecordedSeed() throws IOException {
+    assertEquals(
+        all().stream().map(Mutation::name).sorted().toList(),
+        List.copyOf(RecordedSeeds.read(PROJECT).keySet()),
+        "run scripts/mutate --record NAME");
   }
 
   @ParameterizedTest

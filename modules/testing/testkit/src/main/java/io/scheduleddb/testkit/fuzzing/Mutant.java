@@ -1,0 +1,106 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.spi.ToolProvider;
+import org.jspecify.annotations.Nullable;
+
+/// The product and the simulation with one [Mutation] applied, in a class loader of their own.
+///
+/// Only the mutated file is compiled, so a mutation can't change a constant that other files
+/// inline. All other classes are loaded again from this JVM's class path.
+final class Mutant implements AutoCloseable {
+  private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+  private final URLClassLoader loader;
+  private final String schedulers;
+  private final Path report;
+
+  /// Compiles the mutation into `directory`, which also receives the report of a failed history.
+  ///
+  /// @throws IllegalStateException if the mutation doesn't apply or doesn't compile
+  Mutant(Mutation mutation, Class<? extends SchedulerFactory> schedulers, Path directory)
+      throws IOException {
+    Path source = Files.createDirectories(directory).resolve(mutation.source().getFileName());
+    compile(Files.writeString(source, mutation.apply(Path.of(""))), directory);
+    List<URL> path = new ArrayList<>(List.of(directory.toUri().toURL()));
+    for (String entry : CLASS_PATH.split(File.pathSeparator, -1)) {
+      path.add(Path.of(entry).toUri().toURL());
+    }
+    this.loader =
+        new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    this.schedulers = schedulers.getName();
+    this.report = directory.resolve("output.txt");
+  }
+
+  private static void compile(Path source, Path classes) {
+    StringWriter messages = new StringWriter();
+    PrintWriter out = new PrintWriter(messages);
+    String[] arguments = {"-cp", CLASS_PATH, "-d", classes.toString(), source.toString()};
+    if (ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments) != 0) {
+      throw new IllegalStateException("the mutation doesn't compile: " + messages);
+    }
+  }
+
+  /// Returns the first history that fails among the seeds from `from` to `to`, inclusive.
+  ///
+  /// @param only the kind that every seed runs, or null for the usual mix
+  Optional<Detection> search(@Nullable HistoryKind only, long from, long to) {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    // Service providers must come from the same loader as their interfaces.
+    thread.setContextClassLoader(loader);
+    try {
+      Object found =
+          loader
+              .loadClass(EntryPoint.class.getName())
+              .getMethod("search", String.class, String.class, long.class, long.class, Path.class)
+              .invoke(null, schedulers, only == null ? null : only.text(), from, to, report);
+      return Optional.ofNullable((String) found).map(Detection::parse);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the mutated simulation couldn't be run", e);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    loader.close();
+  }
+
+  /// Runs in the mutant's class loader, so it exchanges only JDK types with its caller.
+  public static final class EntryPoint {
+    private EntryPoint() {}
+
+    public static @Nullable String search(
+        String schedulers, @Nullable String only, long from, long to, Path report)
+        throws ReflectiveOperationException, IOException {
+      SchedulerFactory factory =
+          Class.forName(schedulers)
+              .asSubclass(SchedulerFactory.class)
+              .getConstructor()
+              .newInstance();
+      List<FailedHistoryException> failed =
+          SeedRunner.play(factory, only == null ? null : HistoryKind.named(only), from, to, 1);
+      if (failed.isEmpty()) {
+        return null;
+      }
+      FailedHistoryException first = failed.getFirst();
+      try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(report))) {
+        first.printStackTrace(out);
+      }
+      return new Detection(first.kind(), first.seed(), first.promise()).text();
+    }
+  }
+}
