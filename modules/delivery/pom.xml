@@ -22,6 +22,15 @@
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>jakarta.json</groupId>
+      <artifactId>jakarta.json-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- The library that receivers use to verify our signatures. -->
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>

@@ -26,6 +26,15 @@
       <artifactId>scheduled-db-schedule</artifactId>
     </dependency>
     <dependency>
+      <groupId>jakarta.json</groupId>
+      <artifactId>jakarta.json-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-storage</artifactId>
       <scope>test</scope>

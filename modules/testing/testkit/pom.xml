@@ -23,6 +23,15 @@
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>jakarta.json</groupId>
+      <artifactId>jakarta.json-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- Needed only by tests that collect traces. -->
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
@@ -70,9 +79,8 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>jspecify</includeArtifactIds>
+              <includeArtifactIds>jakarta.json-api,parsson,jspecify</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
               <stripVersion>true</stripVersion>
             </configuration>
           </execution>

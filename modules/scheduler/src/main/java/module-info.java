@@ -4,6 +4,7 @@
 module io.scheduleddb.scheduler {
   requires io.scheduleddb.schedule;
   requires transitive io.scheduleddb.api;
+  requires jakarta.json;
   requires static org.jspecify;
 
   exports io.scheduleddb.scheduler;

@@ -6,6 +6,7 @@ module io.scheduleddb.testkit {
   requires transitive java.net.http;
   requires java.logging;
   requires jdk.httpserver;
+  requires jakarta.json;
   requires static transitive org.jspecify;
   requires static com.google.protobuf;
   requires static io.opentelemetry.proto;

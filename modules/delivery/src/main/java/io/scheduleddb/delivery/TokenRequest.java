@@ -9,12 +9,18 @@ import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.delivery.connection.OriginConnection;
 import io.scheduleddb.delivery.egress.BlockedTargetException;
 import io.scheduleddb.delivery.response.PartialResponse;
+import jakarta.json.Json;
+import jakarta.json.JsonString;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParserFactory;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +37,8 @@ record TokenRequest(OAuthClient client, CallContext context) {
 
   /// The lifetime of a token if the response has no `expires_in`.
   private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
+
+  private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
 
   /// Names the token endpoint in a message.
   String endpoint() {
@@ -53,7 +61,7 @@ record TokenRequest(OAuthClient client, CallContext context) {
       }
       throw new TokenRequestException(CallFailure.of(e, endpoint(), response.status() > 0));
     }
-    return token(response.status(), JsonMembers.of(Objects.toString(response.excerpt(), "")));
+    return token(response.status(), members(Objects.toString(response.excerpt(), "")));
   }
 
   private OutgoingRequest request() {
@@ -93,6 +101,28 @@ record TokenRequest(OAuthClient client, CallContext context) {
 
   private static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  /// Returns the members of a response as text, without those that are null, objects or arrays.
+  /// Returns an empty map if the response isn't a JSON object.
+  static Map<String, String> members(String response) {
+    Map<String, String> members = new HashMap<>();
+    try (JsonParser parser = PARSERS.createParser(new StringReader(response))) {
+      parser.next();
+      parser
+          .getObject()
+          .forEach((name, value) -> {
+            switch (value.getValueType()) {
+              case STRING -> members.put(name, ((JsonString) value).getString());
+              case NUMBER, TRUE, FALSE -> members.put(name, value.toString());
+              case NULL, OBJECT, ARRAY -> {}
+            }
+          });
+      return members;
+    } catch (RuntimeException _) {
+      // Parsson reports exceeded limits with plain runtime exceptions.
+      return Map.of();
+    }
   }
 
   private AccessTokenCache.Issued token(int status, Map<String, String> body) {

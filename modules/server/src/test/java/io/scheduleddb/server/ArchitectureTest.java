@@ -143,8 +143,9 @@ class ArchitectureTest {
   }
 
   @Test
-  void deliveryReachesNothingButTheApi() {
-    assertEquals(Set.of("java.base", OURS + "api"), requiredBy(ALL.get(OURS + "delivery")));
+  void deliveryReachesNothingButTheApiAndJson() {
+    assertEquals(
+        Set.of("java.base", "jakarta.json", OURS + "api"), requiredBy(ALL.get(OURS + "delivery")));
   }
 
   @Test
@@ -153,9 +154,9 @@ class ArchitectureTest {
   }
 
   @Test
-  void theSchedulerReachesNothingButTheApiAndTheScheduleModule() {
+  void theSchedulerReachesNothingButTheApiTheScheduleModuleAndJson() {
     assertEquals(
-        Set.of("java.base", OURS + "api", OURS + "schedule"),
+        Set.of("java.base", "jakarta.json", OURS + "api", OURS + "schedule"),
         requiredBy(ALL.get(OURS + "scheduler")));
   }
 

@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.JsonSyntax;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.PredecessorResult;

@@ -1,5 +1,15 @@
 package io.scheduleddb.testkit.cluster;
 
+import jakarta.json.JsonArray;
+import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParserFactory;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,21 +19,24 @@ import org.jspecify.annotations.Nullable;
 /// Parses JSON responses into maps, lists, strings, doubles, booleans and null. Malformed input
 /// throws [IllegalArgumentException].
 public final class Json {
-  private final String text;
-  private int position;
+  private static final JsonParserFactory PARSERS =
+      JsonProvider.provider().createParserFactory(Map.of());
 
-  private Json(String text) {
-    this.text = text;
-  }
+  private Json() {}
 
   /// Parses a JSON object.
-  @SuppressWarnings("unchecked")
   public static Map<String, @Nullable Object> object(String text) {
-    Json json = new Json(text);
-    if (json.value() instanceof Map<?, ?> map && json.next() == 0) {
-      return (Map<String, @Nullable Object>) map;
+    try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
+      if (parser.hasNext() && parser.next() == JsonParser.Event.START_OBJECT) {
+        JsonObject object = parser.getObject();
+        if (!parser.hasNext()) {
+          return map(object);
+        }
+      }
+    } catch (JsonException e) {
+      throw new IllegalArgumentException("invalid JSON: " + text, e);
     }
-    throw json.malformed();
+    throw new IllegalArgumentException("expected one JSON object: " + text);
   }
 
   /// Returns the objects in the array `name`, or an empty list if it is absent.
@@ -47,118 +60,27 @@ public final class Json {
     return (String) object.get(name);
   }
 
-  private @Nullable Object value() {
-    char c = next();
-    return switch (c) {
-      case '{' -> map();
-      case '[' -> list();
-      case '"' -> string();
-      case 't' -> literal("true", true);
-      case 'f' -> literal("false", false);
-      case 'n' -> literal("null", null);
-      default -> number();
+  private static @Nullable Object plain(JsonValue value) {
+    return switch (value.getValueType()) {
+      case OBJECT -> map(value.asJsonObject());
+      case ARRAY -> list(value.asJsonArray());
+      case STRING -> ((JsonString) value).getString();
+      case NUMBER -> ((JsonNumber) value).doubleValue();
+      case TRUE -> true;
+      case FALSE -> false;
+      case NULL -> null;
     };
   }
 
-  private Map<String, @Nullable Object> map() {
+  private static Map<String, @Nullable Object> map(JsonObject object) {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
-    position++;
-    while (next() != '}') {
-      String name = string();
-      expect(':');
-      map.put(name, value());
-      if (next() == ',') {
-        position++;
-      }
-    }
-    position++;
+    object.forEach((name, value) -> map.put(name, plain(value)));
     return map;
   }
 
-  private List<@Nullable Object> list() {
+  private static List<@Nullable Object> list(JsonArray array) {
     List<@Nullable Object> list = new ArrayList<>();
-    position++;
-    while (next() != ']') {
-      list.add(value());
-      if (next() == ',') {
-        position++;
-      }
-    }
-    position++;
+    array.forEach(value -> list.add(plain(value)));
     return list;
-  }
-
-  private String string() {
-    expect('"');
-    StringBuilder string = new StringBuilder();
-    while (at() != '"') {
-      char c = at();
-      position++;
-      string.append(c == '\\' ? escape() : c);
-    }
-    position++;
-    return string.toString();
-  }
-
-  private char escape() {
-    char c = at();
-    position++;
-    return switch (c) {
-      case 'n' -> '\n';
-      case 't' -> '\t';
-      case 'r' -> '\r';
-      case 'b' -> '\b';
-      case 'f' -> '\f';
-      case 'u' -> {
-        position += 4;
-        yield (char) Integer.parseInt(text.substring(position - 4, position), 16);
-      }
-      default -> c;
-    };
-  }
-
-  private Double number() {
-    int start = position;
-    while (position < text.length() && "+-.eE0123456789".indexOf(text.charAt(position)) >= 0) {
-      position++;
-    }
-    if (start == position) {
-      throw malformed();
-    }
-    return Double.valueOf(text.substring(start, position));
-  }
-
-  private @Nullable Object literal(String word, @Nullable Object value) {
-    if (!text.startsWith(word, position)) {
-      throw malformed();
-    }
-    position += word.length();
-    return value;
-  }
-
-  private void expect(char c) {
-    if (next() != c) {
-      throw malformed();
-    }
-    position++;
-  }
-
-  /// Skips white space and returns the next character without consuming it, or 0 at the end.
-  private char next() {
-    while (position < text.length() && text.charAt(position) <= ' ') {
-      position++;
-    }
-    return position < text.length() ? text.charAt(position) : 0;
-  }
-
-  private char at() {
-    if (position >= text.length()) {
-      throw malformed();
-    }
-    return text.charAt(position);
-  }
-
-  private IllegalArgumentException malformed() {
-    return new IllegalArgumentException("invalid JSON at position " + position + ": " + text);
   }
 }

@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.JsonText;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class JsonMembersTest {
+class TokenRequestTest {
   private static final String CHARACTERS = "ab\"\\/{}[]:, \n\u0001é";
 
   private final Random random = new Random(1);
@@ -33,14 +34,23 @@ class JsonMembersTest {
         json = json.with(name, value).with("nested" + i, new JsonText().with(name, text()));
       }
       String whole = json.toString();
-      assertEquals(expected, JsonMembers.of(whole), whole);
-      assertEquals(Map.of(), JsonMembers.of(whole.substring(0, random.nextInt(whole.length()))));
+      assertEquals(expected, TokenRequest.members(whole), whole);
+      assertEquals(
+          Map.of(), TokenRequest.members(whole.substring(0, random.nextInt(whole.length()))));
+    }
+  }
+
+  @Test
+  void readsNothingFromABodyThatIsNoObjectOrExceedsTheParsersLimits() {
+    for (String body :
+        List.of("", "<html>", "[1]", "1", "{\"a\":" + "[".repeat(30_000), "{\"a\":1e9999999999}")) {
+      assertEquals(Map.of(), TokenRequest.members(body));
     }
   }
 
   @Test
   void readsALongStringOfEscapes() {
     String json = "{\"list\":[1,\"x\"],\"none\":null,\"a\":\"" + "\\/a".repeat(10_000) + "\"}";
-    assertEquals(Map.of("a", "/a".repeat(10_000)), JsonMembers.of(json));
+    assertEquals(Map.of("a", "/a".repeat(10_000)), TokenRequest.members(json));
   }
 }

@@ -1,8 +1,9 @@
-package io.scheduleddb.api;
+package io.scheduleddb.scheduler.coordination;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.JsonBuffer;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
