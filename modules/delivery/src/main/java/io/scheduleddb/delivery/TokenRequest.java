@@ -104,10 +104,12 @@ record TokenRequest(OAuthClient client, CallContext context) {
   }
 
   /// Returns the members of a response as text, without those that are null, objects or arrays.
-  /// Returns an empty map if the response isn't a JSON object.
+  /// Returns an empty map if the response isn't a JSON object. A comma after the last member is
+  /// accepted, because hand-written endpoints send it.
   static Map<String, String> members(String response) {
     Map<String, String> members = new HashMap<>();
-    try (JsonParser parser = PARSERS.createParser(new StringReader(response))) {
+    String json = response.replaceFirst(",\\s*+}\\s*+$", "}");
+    try (JsonParser parser = PARSERS.createParser(new StringReader(json))) {
       parser.next();
       parser
           .getObject()

@@ -53,4 +53,11 @@ class TokenRequestTest {
     String json = "{\"list\":[1,\"x\"],\"none\":null,\"a\":\"" + "\\/a".repeat(10_000) + "\"}";
     assertEquals(Map.of("a", "/a".repeat(10_000)), TokenRequest.members(json));
   }
+
+  @Test
+  void toleratesATrailingComma() {
+    assertEquals(
+        Map.of("access_token", "a", "expires_in", "60"),
+        TokenRequest.members("{\"access_token\":\"a\",\"expires_in\":60,}"));
+  }
 }
