@@ -15,11 +15,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests which certificate files a node accepts at startup and as renewals.
+@Tag("extended")
+@ExtendWith(OpensslCondition.class)
 class CertificateLoadingTest {
   private static final String N1 = "subjectAltName=DNS:n1.test";
   private static final String SERVER_ONLY = "extendedKeyUsage=serverAuth";

@@ -23,12 +23,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests which certificates of the cluster's CA the node `n1.nodes.test` takes for another node's.
+@Tag("extended")
+@ExtendWith(OpensslCondition.class)
 class PeerCertificatesTest {
   @TempDir private static Path folder;
   private static TestCa ca;
