@@ -22,6 +22,7 @@ import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.SecretStore;
@@ -195,6 +196,11 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public @Nullable SlotEntry nextRetry(long job) {
     return this.<@Nullable SlotEntry>ask(session -> new SlotTable(session).nextRetry(job));
+  }
+
+  @Override
+  public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    return ask(session -> new SlotTable(session).entries(job, filter, limit));
   }
 
   @Override

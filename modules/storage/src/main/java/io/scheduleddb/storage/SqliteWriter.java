@@ -19,6 +19,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NotificationStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RedeliveryStore;
@@ -334,8 +335,8 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
-    return slots.entries(job, from, limit);
+  public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    return slots.entries(job, filter, limit);
   }
 
   @Override

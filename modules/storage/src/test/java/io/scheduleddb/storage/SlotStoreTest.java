@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
+import io.scheduleddb.api.store.OpenExecutions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,6 +41,32 @@ class SlotStoreTest extends StoreContract {
     assertEquals(List.of(first, second), store.reader().entries(1));
     assertTrue(store.reader().hasOpenExecutionBefore(1, at(61)));
     assertFalse(store.reader().hasOpenExecutionBefore(1, at(60)));
+  }
+
+  @Test
+  void openExecutionsAreFilteredByTimeStateAndOrigin() {
+    insert(once(1));
+    List<SlotEntry> all = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      all.add(entry(6, 60 + i, 1, i, 1));
+    }
+    for (Untimed state : List.of(Untimed.QUEUED, Untimed.PARKED, Untimed.LEASED)) {
+      all.add(new SlotEntry(99, state.encoded(), 1, at(all.size()), 1));
+    }
+    all.set(
+        0, all.getFirst().with(new SlotEntry.Cause(SlotEntry.Origin.BACKFILLED, null, 0, null)));
+    write(writer -> all.forEach(writer::put));
+
+    OpenExecutions open = OpenExecutions.of(store.reader(), 1);
+    assertEquals(all, open.stream().toList());
+    assertEquals(all.get(1), open.regular().first());
+    assertEquals(all.subList(3, 19), open.after(at(2)).before(at(19)).stream().toList());
+    assertEquals(all.subList(0, 21), open.timedOr(Untimed.QUEUED).stream().toList());
+    assertEquals(all.subList(18, 20), open.startingAfter(at(77)).stream().toList());
+    assertEquals(all.subList(21, 23), open.in(Untimed.PARKED, Untimed.LEASED).stream().toList());
+    assertEquals(all.get(5), open.at(at(5)).first());
+    assertTrue(open.before(at(5)).at(at(5)).isEmpty());
+    assertTrue(OpenExecutions.of(store.reader(), 2).isEmpty());
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The work of a request doesn't grow with the data that a team has piled up. All teams share the
@@ -71,6 +72,37 @@ final class BoundedWorkTest {
     jobs.scheduler.advance(Duration.ofMinutes(1));
     String token = lease();
     assertReadsFewerThan(BACKLOG, () -> jobs.post(200, "/leases/" + token + "/complete", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'manual':true                         | queue
+          'manual':true,'overlap_policy':'queue' | queue
+          'manual':true                         | allow
+          'after':['root']                      | queue
+          'delay':'1h','overlap_policy':'queue'  | queue
+          """)
+  void executionsThatWaitForEachOtherDoNotReadTheBacklog(String fields, String overlap) {
+    jobs.create("root", "'manual':true");
+    String retry = "'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'24h'}";
+    jobs.post(201, "/jobs", "{'id':'a','queue':'q','handler':'h'," + retry + "," + fields + "}");
+    String trigger = "{'overlap_policy':'" + overlap + "'}";
+    for (int i = 0; i < BACKLOG; i++) {
+      if (fields.contains("delay")) {
+        jobs.admin.expect(200, "PATCH", "/jobs/a", "{'timestamp':" + (i + 1) + "}");
+        jobs.scheduler.advance(Duration.ofMillis(20));
+      } else {
+        jobs.post(202, "/jobs/a/trigger", trigger);
+      }
+    }
+    assertReadsFewerThan(BACKLOG, () -> jobs.post(202, "/jobs/a/trigger", trigger));
+    assertReadsFewerThan(BACKLOG, () -> jobs.post(202, "/jobs/a/trigger", ""));
+    assertReadsFewerThan(BACKLOG, () -> jobs.post(200, "/leases/" + lease() + "/complete", ""));
+    assertReadsFewerThan(BACKLOG, () -> jobs.post(200, "/leases/" + lease() + "/fail", ""));
   }
 
   @Test

@@ -65,7 +65,7 @@ public interface JobStore extends AutoCloseable {
   void close();
 
   /// Write operations, valid only inside [JobStore#write].
-  interface Writer {
+  interface Writer extends OpenExecutions.Source {
     CalendarStore.Writer calendars();
 
     ApiKeyStore.Writer apiKeys();
@@ -129,11 +129,6 @@ public interface JobStore extends AutoCloseable {
     /// Returns all pending attempts of a job, ordered by scheduled time.
     List<SlotEntry> entries(long job);
 
-    /// Returns the first `limit` of a job's pending attempts that are scheduled at or after `from`.
-    ///
-    /// @param from null to start with the oldest
-    List<SlotEntry> entries(long job, @Nullable Instant from, int limit);
-
     /// Returns whether a job has at least `count` open executions, without reading them.
     /// Redeliveries and backfills don't count.
     boolean hasOpenExecutions(long job, int count);
@@ -196,7 +191,7 @@ public interface JobStore extends AutoCloseable {
   }
 
   /// Read operations. Thread-safe.
-  interface Reader {
+  interface Reader extends OpenExecutions.Source {
     CalendarStore.Reader calendars();
 
     ApiKeyStore.Reader apiKeys();

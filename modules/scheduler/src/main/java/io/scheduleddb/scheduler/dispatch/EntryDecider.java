@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.QueueStore.Standing;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.leader.CommandSender;
@@ -185,9 +186,13 @@ final class EntryDecider {
   /// and recording its result ends the execution, so the attempt appears in the history. The other
   /// executions are ended by a command.
   private void endEarlier(SlotEntry entry, Job job, long fence, String reason) {
-    List<SlotEntry> earlier = rules.replacedBy(entry, job);
-    earlier.forEach(each -> jobLocks.calls().abort(each, reason));
-    if (!earlier.stream().allMatch(jobLocks.calls()::isStarted)) {
+    OpenExecutions open = OpenExecutions.of(reader, entry.job());
+    for (Instant inFlight : jobLocks.calls().dues(job.id())) {
+      rules
+          .replacedBy(entry, job, open.at(inFlight))
+          .forEach(each -> jobLocks.calls().abort(each, reason));
+    }
+    if (!rules.replacedBy(entry, job, open).allMatch(jobLocks.calls()::isStarted)) {
       commandSender.send(
           new ExecutionCommand.ReplaceExecutions(job.id(), entry, fence, List.of(), reason));
     }

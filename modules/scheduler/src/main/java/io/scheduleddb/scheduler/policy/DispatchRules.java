@@ -15,13 +15,14 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a due entry is delivered, waits, or ends without a call.
@@ -92,7 +93,7 @@ public final class DispatchRules {
         && ticket != null
         && ticket.stage() == QueueTicket.Stage.ADMITTED
         && !calls.hasOtherInFlight(job.id(), entry.due())
-        && reader.entries(entry.job()).stream().noneMatch(other -> other.state() == LEASED)) {
+        && OpenExecutions.of(reader, entry.job()).in(LEASED).isEmpty()) {
       // This execution holds queue capacity that earlier executions may be waiting for. To avoid
       // a deadlock, it waits only if another call of the job is in flight.
       return new DispatchDecision.Deliver();
@@ -174,8 +175,9 @@ public final class DispatchRules {
   /// Returns false if the job's newest execution was triggered with an overlap policy other than
   /// `replace`. Under `skip`, the two executions would otherwise each end because of the other.
   private boolean newestMayReplace(Job job) {
-    return reader.entries(job.number()).stream()
-        .filter(open -> open.due().equals(job.nextDue()))
+    return OpenExecutions.of(reader, job.number())
+        .at(Objects.requireNonNull(job.nextDue()))
+        .stream()
         .allMatch(
             open -> open.cause().overlapOr(Policies.Overlap.REPLACE) == Policies.Overlap.REPLACE);
   }
@@ -270,16 +272,12 @@ public final class DispatchRules {
         : overlaps.evaluate(entry, job, now);
   }
 
-  /// Returns the open executions that must end if the decision for `entry` is
+  /// Returns the executions among `open` that must end if the decision for `entry` is
   /// [DispatchDecision.Replace].
-  public List<SlotEntry> replacedBy(SlotEntry entry, Job job) {
-    if (oneTimeOverlaps.applyTo(job)) {
-      return oneTimeOverlaps.replacedBy(entry);
-    }
-    return reader.entries(entry.job()).stream()
-        .filter(each -> each.due().isBefore(entry.due()))
-        .filter(each -> !each.cause().origin().isRedeliveryOrBackfill())
-        .toList();
+  public Stream<SlotEntry> replacedBy(SlotEntry entry, Job job, OpenExecutions open) {
+    return oneTimeOverlaps.applyTo(job)
+        ? oneTimeOverlaps.replacedBy(entry, open)
+        : open.regular().before(entry.due()).stream();
   }
 
   /// Returns the recorded outcome of an execution, or null if it has none. A due entry can already

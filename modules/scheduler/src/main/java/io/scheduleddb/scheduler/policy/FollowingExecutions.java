@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record FollowingExecutions(JobStore.Reader reader, DueTimes dueTimes) {
   /// Returns whether a later execution is due at `now` and is waiting for this one to end.
   boolean areWaiting(SlotEntry entry, Instant now) {
-    return reader.entries(entry.job()).stream()
-        .filter(other -> other.due().isAfter(entry.due()))
-        .filter(other -> !other.cause().origin().isRedeliveryOrBackfill())
+    return OpenExecutions.of(reader, entry.job())
+        .regular()
+        .after(entry.due())
+        .timedOr(PARKED)
+        .stream()
         .anyMatch(
             other -> other.state() == PARKED || (other.isFirst() && !other.at().isAfter(now)));
   }

@@ -12,11 +12,12 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.stream.Stream;
 
 /// Applies the overlap policies `queue` and `replace` to one-time jobs.
 ///
@@ -40,12 +41,13 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
         && (overlap == Overlap.QUEUE || overlap == Overlap.REPLACE);
   }
 
-  /// Returns whether `entry` ends `other` under the policy `replace`. The job's current execution
-  /// replaces all others, whatever their scheduled times. Redeliveries are never replaced.
-  public static boolean replaces(Job job, SlotEntry entry, SlotEntry other) {
+  /// Returns the executions among `open` that `entry` ends under the policy `replace`. The job's
+  /// current execution replaces all others, whatever their scheduled times. Redeliveries are never
+  /// replaced.
+  public static Stream<SlotEntry> replaceable(Job job, SlotEntry entry, OpenExecutions open) {
     boolean current = entry.due().equals(job.nextDue());
-    return !other.cause().origin().isRedeliveryOrBackfill()
-        && (other.due().isBefore(entry.due()) || (current && other.due().isAfter(entry.due())));
+    return (current ? open : open.before(entry.due()))
+        .regular().stream().filter(other -> !other.due().equals(entry.due()));
   }
 
   /// Returns whether these rules apply to `job`. They require log format 18, because older nodes
@@ -62,38 +64,41 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
         || calls.isInFlight(job.id(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
-    if (overlap == Overlap.REPLACE && !replacedBy(entry).isEmpty()) {
+    OpenExecutions open = OpenExecutions.of(reader, entry.job());
+    if (overlap == Overlap.REPLACE && replacedBy(entry, open).findAny().isPresent()) {
       return new DispatchDecision.Replace(OverlapRules.replacedBy(entry.due()));
     }
-    List<SlotEntry> blocking =
-        reader.entries(entry.job()).stream()
-            .filter(other -> !other.due().equals(entry.due()) && blocks(other, entry, job, now))
-            .toList();
-    if (overlap == Overlap.SKIP
-        && blocking.stream().anyMatch(other -> !other.cause().origin().isRedeliveryOrBackfill())) {
+    if (overlap == Overlap.SKIP && isBlocked(entry, job, open.regular(), now)) {
       return DispatchDecision.Skip.one(Outcome.SKIPPED, OverlapRules.STILL_OPEN, null);
     }
-    return blocking.isEmpty()
-        ? new DispatchDecision.Deliver()
-        : new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null);
+    return isBlocked(entry, job, open, now)
+        ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
+        : new DispatchDecision.Deliver();
   }
 
   /// Returns the executions that `entry` replaces. The state machine never ends the job's current
   /// execution in this way, so that execution is included only if it has a call to abort.
-  List<SlotEntry> replacedBy(SlotEntry entry) {
+  Stream<SlotEntry> replacedBy(SlotEntry entry, OpenExecutions open) {
     // Read the job again, because a trigger changes its current execution without refreshing the
     // dispatcher's copy.
     Job job = reader.job(entry.job());
     if (job == null) {
-      return List.of();
+      return Stream.of();
     }
-    return reader.entries(entry.job()).stream()
-        .filter(other -> replaces(job, entry, other))
+    return replaceable(job, entry, open)
         .filter(other ->
             !other.due().equals(job.nextDue())
                 || other.state() == LEASED
-                || calls.isInFlight(job.id(), other.due()))
-        .toList();
+                || calls.isInFlight(job.id(), other.due()));
+  }
+
+  /// Returns whether `entry` must wait for another execution among `open`.
+  private boolean isBlocked(SlotEntry entry, Job job, OpenExecutions open, Instant now) {
+    OpenExecutions unparked = open.timedOr(QUEUED, LEASED);
+    OpenExecutions earlier =
+        (job.status() == JobStatus.PAUSED ? unparked : open).before(entry.due());
+    return earlier.stream().anyMatch(other -> blocks(other, entry, job, now))
+        || unparked.after(entry.due()).stream().anyMatch(other -> blocks(other, entry, job, now));
   }
 
   private boolean blocks(SlotEntry other, SlotEntry entry, Job job, Instant now) {
@@ -134,9 +139,8 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
 
   /// Returns whether another execution is leased, or could be leased by a worker at any moment.
   private boolean hasOtherLease(SlotEntry entry, Job job) {
-    return reader.entries(entry.job()).stream()
-        .anyMatch(
-            other -> other.state() == LEASED || (other.state() == QUEUED && isReady(other, job)));
+    return OpenExecutions.of(reader, entry.job()).in(QUEUED, LEASED).stream()
+        .anyMatch(other -> other.state() == LEASED || isReady(other, job));
   }
 
   /// An execution that still waits for its key doesn't count, because this one may hold that key.

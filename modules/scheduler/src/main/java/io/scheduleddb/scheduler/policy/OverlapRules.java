@@ -4,7 +4,6 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
-import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -16,9 +15,11 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /// Applies the overlap policy to an execution that is due while an earlier one of its job is open.
 /// An execution is open while it has an entry: before its call, during it, or between attempts.
@@ -80,19 +81,16 @@ public final class OverlapRules {
           ? new DispatchDecision.Wait()
           : new DispatchDecision.Deliver();
     }
-    if (job.spec().schedule() instanceof Schedule.After after) {
+    if (job.spec().schedule() instanceof Schedule.After) {
       if (calls.isInFlight(job.id(), entry.due())) {
         // This attempt repeats a call whose delegate was lost. Earlier executions that were
         // unparked in the meantime wait for that call, so waiting for them would be a deadlock.
         return new DispatchDecision.Deliver();
       }
-      DispatchDecision decision =
-          overlapping(entry, job, overlap, lateness(entry, job, after, now), now);
+      DispatchDecision decision = overlapping(entry, job, overlap, now);
       return decision instanceof DispatchDecision.Deliver ? afterLater(entry, job, now) : decision;
     }
-    // Subtract the job's offset, so that jitter doesn't count as lateness.
-    Instant nominal = now.minus(job.spec().offset());
-    return overlapping(entry, job, overlap, Duration.between(entry.due(), nominal), now);
+    return overlapping(entry, job, overlap, now);
   }
 
   /// Decides on an execution that may overlap others. Only a schedule is limited here; the state
@@ -115,37 +113,37 @@ public final class OverlapRules {
   /// Makes a dependent job wait while an execution with a later scheduled time is running. That
   /// happens if the job was triggered, or if its predecessors ended out of order.
   private DispatchDecision afterLater(SlotEntry entry, Job job, Instant now) {
-    for (SlotEntry open : reader.entries(entry.job())) {
-      if (open.due().isAfter(entry.due()) && !open.cause().origin().isRedeliveryOrBackfill()) {
-        if (open.state() == LEASED) {
-          return new DispatchDecision.Wait();
-        }
-        if (calls.isInFlight(job.id(), open.due())) {
-          return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
-        }
-      }
+    OpenExecutions later = OpenExecutions.of(reader, entry.job()).regular().after(entry.due());
+    if (calls.dues(job.id()).stream().anyMatch(due -> !later.at(due).isEmpty())) {
+      return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
     }
-    return new DispatchDecision.Deliver();
+    return later.in(LEASED).isEmpty()
+        ? new DispatchDecision.Deliver()
+        : new DispatchDecision.Wait();
   }
 
-  /// Returns how late a dependent job is, not counting the time that its predecessors took. It is
-  /// also late if it was due before an earlier execution was unblocked, because its predecessors
-  /// are then working through a backlog.
-  private Duration lateness(SlotEntry entry, Job job, Schedule.After after, Instant now) {
-    Instant planned = job.spec().startOf(entry.due()).plus(after.delay());
-    return reader.entries(entry.job()).stream()
-        .filter(open ->
-            open.due().isBefore(entry.due())
-                && open.isFirst()
-                && open.state() instanceof ExecutionState.Timed)
-        .map(open -> Duration.between(planned, open.at()))
-        .reduce(
-            Duration.between(entry.at(), now),
-            (one, other) -> one.compareTo(other) > 0 ? one : other);
+  private OpenExecutions earlier(SlotEntry entry) {
+    return OpenExecutions.of(reader, entry.job()).before(entry.due());
   }
 
-  private DispatchDecision overlapping(
-      SlotEntry entry, Job job, Overlap overlap, Duration late, Instant now) {
+  /// Returns whether an execution is backlog instead of an overlap. A dependent job isn't late
+  /// because its predecessors took long. But it is late if it was due before an earlier execution
+  /// was unblocked, because its predecessors are then working through a backlog.
+  private boolean isBacklog(SlotEntry entry, Job job, Overlap overlap, Instant now) {
+    Duration tolerance = overlap == Overlap.REPLACE ? MisfireRules.GRACE : ON_TIME_TOLERANCE;
+    Instant onTimeUntil = job.spec().startOf(entry.due()).plus(tolerance);
+    if (!(job.spec().schedule() instanceof Schedule.After after)) {
+      return now.isAfter(onTimeUntil);
+    }
+    return now.isAfter(entry.at().plus(tolerance))
+        || wasUnblockedAfter(earlier(entry), job, onTimeUntil.plus(after.delay()));
+  }
+
+  private boolean wasUnblockedAfter(OpenExecutions open, Job job, Instant time) {
+    return open.startingAfter(time).stream().anyMatch(SlotEntry::isFirst);
+  }
+
+  private DispatchDecision overlapping(SlotEntry entry, Job job, Overlap overlap, Instant now) {
     if (!reader.hasOpenExecutionBefore(job.number(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
@@ -158,7 +156,7 @@ public final class OverlapRules {
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
-    if (waits || paused || (all && isLate(overlap, late))) {
+    if (waits || paused || (all && isBacklog(entry, job, overlap, now))) {
       return new DispatchDecision.Wait();
     }
     return switch (overlap) {
@@ -178,9 +176,7 @@ public final class OverlapRules {
   /// Returns whether every earlier open execution is only waiting for a later retry, possibly hours
   /// away. During its first few quick attempts, an execution still counts as running.
   private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
-    return reader.entries(entry.job()).stream()
-        .filter(open -> open.due().isBefore(entry.due()))
-        .filter(open -> !open.cause().origin().isRedeliveryOrBackfill())
+    return earlier(entry).regular().stream()
         .allMatch(open -> isInLongBackoff(open, now) && !calls.isInFlight(job.id(), open.due()));
   }
 
@@ -198,19 +194,11 @@ public final class OverlapRules {
   }
 
   private String describeEarlier(SlotEntry entry, Job job) {
-    return reader.entries(job.number()).stream()
-        .filter(open -> open.state() == QUEUED && open.due().isBefore(entry.due()))
-        .findFirst()
+    return Optional.ofNullable(earlier(entry).in(QUEUED).first())
         .map(open ->
             reader.queues().standing(job.spec().placement(), open.job(), open.due()).ticket())
         .map(ticket -> "was still waiting for " + ticket.reason())
         .orElse("was still open");
-  }
-
-  private static boolean isLate(Overlap policy, Duration late) {
-    return policy == Overlap.REPLACE
-        ? MisfireRules.isBacklog(late)
-        : late.compareTo(ON_TIME_TOLERANCE) > 0;
   }
 
   /// Returns whether the job's newest execution is due and replaces this earlier one, which then

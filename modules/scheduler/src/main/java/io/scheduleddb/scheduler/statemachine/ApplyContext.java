@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -53,14 +54,19 @@ record ApplyContext(
     return new ExecutionLifecycle(this);
   }
 
-  /// Returns the entries of a job's open executions, oldest first.
+  /// Returns the entries of a job's open executions, oldest first, for an operation on the whole
+  /// job. A decision about one execution uses [#open].
   List<SlotEntry> entries(Job job) {
     return writer.entries(job.number());
   }
 
+  OpenExecutions open(long job) {
+    return OpenExecutions.of(writer, job);
+  }
+
   /// Returns whether a job has an open execution, without reading all of them.
   boolean hasOpen(long job) {
-    return !writer.entries(job, null, 1).isEmpty();
+    return !open(job).isEmpty();
   }
 
   /// Returns the entry of the job's execution at `due`, or null if that isn't open.

@@ -45,7 +45,7 @@ final class FixedDelayTransitions {
   /// Returns whether a job has a fixed delay and an open scheduled execution.
   static boolean awaitsEnd(Job job, ApplyContext context) {
     return job.spec().schedule() instanceof Schedule.FixedDelay
-        && context.entries(job).stream()
+        && context.open(job.number()).regular().stream()
             .anyMatch(entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED);
   }
 

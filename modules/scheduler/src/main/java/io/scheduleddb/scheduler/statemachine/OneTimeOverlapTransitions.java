@@ -10,10 +10,10 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.time.Instant;
-import java.util.List;
 
 /// Parks and starts the waiting executions of one-time jobs; see [OneTimeOverlapRules].
 ///
@@ -39,10 +39,10 @@ final class OneTimeOverlapTransitions {
     if (!applyTo(job, context)) {
       return;
     }
-    List<SlotEntry> open = context.entries(job);
-    if (open.stream().noneMatch(entry -> isActive(entry, context))) {
-      open.stream()
-          .filter(OverlapTransitions::waits)
+    OpenExecutions open = context.open(job.number());
+    if (open.timedOr(Untimed.QUEUED, Untimed.LEASED).stream()
+        .noneMatch(entry -> isActive(entry, context))) {
+      open.regular().in(PARKED).stream()
           .filter(entry ->
               job.status() != JobStatus.PAUSED || entry.cause().origin() == Origin.TRIGGERED)
           .findFirst()

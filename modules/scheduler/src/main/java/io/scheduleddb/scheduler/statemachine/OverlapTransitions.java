@@ -12,10 +12,11 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// Handles executions that become due while an earlier execution of their job is open. A waiting
 /// execution is parked, and moves to the current time when the earlier one ends.
@@ -35,26 +36,19 @@ final class OverlapTransitions {
       return new Reply.Done();
     }
     Job moved = ExecutionTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
-    List<SlotEntry> earlier = earlier(entry, context);
+    OpenExecutions earlier = context.open(entry.job()).regular().before(entry.due());
     if (earlier.isEmpty() || (context.has(LogFeature.ONE_TIME_OVERLAP) && !queues(job))) {
       // The earlier execution has ended, or the policy has changed, so the dispatcher decides
       // again. The new entry is later than the old one, so that the two never have the same sort
       // key.
       Instant at = entry.at().plusMillis(1);
       context.executions().restore(moved, entry, entry.attempt(), new Timed(at));
-    } else if (earlier.stream().anyMatch(each -> each.state() == PARKED)) {
+    } else if (!earlier.in(PARKED).isEmpty()) {
       ExecutionTransitions.end(moved, entry, Outcome.SKIPPED, defer.reason(), context);
     } else {
       context.executions().restore(moved, entry, entry.attempt(), PARKED);
     }
     return new Reply.Done();
-  }
-
-  private static List<SlotEntry> earlier(SlotEntry entry, ApplyContext context) {
-    return context.writer().entries(entry.job()).stream()
-        .filter(each -> each.due().isBefore(entry.due()))
-        .filter(each -> !each.cause().origin().isRedeliveryOrBackfill())
-        .toList();
   }
 
   /// Ends the open executions that precede an entry, except those whose calls are being aborted.
@@ -85,18 +79,18 @@ final class OverlapTransitions {
   }
 
   private static List<SlotEntry> replacedBy(SlotEntry entry, Job job, ApplyContext context) {
-    if (!OneTimeOverlapTransitions.applyTo(job, context)) {
-      return earlier(entry, context);
-    }
-    return context.entries(job).stream()
-        .filter(other -> OneTimeOverlapRules.replaces(job, entry, other))
-        .toList();
+    OpenExecutions open = context.open(job.number());
+    Stream<SlotEntry> replaced =
+        OneTimeOverlapTransitions.applyTo(job, context)
+            ? OneTimeOverlapRules.replaceable(job, entry, open)
+            : open.regular().before(entry.due()).stream();
+    return replaced.toList();
   }
 
   /// Starts the job's parked execution if no earlier one is open. Called when an execution ends.
   static void startParked(long number, ApplyContext context) {
     Job job = context.writer().job(number);
-    SlotEntry first = job == null || !queues(job) ? null : oldest(number, context);
+    SlotEntry first = job == null || !queues(job) ? null : context.open(number).regular().first();
     if (job != null && first != null && first.state() == PARKED) {
       context.executions().start(job, first);
     }
@@ -113,13 +107,6 @@ final class OverlapTransitions {
         }
       }
     }
-  }
-
-  private static @Nullable SlotEntry oldest(long number, ApplyContext context) {
-    return context.writer().entries(number).stream()
-        .filter(each -> !each.cause().origin().isRedeliveryOrBackfill())
-        .findFirst()
-        .orElse(null);
   }
 
   /// Skips the parked executions of a job that is being paused.

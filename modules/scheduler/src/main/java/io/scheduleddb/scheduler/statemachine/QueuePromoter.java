@@ -17,7 +17,6 @@ import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -133,10 +132,10 @@ public final class QueuePromoter {
   }
 
   private boolean isOldestDue(QueueTicket ticket) {
-    List<SlotEntry> open = context.writer().entries(ticket.job(), null, 1);
-    return !open.isEmpty()
-        && open.getFirst().due().equals(ticket.due())
-        && !open.getFirst().at().isAfter(context.now());
+    SlotEntry oldest = context.open(ticket.job()).first();
+    return oldest != null
+        && oldest.due().equals(ticket.due())
+        && !oldest.at().isAfter(context.now());
   }
 
   /// Admits up to `limit` executions from the front of a queue.

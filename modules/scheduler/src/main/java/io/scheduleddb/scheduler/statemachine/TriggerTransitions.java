@@ -127,9 +127,7 @@ final class TriggerTransitions {
   }
 
   private static boolean isAnotherOpen(SlotEntry pending, ApplyContext context) {
-    return context.writer().entries(pending.job()).stream()
-        .anyMatch(
-            other -> !other.equals(pending) && !other.cause().origin().isRedeliveryOrBackfill());
+    return context.open(pending.job()).regular().stream().anyMatch(other -> !other.equals(pending));
   }
 
   private static Reply skip(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
@@ -158,7 +156,7 @@ final class TriggerTransitions {
   /// Otherwise the trigger would count as the earlier execution, and an execution that a deposed
   /// leader has delivered would be recorded as skipped.
   private static Instant afterStarted(Job job, Instant at, ApplyContext context) {
-    return context.writer().entries(job.number(), at, Integer.MAX_VALUE).stream()
+    return context.open(job.number()).after(at.minusMillis(1)).stream()
         .filter(entry ->
             !entry.due().isAfter(context.now()) || GrantTransitions.mayHaveStarted(entry, context))
         .map(entry -> entry.due().plusMillis(1))

@@ -3,12 +3,14 @@ package io.scheduleddb.storage.table;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -33,8 +35,16 @@ public final class SlotTable {
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due = ?";
   private static final String BY_JOB =
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? ORDER BY due";
-  private static final String BY_JOB_FROM =
-      "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due >= ? ORDER BY due LIMIT ?";
+
+  /// The index of executions includes `at`, so only entries in the requested states are fetched.
+  private static final String FILTERED =
+      "SELECT "
+          + COLUMNS
+          + " FROM slot_entry INDEXED BY slot_entry_by_occurrence"
+          + " WHERE job = ? AND due BETWEEN ? AND ? AND (at BETWEEN ? AND ?"
+          + " OR at = ?".repeat(Untimed.values().length)
+          + ") AND (origin < 2 OR ?) ORDER BY due LIMIT ?";
+
   private static final String NEXT_RETRY =
       "SELECT "
           + COLUMNS
@@ -53,9 +63,9 @@ public final class SlotTable {
   private static final String PRECEDENCE =
       """
       SELECT 1 FROM slot_entry
-      WHERE job = ?1
-        AND (origin >= 2 AND due < ?2 AND (at < ?4 OR at = ?5)
-          OR origin < 2 AND (at <= ?3 OR at = ?5)) LIMIT 1\
+      WHERE job = ?1 AND (at < ?4 OR at = ?5)
+        AND (origin >= 2 AND due < ?2 OR origin < 2 AND (at <= ?3 OR at = ?5))
+      LIMIT 1\
       """;
   private static final String LOADS =
       """
@@ -127,9 +137,19 @@ public final class SlotTable {
     return session.sql(BY_JOB).number(job).all(SlotTable::read);
   }
 
-  public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
-    long first = from == null ? Long.MIN_VALUE : from.toEpochMilli();
-    return session.sql(BY_JOB_FROM).number(job).number(first).number(limit).all(SlotTable::read);
+  public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    SqlStatement query =
+        session
+            .sql(FILTERED)
+            .number(job)
+            .number(filter.due().first())
+            .number(filter.due().last())
+            .number(filter.starts().first())
+            .number(filter.starts().last());
+    for (Untimed state : Untimed.values()) {
+      query = filter.states().contains(state) ? query.instant(state.encoded()) : query.nothing();
+    }
+    return query.number(filter.regularOnly() ? 0 : 1).number(limit).all(SlotTable::read);
   }
 
   public @Nullable SlotEntry nextRetry(long job) {

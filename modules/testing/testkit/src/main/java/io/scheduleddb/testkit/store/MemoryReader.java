@@ -28,6 +28,7 @@ import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.SecretStore;
@@ -244,6 +245,11 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public @Nullable SlotEntry nextRetry(long job) {
     return store.<@Nullable SlotEntry>committed(tables -> tables.nextRetry(job));
+  }
+
+  @Override
+  public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    return store.committed(tables -> tables.entries(job, filter, limit));
   }
 
   @Override

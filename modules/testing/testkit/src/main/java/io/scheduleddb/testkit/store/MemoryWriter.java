@@ -18,6 +18,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NotificationStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
@@ -248,11 +249,8 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public List<SlotEntry> entries(long job, @Nullable Instant from, int limit) {
-    return Tables.of(job, tables().pending).values().stream()
-        .filter(entry -> from == null || entry.due().toEpochMilli() >= from.toEpochMilli())
-        .limit(limit)
-        .toList();
+  public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    return tables().entries(job, filter, limit);
   }
 
   @Override

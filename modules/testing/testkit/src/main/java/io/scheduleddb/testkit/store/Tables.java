@@ -4,6 +4,7 @@ import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -23,6 +24,7 @@ import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.StoredSize;
 import java.time.Instant;
 import java.util.Comparator;
@@ -251,5 +253,21 @@ final class Tables {
   /// would be too slow.
   String hash() {
     return Integer.toHexString(all().hashCode());
+  }
+
+  List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    return of(job, pending).values().stream()
+        .filter(entry -> isIn(filter.due(), entry.due()))
+        .filter(entry ->
+            entry.state() instanceof ExecutionState.Untimed state
+                ? filter.states().contains(state)
+                : isIn(filter.starts(), entry.at()))
+        .filter(entry -> !filter.regularOnly() || !entry.cause().origin().isRedeliveryOrBackfill())
+        .limit(limit)
+        .toList();
+  }
+
+  private static boolean isIn(OpenExecutions.Range range, Instant time) {
+    return range.first() <= time.toEpochMilli() && time.toEpochMilli() <= range.last();
   }
 }
