@@ -4,6 +4,7 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
@@ -56,6 +58,10 @@ public final class OverlapRules {
   /// If an execution is evaluated more than this long after its due time, the scheduler is behind,
   /// and the execution counts as backlog instead of as an overlap.
   private static final Duration ON_TIME_TOLERANCE = Duration.ofSeconds(1);
+
+  /// The most queued or leased executions that one decision compares. Without overlap, there is
+  /// one.
+  private static final int MAX_COMPARED = 8;
 
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
@@ -140,7 +146,25 @@ public final class OverlapRules {
   }
 
   private boolean wasUnblockedAfter(OpenExecutions open, Job job, Instant time) {
-    return open.startingAfter(time).stream().anyMatch(SlotEntry::isFirst);
+    // An entry goes from timed to queued to leased, so in this order no concurrent change hides it.
+    return open.startingAfter(time).stream().anyMatch(SlotEntry::isFirst)
+        || open.in(QUEUED, LEASED).stream()
+            .limit(MAX_COMPARED)
+            .anyMatch(each -> each.isFirst() && plannedStart(each, job).isAfter(time));
+  }
+
+  /// Returns the start time that an entry had before it was queued or leased. It is [Instant#MAX]
+  /// if the entry has been settled since it was read, so that the caller waits and decides again.
+  private Instant plannedStart(SlotEntry open, Job job) {
+    QueueTicket ticket =
+        reader.queues().standing(job.spec().placement(), open.job(), open.due()).ticket();
+    if (ticket != null) {
+      return ticket.since();
+    }
+    StoredLease lease = reader.leases().lease(open.job(), open.due());
+    return lease == null
+        ? Instant.MAX
+        : lease.timing().leasedAt().minus(lease.timing().waited()).minus(lease.timing().lateness());
   }
 
   private DispatchDecision overlapping(SlotEntry entry, Job job, Overlap overlap, Instant now) {
