@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.RetryPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,11 @@ public final class Backoff {
     if (requestedDelay == null) {
       return Duration.ofMillis(millis);
     }
-    long max = Math.max(MAX_RETRY_AFTER.toMillis(), policy.maxBackoff().toMillis());
+    // A lease holder is the user's own code, and the API has already limited its delay.
+    long max =
+        result.errorType() == ErrorType.WORK_FAILED
+            ? Long.MAX_VALUE
+            : Math.max(MAX_RETRY_AFTER.toMillis(), policy.maxBackoff().toMillis());
     return Duration.ofMillis(Math.max(millis, Math.min(requestedDelay.toMillis(), max)));
   }
 
