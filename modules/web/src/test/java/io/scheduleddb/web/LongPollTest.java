@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests polls that wait for work.
 final class LongPollTest {
@@ -118,6 +120,23 @@ final class LongPollTest {
     waiting(POLL, BODY).close();
     awaitLongPolls(0);
     server.create(JOB);
+    assertTrue(server.post(POLL, BODY).body().contains("\"attempt\":1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"}", ",\"request_id\":\"r\"}"})
+  void aPollThatClosedWhileTheNodeStalledGetsNoLease(String ending) throws Exception {
+    server.create(JOB);
+    server.scheduler.settle();
+    long index = server.scheduler.logIndex();
+    Socket socket = RawHttp.connect(server.rest.port());
+    sockets.add(socket);
+    try (var _ = server.scheduler.rows.stall()) {
+      RawHttp.send(socket, request(POLL, BODY.replace("}", ending)));
+      socket.shutdownOutput();
+    }
+    assertEquals(EMPTY, body(socket));
+    assertEquals(index, server.scheduler.logIndex());
     assertTrue(server.post(POLL, BODY).body().contains("\"attempt\":1"));
   }
 

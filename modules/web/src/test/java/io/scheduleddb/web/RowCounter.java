@@ -1,16 +1,19 @@
 package io.scheduleddb.web;
 
 import io.scheduleddb.api.store.JobStore;
+import java.io.Closeable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /// Counts the rows in the lists that a store returns, which measures work without a clock.
 final class RowCounter {
   private final AtomicLong rows = new AtomicLong();
+  private volatile CountDownLatch stalled = new CountDownLatch(0);
 
   /// Returns a store whose reads are counted.
   JobStore counted(JobStore store) {
@@ -24,6 +27,12 @@ final class RowCounter {
     return rows.get() - before;
   }
 
+  /// Blocks every use of the store until the result is closed.
+  Closeable stall() {
+    stalled = new CountDownLatch(1);
+    return stalled::countDown;
+  }
+
   private Object wrap(Class<?> type, Object target) {
     return Proxy.newProxyInstance(
         type.getClassLoader(),
@@ -33,6 +42,7 @@ final class RowCounter {
 
   @SuppressWarnings("unchecked")
   private Object call(Object target, Method method, Object[] arguments) throws Throwable {
+    stalled.await();
     if (target instanceof JobStore store && method.getName().equals("write")) {
       var work = (Function<JobStore.Writer, ?>) arguments[0];
       return store.write(

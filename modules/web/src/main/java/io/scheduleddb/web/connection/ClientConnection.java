@@ -118,6 +118,13 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     }
   }
 
+  /// Returns whether the current thread's client has disconnected. Call it after reading the
+  /// request body.
+  public static boolean isDisconnected() {
+    ClientConnection connection = CURRENT.get();
+    return connection != null && connection.source.isDisconnected();
+  }
+
   private void skipBlankLines() {
     while (reader.available() > 1 && reader.startsWithNewLine()) {
       reader.skip(2);

@@ -4,6 +4,7 @@ import io.helidon.common.buffers.DataReader;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http1.Http1Config;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
@@ -31,6 +32,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
 
   /// The next bytes, if another thread is already reading them.
   private @Nullable CompletableFuture<byte[]> readAhead;
+
+  private @Nullable Thread reader;
 
   /// @param limits the maximum size of a request head, which Helidon enforces
   /// @param atStart whether the next byte starts a request
@@ -142,9 +145,23 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   /// has disconnected while its request is being handled. The future fails if it has.
   CompletableFuture<byte[]> readAhead() {
     if (readAhead == null) {
-      readAhead = CompletableFuture.supplyAsync(this::read, Thread::startVirtualThread);
+      readAhead =
+          CompletableFuture.supplyAsync(
+              this::read, task -> reader = Thread.startVirtualThread(task));
     }
     return readAhead;
+  }
+
+  /// Returns whether the client has disconnected, including before its request was read.
+  @SuppressWarnings("ThreadPriorityCheck") // The reader may need this carrier thread.
+  boolean isDisconnected() {
+    CompletableFuture<byte[]> pending = readAhead();
+    // Helidon has no non-blocking read, so wait until the reader has either finished or blocked.
+    while (!pending.isDone()
+        && Objects.requireNonNull(reader).getState() == Thread.State.RUNNABLE) {
+      Thread.yield();
+    }
+    return pending.isCompletedExceptionally();
   }
 
   private byte[] next() {

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.binding.BoundServices;
+import io.scheduleddb.web.connection.ClientConnection;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -70,9 +71,9 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
     }
     exchange.memory().reserve(Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
     List<GrantedLease> leases =
-        exchange.slot().isDisconnected() ? List.of() : service.lease(request);
+        ClientConnection.isDisconnected() ? List.of() : service.lease(request);
     // With a request ID, the worker may be getting the same leases from another node.
-    if (leases.isEmpty() || !exchange.slot().isDisconnected() || request.requestId() != null) {
+    if (leases.isEmpty() || !ClientConnection.isDisconnected() || request.requestId() != null) {
       return leases;
     }
     LeaseReport.Release release = new LeaseReport.Release(Duration.ZERO, null);

@@ -105,7 +105,7 @@ public final class RequestSlots {
   /// One request's place. Confined to the request's thread.
   public final class Slot implements AutoCloseable {
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-    private volatile boolean disconnected;
+
     private @Nullable Limit limit;
     private @Nullable String tenant;
     private int permits;
@@ -161,15 +161,7 @@ public final class RequestSlots {
         throw unavailable("this node is stopping");
       }
       ClientConnection.keeps((cost - polls.cost) * 1024L);
-      ClientConnection.onDisconnect(() -> {
-        disconnected = true;
-        ended.complete(null);
-      });
-    }
-
-    /// Returns whether the client is known to have disconnected since it began to wait.
-    public boolean isDisconnected() {
-      return disconnected;
+      ClientConnection.onDisconnect(() -> ended.complete(null));
     }
 
     /// Returns whether there was no room for this long poll. Its connection must then be closed,
