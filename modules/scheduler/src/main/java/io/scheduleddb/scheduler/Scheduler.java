@@ -198,7 +198,7 @@ public final class Scheduler {
             new ReplicatedOverviewService(
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
-            new ReplicatedDeliveryService(commandClient),
+            new ReplicatedDeliveryService(commandClient, store::applied),
             leaseDecorator.apply(
                 new ReplicatedLeaseService(
                     options.node(),

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
@@ -158,6 +160,35 @@ class TakeoverTest {
       boolean twice = due >= 10_000 && due < 11_950;
       assertEquals(twice ? 2 : 1, arrivals("job" + due).size(), "due at " + due);
     }
+  }
+
+  @Test
+  void aPauseCanBeAcknowledgedOnlyAfterTheDeposedLeadersLastCall() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    for (int due = 10_500; due < 16_000; due += 100) {
+      apply(three, JobSamples.once("job" + due, in(due)));
+    }
+    advanceTo(three, 9_950);
+    assertFalse(deposedLeaderMayCall(three));
+    overthrow(three);
+    apply(three, new PauseCommand.PauseDeliveries(null, null));
+    while (deposedLeaderMayCall(three)) {
+      assertTrue(three.now().isBefore(in(14_000)), "the takeover didn't end");
+      three.advance(Duration.ofMillis(50));
+    }
+    List<Arrival> beforeResponse = List.copyOf(arrivals);
+    assertFalse(beforeResponse.isEmpty(), "the deposed leader made no call");
+    three.advance(Duration.ofSeconds(10));
+    assertEquals(beforeResponse, arrivals);
+  }
+
+  private static boolean deposedLeaderMayCall(SimulatedCluster cluster) {
+    List<Boolean> answers = new ArrayList<>();
+    cluster
+        .nodes()
+        .getLast()
+        .ask(services -> answers.add(services.deliveries().deposedLeaderMayCall()));
+    return answers.getFirst();
   }
 
   @Test

@@ -19,9 +19,14 @@ public interface DeliveryService {
   /// Returns the locally stored state, without waiting for the log.
   DeliveryState storedState();
 
-  /// Pauses all deliveries of the cluster. No attempt starts after this has returned.
+  /// Pauses all deliveries of the cluster. The leader starts no attempt after this has returned;
+  /// see also [#deposedLeaderMayCall].
   DeliveryState pause(@Nullable String reason);
 
   /// Resumes deliveries; does nothing if they aren't paused.
   DeliveryState resume();
+
+  /// Returns whether a deposed leader may still start calls. It doesn't know of any pause since its
+  /// successor's election, so a pause must not be acknowledged until this is false.
+  boolean deposedLeaderMayCall();
 }

@@ -1,19 +1,23 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Handles "retry now" and the cluster-wide delivery pause.
-public record ReplicatedDeliveryService(CommandClient commandClient) implements DeliveryService {
+public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<LogPosition> applied)
+    implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
     Job bare =
@@ -43,5 +47,17 @@ public record ReplicatedDeliveryService(CommandClient commandClient) implements 
   public DeliveryState resume() {
     commandClient.submit(new PauseCommand.ResumeDeliveries());
     return commandClient.reader().deliveryState();
+  }
+
+  /// A leader needs a grant to start a call, and its successor requests the first grant only after
+  /// the takeover delay.
+  @Override
+  public boolean deposedLeaderMayCall() {
+    long term = applied.get().term();
+    List<Grant> held =
+        commandClient.reader().grants().stream()
+            .filter(grant -> !grant.owners().isEmpty())
+            .toList();
+    return !held.isEmpty() && held.stream().allMatch(grant -> grant.epoch() < term);
   }
 }

@@ -37,4 +37,9 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
     jobs.requireAll();
     return all.resume();
   }
+
+  @Override
+  public boolean deposedLeaderMayCall() {
+    return all.deposedLeaderMayCall();
+  }
 }

@@ -25,7 +25,9 @@ public final class DeliveryEndpoints {
 
   public static ApiResponse pause(ApiRequest request) {
     String reason = ControlForm.read(request.content().text(), "reason").reason;
-    return response(service(request).pause(reason));
+    DeliveryState paused = service(request).pause(reason);
+    PauseBarrier.await(request);
+    return response(paused);
   }
 
   public static ApiResponse resume(ApiRequest request) {

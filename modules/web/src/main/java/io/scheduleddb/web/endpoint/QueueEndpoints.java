@@ -49,6 +49,9 @@ public final class QueueEndpoints {
           .warning(secrets.warnings());
     }
     Reply.QueueSet set = queues.put(wanted, fields.paused);
+    if (set.queue().paused()) {
+      PauseBarrier.await(exchange);
+    }
     Status status = set.created() ? Status.CREATED_201 : Status.OK_200;
     return ApiResponse.json(status, settings(set.queue(), new JsonBuffer().open('{')).close('}'))
         .with(exchange.location("/queues/" + exchange.rawId()))
@@ -63,6 +66,7 @@ public final class QueueEndpoints {
   public static ApiResponse pause(ApiRequest exchange) {
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     Queue paused = exchange.parts().services().queues().pause(exchange.name("queue"), reason);
+    PauseBarrier.await(exchange);
     return ApiResponse.ok(settings(paused, new JsonBuffer().open('{')).close('}'));
   }
 

@@ -1,10 +1,13 @@
 package io.scheduleddb.testkit.promises;
 
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -19,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// No call starts during a delivery pause, except on a leader that was deposed before the pause
-/// began.
+/// No call starts during a delivery pause or the pause of its queue. A pause is acknowledged when
+/// the takeover from earlier leaders is complete, and from then on applies to them too.
 ///
 /// An execution that becomes due during the pause must not end as `unknown`, even if nodes fail
 /// during the pause. The exception is a failover that coincides with the start or end of the pause.
@@ -38,14 +41,27 @@ final class DeliveryPauseHolds extends Promise {
   private @Nullable LogEntry pause;
   private long newest = -1;
 
+  /// The term in which each paused queue was paused.
+  private final Map<String, Long> pausedQueues = new HashMap<>();
+
+  /// The newest term whose takeover is complete.
+  private long takenOver;
+
   private record Ended(Instant from, Instant to, long term) {}
 
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
     if (entry.position().index() > newest) {
       newest = entry.position().index();
+      long term = entry.position().term();
       for (int i = 0; i < replies.size(); i++) {
         observe(entry.commands().get(i).unwrapped(), replies.get(i) instanceof Reply.Done, entry);
+        if (replies.get(i) instanceof Reply.QueueSet(var queue, _)) {
+          pausedQueues.compute(queue.name(), (_, _) -> queue.paused() ? term : null);
+        }
+      }
+      if (holders.isEmpty() || holders.containsValue(term)) {
+        takenOver = term;
       }
     }
   }
@@ -58,6 +74,9 @@ final class DeliveryPauseHolds extends Promise {
           holders.values().removeIf(epoch -> epoch == release.epoch());
       case PauseCommand.PauseDeliveries _ -> pause = pause == null ? entry : pause;
       case PauseCommand.ResumeDeliveries _ -> resume(entry);
+      case QueueCommand.DeleteQueue delete -> pausedQueues.remove(delete.name());
+      case NamespaceCommand.DeleteNamespace delete ->
+          pausedQueues.keySet().removeIf(delete.name()::has);
       default -> {}
     }
   }
@@ -73,9 +92,23 @@ final class DeliveryPauseHolds extends Promise {
   @Override
   void started(SeenCall call, JobHistory history) {
     check(
-        pause == null || call.epoch() < pause.position().term(),
+        pause == null || isBeforeAcknowledgment(call, pause.position().term()),
         "a call started during a delivery pause",
         call);
+  }
+
+  @Override
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
+    Job job = node.reader().job(history.id());
+    Long term = job == null ? null : pausedQueues.get(job.spec().placement().name());
+    check(
+        term == null || isBeforeAcknowledgment(call, term),
+        "a call started during a queue pause",
+        call);
+  }
+
+  private boolean isBeforeAcknowledgment(SeenCall call, long termOfPause) {
+    return call.epoch() < termOfPause && takenOver < termOfPause;
   }
 
   @Override
