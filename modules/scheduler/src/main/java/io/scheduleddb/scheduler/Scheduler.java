@@ -248,7 +248,7 @@ public final class Scheduler {
             options, reader, inbox, commandSender, jobLocks, fence, dueTimes, searches);
     SlotReader slotReader = new SlotReader(reader);
     DeliveryPauseWatch deliveryPause = new DeliveryPauseWatch(reader);
-    FailureReporter failures = new FailureReporter();
+    FailureReporter failures = new FailureReporter(telemetry);
     RetryRules retries = retryRules(dueTimes);
     DueEntryProcessor processor =
         new DueEntryProcessor(

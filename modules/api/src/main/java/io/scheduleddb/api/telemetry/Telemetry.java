@@ -36,6 +36,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// The execution of a notification job got an outcome.
     default void notified(Outcome outcome) {}
 
+    /// This leader dropped executions as misfires although there was no outage.
+    default void missedInOverload(int executions) {}
+
     /// A slot was granted to this node.
     default void granted() {}
 

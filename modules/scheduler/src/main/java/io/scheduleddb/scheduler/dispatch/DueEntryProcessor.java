@@ -46,6 +46,9 @@ public final class DueEntryProcessor implements LeaderTask {
   /// The value of `epoch` while this node isn't the leader.
   private static final long NO_EPOCH = -1;
 
+  /// A longer gap between two steps means that the process was suspended or its clock has jumped.
+  private static final Duration MAX_STEP_GAP = Duration.ofSeconds(5);
+
   private final LeaderContext context;
   private final SlotReader slotReader;
   private final InFlightCalls calls;
@@ -67,6 +70,8 @@ public final class DueEntryProcessor implements LeaderTask {
   /// One of the entries that are locked until the key for lease tokens is logged, or null.
   private @Nullable SlotEntry awaitingLeaseKey;
 
+  private Instant lastStep = Instant.EPOCH;
+
   public DueEntryProcessor(
       LeaderContext context,
       SlotReader slotReader,
@@ -84,7 +89,7 @@ public final class DueEntryProcessor implements LeaderTask {
     this.entries = new DispatchEntries(options, slotReader, callLimiter, context.searches());
     this.spilled =
         new SpilledEntries(options, slotReader, entries, callLimiter, context.searches());
-    this.decider = new EntryDecider(context, rules, entries, spilled);
+    this.decider = new EntryDecider(context, rules, entries, spilled, evaluator.failures());
     this.claims = new CallClaims(context);
     this.starter = starter;
     this.evaluator = evaluator;
@@ -124,6 +129,10 @@ public final class DueEntryProcessor implements LeaderTask {
 
   @Override
   public @Nullable Instant step(Instant now) {
+    if (now.isAfter(lastStep.plus(MAX_STEP_GAP))) {
+      rules.unavailableUntil(now);
+    }
+    lastStep = now;
     if (awaitingLeaseKey != null && !starter.lacksLeaseKey(awaitingLeaseKey)) {
       awaitingLeaseKey = null;
       entries.unlock();
@@ -144,6 +153,7 @@ public final class DueEntryProcessor implements LeaderTask {
         return DispatchEntries.earliest(entries.nextAt(now), spilled.step(now));
       }
       if (!context.fence().isOpen(epoch) || !tokens.isReady()) {
+        rules.unavailableUntil(now);
         return now.plus(FENCE_POLL);
       }
       if (evaluated == MAX_ENTRIES_PER_STEP) {

@@ -21,6 +21,7 @@ import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.policy.DispatchDecision;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +41,7 @@ final class EntryDecider {
   private final DispatchRules rules;
   private final DispatchEntries entries;
   private final SpilledEntries spilled;
+  private final FailureReporter failures;
 
   /// The entries for which a command, rather than a call, is in flight. They aren't evaluated again
   /// until the command is applied. Before that happens, pausing and resuming the job can remove
@@ -54,7 +56,11 @@ final class EntryDecider {
       SlotEntry entry, Job job, Grant grant, Duration waited, Queue.@Nullable Rate rate) {}
 
   EntryDecider(
-      LeaderContext context, DispatchRules rules, DispatchEntries entries, SpilledEntries spilled) {
+      LeaderContext context,
+      DispatchRules rules,
+      DispatchEntries entries,
+      SpilledEntries spilled,
+      FailureReporter failures) {
     this.reader = context.reader();
     this.dueTimes = context.dueTimes();
     this.jobLocks = context.jobLocks();
@@ -62,6 +68,7 @@ final class EntryDecider {
     this.rules = rules;
     this.entries = entries;
     this.spilled = spilled;
+    this.failures = failures;
   }
 
   void clear() {
@@ -146,6 +153,9 @@ final class EntryDecider {
         Command skip =
             new ExecutionCommand.SkipExecutions(entry, fence, others, outcome, reason, next);
         send(entry, job, index, skip, next);
+        if (reason.equals(MisfireRules.OVERLOAD_REASON)) {
+          failures.overloaded(1 + others.size());
+        }
       }
       case DispatchDecision.Defer(var reason, var next) -> {
         Command defer = new ExecutionCommand.DeferExecution(entry, fence, reason, next);

@@ -11,13 +11,15 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
+import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Logs executions that failed permanently or keep failing, and jobs that the server pauses because
-/// their receiver is gone or their time zone is unknown.
+/// their receiver is gone or their time zone is unknown. Also reports the executions that are
+/// missed because of overload.
 ///
 /// A receiver that is down causes thousands of these events. For each kind, the first few in a time
 /// window are logged individually, and the rest as a count. The jobs' histories still record every
@@ -33,6 +35,23 @@ public final class FailureReporter {
   private final Window notifications =
       new Window(
           "notifications-failed", "further failed notifications were not logged individually");
+
+  private final Telemetry.Deliveries telemetry;
+
+  /// The executions that were missed because of overload and aren't logged yet.
+  private long missed;
+
+  private Instant missedLoggedAt = Instant.EPOCH;
+
+  public FailureReporter(Telemetry.Deliveries telemetry) {
+    this.telemetry = telemetry;
+  }
+
+  /// Counts executions that are missed because of overload.
+  void overloaded(int executions) {
+    telemetry.missedInOverload(executions);
+    missed += executions;
+  }
 
   /// Logs a finished attempt if it is a final or persistent failure.
   void ended(Job job, SlotEntry entry, Attempt attempt, Verdict verdict, Instant now) {
@@ -100,6 +119,14 @@ public final class FailureReporter {
     delays.step(now);
     pauses.step(now);
     notifications.step(now);
+    if (missed > 0 && Duration.between(missedLoggedAt, now).abs().compareTo(Window.LENGTH) >= 0) {
+      Event.of("scheduler-overloaded")
+          .with("count", missed)
+          .warn(
+              "executions were missed because they couldn't start in time; check CPU use and call limits");
+      missed = 0;
+      missedLoggedAt = now;
+    }
   }
 
   /// The rate limit for one kind of event.

@@ -37,6 +37,7 @@ public final class DispatchRules {
   private final InFlightCalls calls;
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
+  private Instant outageEnd = Instant.EPOCH;
 
   public DispatchRules(
       JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls, AppliedLog log) {
@@ -59,6 +60,12 @@ public final class DispatchRules {
   /// `now`.
   public void begin(Instant now) {
     this.begun = now;
+    unavailableUntil(now);
+  }
+
+  /// Notes that no call could start until `now`. Later misfires are caused by overload.
+  public void unavailableUntil(Instant now) {
+    outageEnd = now;
   }
 
   private boolean isUncertain(SlotEntry entry, Job job, Grant grant) {
@@ -257,7 +264,7 @@ public final class DispatchRules {
         paused != null
             ? misfires.afterPause(entry, job, paused)
             : scheduled && !isTakenUp && MisfireRules.isBacklog(late)
-                ? misfires.evaluate(entry, job, nominal)
+                ? misfires.evaluate(entry, job, nominal, outageEnd)
                 : new DispatchDecision.Deliver();
     if (decision instanceof DispatchDecision.Skip) {
       return decision;

@@ -22,6 +22,8 @@ public record MisfireRules(DueTimes dueTimes) {
   public static final Duration GRACE = Duration.ofSeconds(10);
 
   public static final String OUTAGE_REASON = "it was due during an outage";
+  public static final String OVERLOAD_REASON =
+      "it couldn't start in time, because the cluster was overloaded or a limit delayed it";
 
   public static boolean isBacklog(Duration late) {
     return late.compareTo(GRACE) > 0;
@@ -36,7 +38,8 @@ public record MisfireRules(DueTimes dueTimes) {
   /// Decides on the first attempt of a misfired execution.
   ///
   /// @param now the current time minus the job's offset
-  DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
+  /// @param outageEnd when the scheduler was last unable to start any call
+  DispatchDecision evaluate(SlotEntry entry, Job job, Instant now, Instant outageEnd) {
     boolean recurring = job.spec().schedule().recurring();
     if (recurring && !entry.due().equals(job.nextDue())) {
       // The job has already advanced past this execution, so it isn't a misfire: it had started
@@ -46,7 +49,14 @@ public record MisfireRules(DueTimes dueTimes) {
     if (isTooOld(job.spec().policies(), Duration.between(entry.due(), now))) {
       return tooOld(entry, job, now);
     }
-    return recurring ? recurring(entry, job, now) : once(job);
+    // A scheduled time that had passed when the user set it isn't late because of the scheduler.
+    Instant planned = job.spec().startOf(entry.due());
+    boolean overload =
+        planned.isAfter(outageEnd)
+            && !isBacklog(Duration.between(planned, recurring ? job.createdAt() : entry.at()));
+    return recurring
+        ? recurring(entry, job, now, overload ? OVERLOAD_REASON : OUTAGE_REASON)
+        : once(job, overload ? OVERLOAD_REASON : "later than the misfire policy allows");
   }
 
   /// Decides, after a pause has ended, on the first execution that was due during the pause.
@@ -72,17 +82,17 @@ public record MisfireRules(DueTimes dueTimes) {
     return new DispatchDecision.Skip(old.subList(1, old.size()), Outcome.MISSED, reason, next);
   }
 
-  private static DispatchDecision once(Job job) {
+  private static DispatchDecision once(Job job, String reason) {
     return job.spec().policies().misfire() == Misfire.SKIP
-        ? DispatchDecision.Skip.one(Outcome.MISSED, "later than the misfire policy allows", null)
+        ? DispatchDecision.Skip.one(Outcome.MISSED, reason, null)
         : new DispatchDecision.CatchUp();
   }
 
-  private DispatchDecision recurring(SlotEntry entry, Job job, Instant now) {
+  private DispatchDecision recurring(SlotEntry entry, Job job, Instant now, String reason) {
     Misfire policy = job.spec().policies().misfire();
     return policy == Misfire.FIRE_ALL
         ? new DispatchDecision.CatchUp()
-        : missed(entry, job, policy, now, OUTAGE_REASON);
+        : missed(entry, job, policy, now, reason);
   }
 
   /// Drops the executions up to `until`: all of them, or all but the last. It ignores

@@ -36,6 +36,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Counter grants;
   private final Counter purged;
   private final Counter purgedEarly;
+  private final Counter missedInOverload;
 
   DeliveryMeters(MeterFactory meterFactory) {
     delivered = meterFactory.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
@@ -97,6 +98,9 @@ final class DeliveryMeters implements Telemetry.Deliveries {
         meterFactory.counter(
             "scheduled_db_grants", "Time slots that this node was granted to dispatch");
     purged = meterFactory.counter("scheduled_db_ledger_purged", "Jobs removed by retention");
+    missedInOverload =
+        meterFactory.counter(
+            "scheduled_db_overload_missed", "Executions missed because of overload");
     purgedEarly =
         meterFactory.counter(
             "scheduled_db_history_purged_early",
@@ -156,5 +160,10 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   @Override
   public void purgedEarly(int executions) {
     purgedEarly.increment(executions);
+  }
+
+  @Override
+  public void missedInOverload(int executions) {
+    missedInOverload.increment(executions);
   }
 }
