@@ -137,7 +137,10 @@ class CrontabImporterTest {
     ImportedJob job = only(Imports.run(result -> new CrontabImporter(true, result).read(line)));
     assertCommand("run: cd /srv && ./sync.sh", job);
     assertMentions("it ran as www-data", job.notes());
-    assertMentions("--system", read(line).notes());
+    assertSkipped("--system", read(line));
+    assertSkipped("--system", read("10 4 * * * root /opt/shop/tidy.sh\n"));
+    assertSkipped("--system", read("@daily postgres /usr/bin/vacuumdb -a\n"));
+    assertCommand("run: git pull", only(read("@daily git pull\n")));
     assertMentions("--system", read("@daily billing /usr/bin/php run.php").notes());
     assertTrue(
         read("@daily php /srv/run.php").notes().stream()

@@ -84,6 +84,18 @@ class DkronImporterTest {
   }
 
   @Test
+  void aLegacyJobWithAParentNeedsNoSchedule() {
+    String jobs =
+        """
+        - {name: pack, command: tar, schedule: '@daily'}
+        - {name: send, command: scp, schedule: '', parent_job: pack}
+        """;
+    ImportResult imported = Imports.run(result -> new DkronImporter(result).read(jobs));
+    assertEquals(List.of("pack", "send"), Imports.ids(imported));
+    assertJob("after: [pack]", imported.jobs().getLast());
+  }
+
+  @Test
   void aCommandKeepsItsInputDirectoryAndTimeLimit() {
     ImportedJob job =
         only(

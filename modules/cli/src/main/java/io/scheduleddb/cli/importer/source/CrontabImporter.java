@@ -35,10 +35,14 @@ public final class CrontabImporter {
 
   private static final Pattern USER_NAME = Pattern.compile("[A-Za-z_][\\w.-]*(:[\\w.-]+)?");
 
+  /// Common users that aren't also the name of a program.
+  private static final Pattern ONLY_USER =
+      Pattern.compile("root|www-data|www|nobody|ubuntu|debian|ec2-user|centos");
+
   private static final Pattern COMMON_USER =
       Pattern.compile(
-          "root|www-data|www|nobody|daemon|apache|nginx|http|postgres|ubuntu|debian|ec2-user"
-              + "|centos|admin|deploy|deployer|app|web|pi|git|jenkins|munin|nagios|vagrant|user");
+          "daemon|apache|nginx|http|postgres|admin|deploy|deployer|app|web|pi|git|jenkins|munin"
+              + "|nagios|vagrant|user");
 
   /// The first word of a command, where it is unlikely to be an argument of another command.
   private static final Pattern PROGRAM =
@@ -117,6 +121,11 @@ public final class CrontabImporter {
     if (system && (words.length < 2 || !USER_NAME.matcher(words[0]).matches())) {
       throw CliException.badData("expected a user and a command after the schedule");
     }
+    if (!system && isUser(words)) {
+      throw CliException.badData(
+          "\"%s\" looks like a user column; import with --system, or write the path if it is a program"
+              .formatted(words[0]));
+    }
     if (!system && looksLikeUser(words)) {
       result.note(
           "%s: the command starts with \"%s\". If that is a user column, import with --system"
@@ -129,6 +138,13 @@ public final class CrontabImporter {
     if (variables.get("RANDOM_DELAY").matches("\\d{1,4}")) {
       job.jitter(Duration.ofMinutes(Long.parseLong(variables.get("RANDOM_DELAY"))));
     }
+  }
+
+  /// Returns whether the first word is almost certainly a user, so that the command would fail.
+  private static boolean isUser(String[] words) {
+    return words.length == 2
+        && (ONLY_USER.matcher(words[0]).matches()
+            || (COMMON_USER.matcher(words[0]).matches() && words[1].matches("(?s)(/|cd\\s).*")));
   }
 
   private static boolean looksLikeUser(String[] words) {

@@ -47,7 +47,9 @@ public final class DkronImporter {
 
   /// Returns whether a job is in the format of Dkron 0.x, which has a command but no executor.
   private static boolean isLegacy(SourceFields job) {
-    return !job.has("executor") && job.has("command") && job.has("schedule");
+    return !job.has("executor")
+        && job.has("command")
+        && (job.has("schedule") || job.has("parent_job"));
   }
 
   private void convert(SourceFields source, ImportedJob job) {
