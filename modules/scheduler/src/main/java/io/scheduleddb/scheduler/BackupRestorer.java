@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 ///   waiting in a queue, for an earlier execution, or as part of a redelivery or backfill. So do
 ///   its leased executions.
 /// - An at-most-once job whose predecessors may have ended gets the outcome `unknown` when it is
-///   released.
+///   unblocked, unless it can't have started by now.
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
 ///   same `webhook-id`.
 ///
@@ -115,10 +115,10 @@ public final class BackupRestorer {
 
   /// Marks the at-most-once jobs that follow an execution which may have ended since the backup.
   private void markDependents() {
-    RestoredDependents dependents = new RestoredDependents(store.reader());
+    RestoredDependents dependents = new RestoredDependents(store.reader(), now);
     OutcomeSignal signal;
     while ((signal = store.reader().dependencies().firstSignal()) != null) {
-      apply(dependents.mark(signal.job()));
+      mark(dependents.of(signal.job()));
       apply(List.of(new DependencyCommand.UnblockDependents()));
     }
     LongConsumer markSlot =
@@ -127,12 +127,16 @@ public final class BackupRestorer {
           while (!page.isEmpty()) {
             page.stream()
                 .filter(due -> mayHaveStarted(due.entry(), due.job()))
-                .forEach(due -> apply(dependents.mark(due.job().number())));
+                .forEach(due -> mark(dependents.of(due.job().number())));
             page = store.reader().due(slot, page.getLast().entry(), PAGE, PAGE_BYTES);
           }
         };
     forEachSlot(markSlot);
     untimedSlots().forEach(markSlot);
+  }
+
+  private void mark(List<Job> jobs) {
+    apply(jobs.stream().map(job -> new DependencyCommand.MarkRestored(job.number())).toList());
   }
 
   private void makeUncertain() {

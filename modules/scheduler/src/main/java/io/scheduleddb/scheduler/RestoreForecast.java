@@ -46,7 +46,10 @@ public final class RestoreForecast {
     /// The job's overdue executions are recorded as missed.
     MISSED,
     /// The job's overdue executions are recorded as unknown.
-    AT_MOST_ONCE
+    AT_MOST_ONCE,
+    /// An at-most-once job that follows an overdue entry is recorded as unknown when it is
+    /// unblocked.
+    DEPENDENT
   }
 
   /// The overdue entries of one [Kind].
@@ -76,11 +79,13 @@ public final class RestoreForecast {
   private final Instant now;
   private final Map<Kind, Group> groups = new EnumMap<>(Kind.class);
   private final boolean paused;
+  private final RestoredDependents dependents;
 
   private RestoreForecast(JobStore store, Instant now) {
     this.reader = store.reader();
     this.dueTimes = new DueTimes(CalendarCache.of(store));
     this.now = now;
+    this.dependents = new RestoredDependents(reader, now);
     this.paused = reader.deliveryState() instanceof DeliveryState.Paused;
   }
 
@@ -112,6 +117,9 @@ public final class RestoreForecast {
           return;
         }
         classify(due.entry(), due.job());
+        dependents.of(due.job().number()).stream()
+            .filter(job -> !job.status().isFinal())
+            .forEach(job -> add(Kind.DEPENDENT, job, 1));
       }
       page = reader.upcomingEntries(page.getLast().entry(), PAGE, PAGE_BYTES);
     }

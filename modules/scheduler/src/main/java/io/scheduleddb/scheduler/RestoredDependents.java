@@ -4,9 +4,9 @@ import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.DependencyCommand;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,19 +16,24 @@ import java.util.Objects;
 import java.util.Set;
 
 /// Finds the at-most-once jobs that the cluster of a backup may have unblocked since it was made:
-/// those that depend, directly or indirectly, on a job that may have run.
+/// those that depend, directly or indirectly, on a job that may have run, and whose earliest start
+/// has passed.
 final class RestoredDependents {
   private final JobStore.Reader reader;
   private final Set<Long> visited = new HashSet<>();
 
-  RestoredDependents(JobStore.Reader reader) {
+  private final EarliestStarts earliestStarts;
+  private final Instant now;
+
+  RestoredDependents(JobStore.Reader reader, Instant now) {
     this.reader = reader;
+    this.earliestStarts = new EarliestStarts(reader);
+    this.now = now;
   }
 
-  /// Returns the commands that mark the descendants of a job, except those that were returned
-  /// before.
-  List<Command> mark(long job) {
-    List<Command> marks = new ArrayList<>();
+  /// Returns such jobs among the descendants of a job, except those that were returned before.
+  List<Job> of(long job) {
+    List<Job> found = new ArrayList<>();
     Deque<Long> unread = new ArrayDeque<>(List.of(job));
     while (!unread.isEmpty()) {
       for (Dependency edge :
@@ -37,12 +42,20 @@ final class RestoredDependents {
           unread.add(edge.job());
           Job dependent = Objects.requireNonNull(reader.job(edge.job()));
           if (dependent.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE
-              && !(dependent.spec().target() instanceof Target.None)) {
-            marks.add(new DependencyCommand.MarkRestored(edge.job()));
+              && !(dependent.spec().target() instanceof Target.None)
+              && mayHaveStarted(dependent)) {
+            found.add(dependent.bare());
           }
         }
       }
     }
-    return marks;
+    return found;
+  }
+
+  /// A recurring job is decided for each run, when that is unblocked.
+  private boolean mayHaveStarted(Job job) {
+    return !(job.spec().schedule() instanceof Schedule.After after)
+        || after.recurring()
+        || !earliestStarts.of(job, after).isAfter(now);
   }
 }

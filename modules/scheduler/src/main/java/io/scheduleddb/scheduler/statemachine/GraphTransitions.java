@@ -12,6 +12,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.DependencyRules;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -129,9 +130,16 @@ final class GraphTransitions {
     }
   }
 
-  /// Notes that the cluster of a backup may have unblocked a job until now.
+  /// Notes that the cluster of a backup may have started a job until now. The mark is the latest
+  /// scheduled time whose delay has passed. A restore applies this command without a log, so its
+  /// effect depends on no log format.
   static Reply markRestored(DependencyCommand.MarkRestored command, ApplyContext context) {
-    context.dependencies().setMark(command.job(), DependencyStore.Mark.RESTORED, context.now());
+    Job job = context.writer().job(command.job());
+    Instant until =
+        job != null && job.spec().schedule() instanceof Schedule.After after && after.recurring()
+            ? context.now().minus(after.delay())
+            : context.now();
+    context.dependencies().setMark(command.job(), DependencyStore.Mark.RESTORED, until);
     return new Reply.Done();
   }
 }

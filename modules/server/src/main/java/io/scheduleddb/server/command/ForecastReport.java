@@ -85,7 +85,8 @@ final class ForecastReport {
     DELIVERED.forEach(kind -> text.append(line(kind, forecast.group(kind))));
     String withheld =
         line(Kind.MISSED, forecast.group(Kind.MISSED))
-            + line(Kind.AT_MOST_ONCE, forecast.group(Kind.AT_MOST_ONCE));
+            + line(Kind.AT_MOST_ONCE, forecast.group(Kind.AT_MOST_ONCE))
+            + line(Kind.DEPENDENT, forecast.group(Kind.DEPENDENT));
     if (!withheld.isEmpty()) {
       text.append("overdue, but not to be delivered:\n").append(withheld);
     }
@@ -105,6 +106,7 @@ final class ForecastReport {
           case OPEN -> "in flight, retrying or queued";
           case MISSED -> "jobs whose misfire policy records them as missed";
           case AT_MOST_ONCE -> "at_most_once, recorded as unknown";
+          case DEPENDENT -> "at_most_once dependent jobs, recorded as unknown if they may have run";
         };
     String examples = group.examples().stream().map(JobId::value).collect(Collectors.joining(", "));
     return "  %s: %d%s (such as %s)\n"
