@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -74,9 +75,9 @@ final class MemoryPoolTest {
     try (MemoryPool.Part second = pool.part()) {
       FutureTask<Boolean> reservation = new FutureTask<>(() -> second.reserve(MEGA), true);
       Thread waiter = Thread.ofPlatform().daemon().start(reservation);
-      while (waiter.isAlive() && waiter.getState() != Thread.State.TIMED_WAITING) {
-        Thread.yield();
-      }
+      Await.SHORT.until(
+          "the reservation blocks or ends",
+          () -> !waiter.isAlive() || waiter.getState() == Thread.State.TIMED_WAITING);
       assertFalse(reservation.isDone(), "the reservation didn't wait");
       first.close();
       reservation.get();

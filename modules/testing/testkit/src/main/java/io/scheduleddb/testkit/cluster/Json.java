@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// Parses JSON responses into maps, lists, strings, doubles, booleans and null. Malformed input
 /// throws [IllegalArgumentException].
 public final class Json {
+  /// A page of large jobs exceeds the provider's default limit of 15 million characters.
   private static final JsonParserFactory PARSERS =
-      JsonProvider.provider().createParserFactory(Map.of());
+      JsonProvider.provider()
+          .createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
   private Json() {}
 

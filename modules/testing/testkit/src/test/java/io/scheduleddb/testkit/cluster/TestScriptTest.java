@@ -123,7 +123,8 @@ class TestScriptTest {
     script("mvnw", MAVEN);
     script("scripts/test-typescript", "#!/bin/sh\n! test -e sdk-is-broken\n");
     script("scripts/mutate", "#!/bin/sh\n");
-    ProcessBuilder builder = new ProcessBuilder("sh", "scripts/test", option).directory(project.toFile());
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "scripts/test", option).directory(project.toFile());
     builder.environment().put("CI", ci);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.redirectErrorStream(true).start();
@@ -133,6 +134,7 @@ class TestScriptTest {
 
   private void script(String path, String text) throws IOException {
     Files.setPosixFilePermissions(
-        Files.writeString(project.resolve(path), text), PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(project.resolve(path), text),
+        PosixFilePermissions.fromString("rwx------"));
   }
 }
