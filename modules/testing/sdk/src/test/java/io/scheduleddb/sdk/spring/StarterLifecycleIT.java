@@ -159,7 +159,7 @@ class StarterLifecycleIT {
                     .getFileName()
                     .toString()
                     .matches(
-                        ".*(jdbc|-tx-|-sql-|transaction|persistence|Hikari|actuator|health|micrometer-(core|jakarta|metrics)|boot-micrometer).*"))
+                        ".*(jdbc|jpa|hibernate|-data-|-orm-|aspect|-tx-|-sql-|transaction|persistence|Hikari|actuator|health|micrometer-(core|jakarta|metrics)|boot-micrometer).*"))
             .collect(Collectors.joining(File.pathSeparator));
     try (ChildProgram program =
         ChildProgram.quickStart(
