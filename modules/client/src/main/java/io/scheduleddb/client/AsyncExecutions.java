@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The asynchronous form of {@link Executions}. {@link AsyncJobs} describes how its futures behave.
  */
 public final class AsyncExecutions {
-  private static final Duration LONGEST_POLL = Duration.ofSeconds(20);
+  /** Stays below 15 seconds, a common response timeout of proxies. */
+  private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
   private final Requests requests;
 

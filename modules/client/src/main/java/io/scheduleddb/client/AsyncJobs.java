@@ -19,11 +19,11 @@ public final class AsyncJobs {
   private static final String JOBS = "/jobs";
 
   private final Requests requests;
-  private final @Nullable CreateBatcher batcher;
+  private final CreateOrder order;
 
   AsyncJobs(Requests requests, boolean combinesCreates) {
     this.requests = requests;
-    this.batcher = combinesCreates ? new CreateBatcher(requests) : null;
+    this.order = new CreateOrder(requests, new CreateBatcher(requests, combinesCreates));
   }
 
   /** Runs {@link Jobs#create} asynchronously. */
@@ -32,11 +32,9 @@ public final class AsyncJobs {
   }
 
   CompletableFuture<Job> create(NewJob job, boolean isAwaited, RequestOption... options) {
-    ApiRequest request =
-        ApiRequest.post(JOBS).body(job.fields(requests.codec())).with(options).once();
-    return batcher == null
-        ? requests.send(request, AsyncJobs::job)
-        : batcher.create(new PendingCreate(request, isAwaited));
+    var fields = job.fields(requests.codec());
+    ApiRequest request = ApiRequest.post(JOBS).body(fields).with(options).once();
+    return order.create(CreateOrder.keys(List.of(fields)), request, isAwaited);
   }
 
   /** Runs {@link Jobs#preview} asynchronously. */
@@ -53,19 +51,21 @@ public final class AsyncJobs {
   /** Runs {@link Jobs#createAll} asynchronously. */
   public CompletableFuture<BatchResult> createAll(
       Collection<NewJob> jobs, RequestOption... options) {
-    return requests.sendLong(batch(jobs).with(options).once(), response -> result(response));
+    return sendBatch(ApiRequest.post("/jobs/batch").with(options), jobs);
   }
 
   /** Runs {@link Jobs#createAllOrNone} asynchronously. */
   public CompletableFuture<BatchResult> createAllOrNone(
       Collection<NewJob> jobs, RequestOption... options) {
-    return requests.sendLong(
-        batch(jobs).parameter("atomic", true).with(options).once(), response -> result(response));
+    return sendBatch(ApiRequest.post("/jobs/batch").parameter("atomic", true).with(options), jobs);
   }
 
-  private ApiRequest batch(Collection<NewJob> jobs) {
-    return ApiRequest.post("/jobs/batch")
-        .body(jobs.stream().map(job -> job.fields(requests.codec())).toList());
+  private CompletableFuture<BatchResult> sendBatch(ApiRequest request, Collection<NewJob> jobs) {
+    var fields = jobs.stream().map(job -> job.fields(requests.codec())).toList();
+    return order.send(
+        CreateOrder.keys(fields),
+        request.body(fields).once(),
+        batch -> requests.sendLong(batch, AsyncJobs::result));
   }
 
   private static BatchResult result(ApiResponse response) {
@@ -108,9 +108,11 @@ public final class AsyncJobs {
 
   /** Runs {@link Jobs#replace} asynchronously. */
   public CompletableFuture<Job> replace(String id, NewJob job, RequestOption... options) {
-    return requests.send(
-        ApiRequest.put(JOBS, id).body(job.fields(requests.codec())).with(options).once(),
-        AsyncJobs::job);
+    var fields = job.fields(requests.codec());
+    return order.send(
+        CreateOrder.keys(List.of(fields)),
+        ApiRequest.put(JOBS, id).body(fields).with(options).once(),
+        request -> requests.send(request, AsyncJobs::job));
   }
 
   /** Runs {@link Jobs#change} asynchronously. */

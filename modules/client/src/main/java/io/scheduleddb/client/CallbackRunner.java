@@ -2,7 +2,9 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ public final class CallbackRunner implements AutoCloseable {
   private static final int UNAVAILABLE = 503;
 
   private final HandlerPool pool;
-  private final int concurrency;
+  private final Semaphore slots;
   private final Duration heartbeatInterval;
   private final Duration shutdownTimeout;
   private final @Nullable WebhookVerifier verifier;
@@ -35,11 +37,13 @@ public final class CallbackRunner implements AutoCloseable {
   private record Running(LeaseState state, long fence) {}
 
   private CallbackRunner(Builder builder) {
-    concurrency = builder.concurrency;
+    slots = new Semaphore(builder.concurrency);
     heartbeatInterval = builder.heartbeatInterval;
     shutdownTimeout = builder.shutdownTimeout;
     verifier = builder.verifier;
-    pool = new HandlerPool(builder.requests.independent(), concurrency, builder.threads);
+    pool =
+        new HandlerPool(
+            builder.requests.independent(), builder.concurrency, builder.threads, slots::release);
   }
 
   /**
@@ -83,9 +87,13 @@ public final class CallbackRunner implements AutoCloseable {
       // A new leader has repeated the call before it received the outcome.
       return true;
     }
-    LeaseState state = new LeaseState(token, heartbeatInterval);
-    boolean hasRoom = running.size() < concurrency && !pool.isBackedUp();
-    if (!hasRoom || !pool.start(lease, state, handler, () -> ended(id))) {
+    if (pool.isBackedUp() || !slots.tryAcquire()) {
+      return false;
+    }
+    Duration stopTimeout = handler.stopTimeout().orElse(HandlerPool.DEFAULT_STOP_TIMEOUT);
+    LeaseState state = new LeaseState(lease, heartbeatInterval, stopTimeout);
+    if (pool.start(lease, state, handler, () -> ended(id)).isPresent()) {
+      slots.release();
       return false;
     }
     running.put(id, new Running(state, fence));
@@ -94,6 +102,11 @@ public final class CallbackRunner implements AutoCloseable {
 
   private synchronized void ended(String id) {
     running.remove(id);
+  }
+
+  /** Returns the handlers that have ignored their stop signal and are still running. */
+  public List<AbandonedHandler> abandonedHandlers() {
+    return pool.abandoned().list();
   }
 
   /** Rejects new calls and waits for the running handlers, as {@link Worker#close} does. */

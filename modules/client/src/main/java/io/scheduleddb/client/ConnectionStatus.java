@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks whether one kind of background request works, and logs only when that changes. */
 final class ConnectionStatus {
-  static final System.Logger LOG = System.getLogger("io.scheduleddb.client");
-
   private final String activity;
   private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
@@ -19,14 +17,14 @@ final class ConnectionStatus {
 
   void succeeded() {
     if (failure.get() != null && failure.getAndSet(null) != null) {
-      LOG.log(Level.INFO, activity + " works again");
+      BackgroundLog.log(Level.INFO, activity + " works again");
     }
   }
 
   void failed(RuntimeException e) {
     RuntimeException previous = failure.getAndSet(e);
     if (previous == null || previous.getClass() != e.getClass()) {
-      LOG.log(Level.WARNING, activity + " failed and will be retried: " + e.getMessage());
+      BackgroundLog.log(Level.WARNING, activity + " failed and will be retried: " + e.getMessage());
     }
   }
 

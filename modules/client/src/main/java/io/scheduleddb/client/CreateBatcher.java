@@ -39,18 +39,42 @@ final class CreateBatcher {
   private static final Duration SUSPENSION = Duration.ofMinutes(1);
 
   private final Requests requests;
+  private final boolean isEnabled;
   private final Deque<PendingCreate> waiting = new ArrayDeque<>();
   private int inFlight;
   private int callsInFlight;
   private boolean isTimerSet;
   private volatile long suspendedUntil = System.nanoTime();
 
-  CreateBatcher(Requests requests) {
+  CreateBatcher(Requests requests, boolean isEnabled) {
     this.requests = requests;
+    this.isEnabled = isEnabled;
+  }
+
+  boolean canCombine(PendingCreate call) {
+    return isEnabled && call.isCombinable(MAX_JOB_BYTES) && System.nanoTime() - suspendedUntil >= 0;
+  }
+
+  /** Returns whether a batch of this size can take another call. */
+  static boolean hasRoom(int jobs, int bytes) {
+    return jobs < MAX_BATCH_JOBS && bytes < MAX_BATCH_BYTES;
+  }
+
+  /** Sends calls in one request. Those that must be resent are resent one after another. */
+  void createInOrder(List<PendingCreate> all) {
+    List<PendingCreate> calls = all.stream().filter(call -> !call.result().isCancelled()).toList();
+    for (int i = 1; i < calls.size(); i++) {
+      calls.get(i).follow(calls.get(i - 1));
+    }
+    if (calls.size() > 1) {
+      send(calls);
+    } else if (!calls.isEmpty()) {
+      create(calls.get(0));
+    }
   }
 
   CompletableFuture<Job> create(PendingCreate call) {
-    if (!call.isCombinable(MAX_JOB_BYTES) || System.nanoTime() - suspendedUntil < 0) {
+    if (!canCombine(call)) {
       call.send(requests);
       return call.result();
     }
@@ -85,7 +109,7 @@ final class CreateBatcher {
     }
     List<PendingCreate> calls = new ArrayList<>();
     int bytes = 0;
-    while (!waiting.isEmpty() && calls.size() < MAX_BATCH_JOBS && bytes < MAX_BATCH_BYTES) {
+    while (!waiting.isEmpty() && hasRoom(calls.size(), bytes)) {
       PendingCreate call = waiting.remove();
       if (!call.result().isCancelled()) {
         calls.add(call);

@@ -2,10 +2,15 @@ package io.scheduleddb.client;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -14,16 +19,41 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Runs handlers under their leases: it sends their heartbeats, stops them on request and reports
  * how they ended. The caller limits the number of jobs, so a job never waits for a thread.
+ *
+ * <p>A timer thread enforces the work and stop timeouts. It uses neither the network nor the log's
+ * output, so it also works during an outage. This object's lock orders the end of a handler and its
+ * abandonment, so that each slot is freed once.
  */
 final class HandlerPool {
+  static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final long TICK_MS = 50;
   private static final long IDLE_THREAD_SECONDS = 60;
 
-  /** How long interrupted handlers have to end during a shutdown. */
-  private static final long INTERRUPTED_SECONDS = 5;
+  /**
+   * How long the failure of a timed-out attempt is held back. The server normally expires the lease
+   * first, so that the outcome is {@code timeout} instead of depending on a race.
+   */
+  private static final long EXPIRY_WAIT_MS = 3000;
 
+  private static final Duration RELEASE_DELAY = Duration.ofSeconds(1);
+
+  /** How long after its abandonment a handler only postpones other attempts. Then they fail. */
+  private static final Duration MAX_POSTPONEMENT = Duration.ofSeconds(30);
+
+  private final int concurrency;
+  private final Runnable freeSlot;
+  private final RunningExecutions executions;
+  private final AbandonedHandlers abandoned;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread thread = new Thread(work, "scheduled-db-timeouts");
+        thread.setDaemon(true);
+        return thread;
+      });
   private final PayloadCodec codec;
   private final ThreadPoolExecutor threads;
-  private final Set<LeaseState> running = ConcurrentHashMap.newKeySet();
+  private final Map<LeaseState, JobContext> running = new ConcurrentHashMap<>();
 
   /**
    * The leases that need heartbeats: those of the running handlers, and those whose outcome no node
@@ -34,13 +64,24 @@ final class HandlerPool {
   private final HeartbeatLoop heartbeats;
   private final ReportQueue reports;
 
-  /** Starts the pool. {@code requests} must have no namespace, because tokens need none. */
-  HandlerPool(Requests requests, int concurrency, ThreadFactory factory) {
+  /**
+   * Starts the pool.
+   *
+   * @param requests must have no namespace, because tokens need none
+   * @param freeSlot runs once for each started handler, when another can take its place. It must
+   *     not block
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task runs until the timer is shut down.
+  HandlerPool(Requests requests, int concurrency, ThreadFactory factory, Runnable freeSlot) {
+    this.concurrency = concurrency;
+    this.freeSlot = freeSlot;
+    executions = new RunningExecutions(requests.nodes());
+    abandoned = new AbandonedHandlers(concurrency);
     codec = requests.codec();
     threads =
         new ThreadPoolExecutor(
             concurrency,
-            concurrency,
+            Integer.MAX_VALUE,
             IDLE_THREAD_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
@@ -50,6 +91,7 @@ final class HandlerPool {
     reports = new ReportQueue(requests, () -> !running.isEmpty());
     heartbeats.start();
     reports.start();
+    timer.scheduleWithFixedDelay(this::enforceTimeouts, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
   static ThreadFactory platformThreads() {
@@ -58,22 +100,44 @@ final class HandlerPool {
   }
 
   /**
-   * Starts a handler, unless the pool is closed.
+   * Starts a handler, unless the pool is closed or an earlier handler is in its way.
    *
    * @param whenDone runs after the handler has ended, before its report is created
-   * @return whether the handler was started
+   * @return empty if the handler was started, or else the report with which a worker declines the
+   *     lease
    */
-  boolean start(JsonObject lease, LeaseState state, WorkHandler handler, Runnable whenDone) {
-    running.add(state);
+  Optional<LeaseReport> start(
+      JsonObject lease, LeaseState state, WorkHandler handler, Runnable whenDone) {
+    JobContext job = new LeasedJob(lease, codec, state);
+    LeaseState earlier = abandoned.blocking(job.jobId());
+    if (earlier == null) {
+      earlier = executions.claim(job.webhookId(), state);
+    }
+    if (earlier != null) {
+      // The earlier handler may not know yet that its lease has ended.
+      earlier.requestHeartbeat();
+      return Optional.of(refusal(state.token(), earlier));
+    }
+    running.put(state, job);
     held.add(state);
     try {
-      threads.execute(() -> run(new LeasedJob(lease, codec, state), state, handler, whenDone));
-      return true;
+      threads.execute(() -> run(job, state, handler, whenDone));
+      return Optional.empty();
     } catch (RejectedExecutionException closed) {
       running.remove(state);
       held.remove(state);
-      return false;
+      executions.remove(job.webhookId());
+      return Optional.of(LeaseReport.release(state.token()));
     }
+  }
+
+  private static LeaseReport refusal(String token, LeaseState earlier) {
+    return earlier.isOverdueBy(MAX_POSTPONEMENT)
+        ? LeaseReport.fail(
+            token,
+            new JobFailedException(
+                "not started: an abandoned handler of this job is still running in the worker"))
+        : LeaseReport.release(token).with("delay", RELEASE_DELAY.toString());
   }
 
   private void run(JobContext job, LeaseState state, WorkHandler handler, Runnable whenDone) {
@@ -87,22 +151,81 @@ final class HandlerPool {
       // An Error is reported too. Otherwise the job would wait until its lease expires.
       failure = e;
     }
-    running.remove(state);
     whenDone.run();
-    reports.add(state.end(failure), job.webhookId(), () -> held.remove(state));
+    ended(job, state, state.end(failure));
+    if (state.isTimedOut()) {
+      BackgroundLog.log(Level.WARNING, "The handler exceeded its work_timeout in " + job);
+    }
     if (failure != null) {
       boolean isExpected = state.stopReason() != null || failure instanceof JobFailedException;
-      ConnectionStatus.LOG.log(
+      BackgroundLog.log(
           isExpected ? Level.DEBUG : Level.WARNING, "The handler failed in " + job, failure);
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // If the pool closes first, the lease expires.
+  private synchronized void ended(JobContext job, LeaseState state, LeaseReport report) {
+    running.remove(state);
+    executions.remove(job.webhookId());
+    updateCapacity(abandoned.remove(state));
+    Runnable send = () -> reports.add(report, job.webhookId(), () -> held.remove(state));
+    if (report.isFailure() && state.isTimedOut() && !timer.isShutdown()) {
+      timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
+    } else {
+      send.run();
+    }
+  }
+
+  private void enforceTimeouts() {
+    running.forEach((state, job) -> {
+      if (state.abandonIfOverdue()) {
+        abandon(job, state);
+      }
+    });
+  }
+
+  private synchronized void abandon(JobContext job, LeaseState state) {
+    if (!running.containsKey(state)) {
+      return;
+    }
+    StopReason reason = job.stopReason().orElseThrow();
+    boolean freesSlot =
+        abandoned.add(
+            state,
+            new AbandonedHandler(
+                job.jobId(), job.handler(), job.webhookId(), job.attempt(), reason, Instant.now()));
+    BackgroundLog.log(
+        freesSlot ? Level.WARNING : Level.ERROR,
+        "The handler in %s ignored its stop signal (%s) and was abandoned%s"
+            .formatted(
+                job,
+                job.isTimedOut() ? "work_timeout" : EnumNames.of(reason),
+                freesSlot ? "" : ". Too many are abandoned to free its slot; restart the process"),
+        state.stack());
+    updateCapacity(freesSlot);
+  }
+
+  private synchronized void updateCapacity(boolean freesSlot) {
+    threads.setCorePoolSize(
+        (int) Math.min(Integer.MAX_VALUE, (long) concurrency + abandoned.count()));
+    if (freesSlot) {
+      freeSlot.run();
+    }
+    notifyAll();
+  }
+
   /** Gives back a lease whose handler has not started. This costs the job no attempt. */
   void release(JsonObject lease) {
-    reports.add(
-        LeaseReport.release(lease.string("token").orElseThrow()),
-        lease.string("webhook_id").orElse(""),
-        () -> {});
+    decline(lease, LeaseReport.release(lease.string("token").orElseThrow()));
+  }
+
+  /** Sends the report for a lease whose handler has not started. */
+  void decline(JsonObject lease, LeaseReport report) {
+    reports.add(report, lease.string("webhook_id").orElse(""), () -> {});
+  }
+
+  AbandonedHandlers abandoned() {
+    return abandoned;
   }
 
   /** Returns whether the handler of this lease is running, or its outcome is being reported. */
@@ -119,24 +242,37 @@ final class HandlerPool {
     return reports.isFull();
   }
 
-  /** Waits for the running handlers, and interrupts those that remain after the timeout. */
-  void drain(Duration timeout) throws InterruptedException {
+  /**
+   * Waits until each handler has ended or is abandoned, and stops those that outlast the timeout.
+   */
+  synchronized void drain(Duration timeout) throws InterruptedException {
     threads.shutdown();
+    long start = System.nanoTime();
+    long limit = TimeUnit.NANOSECONDS.convert(timeout);
     try {
-      threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      while (isBusy() && System.nanoTime() - start < limit) {
+        wait(TICK_MS);
+      }
     } finally {
-      running.forEach(each -> each.stop(StopReason.SHUTDOWN));
+      running.keySet().forEach(each -> each.stop(StopReason.SHUTDOWN));
     }
-    if (!threads.awaitTermination(INTERRUPTED_SECONDS, TimeUnit.SECONDS)) {
-      ConnectionStatus.LOG.log(
-          Level.WARNING, running() + " handlers ignored the interrupt; their leases will expire");
+    while (isBusy()) {
+      wait(TICK_MS);
     }
+  }
+
+  private boolean isBusy() {
+    return running.size() > abandoned.count() && !timer.isShutdown();
   }
 
   /** Sends the remaining reports and stops the background threads. */
   void close() {
+    synchronized (this) {
+      timer.shutdownNow();
+    }
     try {
       reports.close();
+      BackgroundLog.flush();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

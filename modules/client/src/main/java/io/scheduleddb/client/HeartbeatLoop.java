@@ -64,7 +64,7 @@ final class HeartbeatLoop {
     for (int i = 0; i < results.size(); i++) {
       JsonObject result = results.get(i);
       if (ReportSender.isRetryable(result)) {
-        due.get(i).heartbeatFailed();
+        due.get(i).requestHeartbeat();
       } else if (ReportSender.isLeaseLost(result)) {
         due.get(i).lose(heartbeats.get(i).token());
       } else if (result.value("stop") != null) {

@@ -80,6 +80,21 @@ public interface JobContext {
   void saveCheckpointJson(String json);
 
   /**
+   * Converts and checks a checkpoint without saving it yet.
+   *
+   * @return the action that saves it, to be run after a transaction has committed, for example
+   * @throws IllegalArgumentException if the value is larger than 4,096 bytes as JSON
+   */
+  default Runnable prepareCheckpoint(Object value) {
+    return () -> saveCheckpoint(value);
+  }
+
+  /** Prepares a checkpoint that is given as JSON text; see {@link #prepareCheckpoint}. */
+  default Runnable prepareCheckpointJson(String json) {
+    return () -> saveCheckpointJson(json);
+  }
+
+  /**
    * Reports progress. Call it as often as you like; the latest value is sent once a second.
    *
    * @throws IllegalArgumentException if {@code fraction} is not between 0 and 1
@@ -106,6 +121,14 @@ public interface JobContext {
 
   /** Returns why the handler should stop. Its thread is interrupted when the reason is set. */
   Optional<StopReason> stopReason();
+
+  /**
+   * Returns whether the worker has stopped the handler at the job's {@code work_timeout}. The stop
+   * reason is then {@link StopReason#LEASE_LOST}.
+   */
+  default boolean isTimedOut() {
+    return false;
+  }
 
   /**
    * Throws if the handler should stop. Call it regularly in code that never blocks.

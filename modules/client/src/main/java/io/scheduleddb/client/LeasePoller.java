@@ -3,6 +3,9 @@ package io.scheduleddb.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +43,7 @@ final class LeasePoller {
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
   private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
 
-  private record Poll(String requestId, int max) {}
+  private record Poll(String requestId, int max, Set<String> handlers) {}
 
   LeasePoller(
       Requests requests,
@@ -65,7 +68,8 @@ final class LeasePoller {
   private void run() {
     try {
       for (int max = slots.take(); max > 0; max = slots.take()) {
-        List<JsonObject> leases = poll(new Poll(UUID.randomUUID().toString(), max));
+        List<JsonObject> leases =
+            poll(new Poll(UUID.randomUUID().toString(), max, handlers().keySet()));
         slots.give(max - leases.size());
         leases.forEach(this::startHandler);
       }
@@ -135,7 +139,7 @@ final class LeasePoller {
     return requests.send(
         ApiRequest.post("/queues", settings.queue(), "leases")
             .field("worker", settings.name())
-            .field("handlers", settings.handlers().keySet())
+            .field("handlers", poll.handlers)
             .field("max", poll.max)
             .field("wait", wait.toString())
             .field("request_id", poll.requestId)
@@ -150,21 +154,29 @@ final class LeasePoller {
       try {
         settings.onPollFailure().accept(e);
       } catch (RuntimeException thrown) {
-        ConnectionStatus.LOG.log(Level.WARNING, "onPollFailure failed", thrown);
+        BackgroundLog.log(Level.WARNING, "onPollFailure failed", thrown);
       }
     }
   }
 
+  private Map<String, WorkHandler> handlers() {
+    return Objects.requireNonNull(settings.handlers().get());
+  }
+
   private void startHandler(JsonObject lease) {
-    WorkHandler handler = settings.handlers().get(lease.string("handler").orElse(""));
-    LeaseState state =
-        new LeaseState(lease.string("token").orElseThrow(), settings.heartbeatInterval(lease));
-    if (closed.getCount() == 0
-        || handler == null
-        || !pool.start(lease, state, handler, () -> slots.give(1))) {
+    WorkHandler handler = handlers().get(lease.string("handler").orElse(""));
+    if (closed.getCount() == 0 || handler == null) {
       pool.release(lease);
       slots.give(1);
+      return;
     }
+    Duration stopTimeout = handler.stopTimeout().orElse(settings.stopTimeout());
+    LeaseState state = new LeaseState(lease, settings.heartbeatInterval(lease), stopTimeout);
+    pool.start(lease, state, handler, () -> {})
+        .ifPresent(refusal -> {
+          pool.decline(lease, refusal);
+          slots.give(1);
+        });
   }
 
   /**
@@ -187,7 +199,7 @@ final class LeasePoller {
       repeat.get(END_TIMEOUT_MS, TimeUnit.MILLISECONDS);
       thread.join(WAIT.toMillis() + END_TIMEOUT_MS);
     } catch (ExecutionException | TimeoutException e) {
-      ConnectionStatus.LOG.log(Level.DEBUG, "The last poll was not answered", e);
+      BackgroundLog.log(Level.DEBUG, "The last poll was not answered", e);
     } finally {
       abandon();
     }

@@ -65,7 +65,11 @@ final class LeaseReport {
 
   /** Removes the fields that the application supplied, and returns whether there were any. */
   boolean dropOptionalFields() {
-    return fields.keySet().retainAll(List.of("token", "action", "final"));
+    return fields.keySet().retainAll(List.of("token", "action", "final", "shutdown"));
+  }
+
+  boolean isFailure() {
+    return "fail".equals(fields.get("action"));
   }
 
   String token() {

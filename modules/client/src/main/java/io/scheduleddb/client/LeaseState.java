@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a lease whose handler is running, shared by the handler and the heartbeat thread.
+ * The state of a lease whose handler is running, shared by the handler and the background threads.
  *
  * <p>The handler's thread is interrupted only while this object's lock is held and the thread is
  * registered, so an interrupt never reaches the next job that the thread runs.
@@ -13,7 +13,18 @@ import org.jspecify.annotations.Nullable;
 final class LeaseState {
   private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /**
+   * The lease began before it arrived here, so the server can report its timeout slightly early.
+   */
+  private static final long TRANSIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   private final long intervalNanos;
+  private final long workTimeoutNanos;
+  private final long stopTimeoutNanos;
+  private final boolean hasShutdownReturns;
+  private final long startedAt = System.nanoTime();
+  private long stoppedAt;
+  private boolean isAbandoned;
   private String token;
   private long lastHeartbeat = System.nanoTime();
   private @Nullable Thread thread;
@@ -29,8 +40,12 @@ final class LeaseState {
   /** Whether the server may lack the checkpoint or may have missed the last heartbeat. */
   private boolean isUnconfirmed;
 
-  LeaseState(String token, Duration heartbeatInterval) {
-    this.token = token;
+  LeaseState(JsonObject lease, Duration heartbeatInterval, Duration stopTimeout) {
+    this.token = lease.string("token").orElseThrow();
+    this.workTimeoutNanos =
+        lease.duration("work_timeout").map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    this.stopTimeoutNanos = TimeUnit.NANOSECONDS.convert(stopTimeout);
+    this.hasShutdownReturns = lease.integer("shutdown_returns").orElse(0L) > 0;
     this.intervalNanos = heartbeatInterval.toNanos();
   }
 
@@ -57,20 +72,34 @@ final class LeaseState {
   /** Unregisters the handler's thread and returns the final report. */
   synchronized LeaseReport end(@Nullable Throwable failure) {
     thread = null;
-    Thread.interrupted();
-    if (failure == null) {
+    boolean isInterrupted = Thread.interrupted() && stopReason != null;
+    if (failure == null && !isInterrupted) {
       return LeaseReport.complete(token).with("result", result);
     }
+    Throwable cause =
+        failure != null
+            ? failure
+            : new InterruptedException("the handler returned with its interrupt flag set");
+    return failureReport(cause).with("result", result).with("checkpoint", checkpoint);
+  }
+
+  private LeaseReport failureReport(Throwable failure) {
+    boolean controlsRetry =
+        failure instanceof JobFailedException e && (e.isPermanent() || e.retryDelay().isPresent());
+    if (stopReason != StopReason.SHUTDOWN || controlsRetry) {
+      return LeaseReport.fail(token, failure);
+    }
     Throwable reported =
-        stopReason == StopReason.SHUTDOWN && !(failure instanceof JobFailedException)
-            ? JobFailedException.retryAfter(Duration.ZERO, "the worker shut down: " + failure)
-            : failure;
-    return LeaseReport.fail(token, reported).with("result", result).with("checkpoint", checkpoint);
+        failure instanceof JobFailedException
+            ? failure
+            : new JobFailedException("the worker shut down: " + failure);
+    return LeaseReport.fail(token, reported).with("shutdown", hasShutdownReturns ? true : null);
   }
 
   synchronized void stop(StopReason reason) {
     if (stopReason == null) {
       stopReason = reason;
+      stoppedAt = System.nanoTime();
       if (thread != null) {
         thread.interrupt();
       }
@@ -85,8 +114,37 @@ final class LeaseState {
     }
   }
 
+  /** Returns why the handler must stop, and stops it first if its work timeout has passed. */
   synchronized @Nullable StopReason stopReason() {
+    if (thread != null && System.nanoTime() - startedAt >= workTimeoutNanos) {
+      stop(StopReason.LEASE_LOST);
+    }
     return stopReason;
+  }
+
+  synchronized boolean isTimedOut() {
+    return stopReason() == StopReason.LEASE_LOST
+        && stoppedAt - startedAt >= workTimeoutNanos - TRANSIT_NANOS;
+  }
+
+  /** Returns whether the stop timeout ended at least this long ago. */
+  synchronized boolean isOverdueBy(Duration time) {
+    return stopReason() != null
+        && System.nanoTime() - stoppedAt - time.toNanos() >= stopTimeoutNanos;
+  }
+
+  /** Enforces both timeouts, and returns true once, when the handler must be abandoned. */
+  synchronized boolean abandonIfOverdue() {
+    boolean isDue = !isAbandoned && isOverdueBy(Duration.ZERO);
+    isAbandoned |= isDue;
+    return isDue;
+  }
+
+  /** Returns an exception whose stack trace shows what the handler is doing. */
+  synchronized Throwable stack() {
+    Throwable stack = new Throwable("the handler's current stack");
+    stack.setStackTrace(thread == null ? new StackTraceElement[0] : thread.getStackTrace());
+    return stack;
   }
 
   /** Returns the next heartbeat, or null if none is due. */
@@ -112,7 +170,7 @@ final class LeaseState {
     return heartbeat;
   }
 
-  synchronized void heartbeatFailed() {
+  synchronized void requestHeartbeat() {
     isUnconfirmed = true;
   }
 

@@ -92,12 +92,24 @@ final class LeasedJob implements JobContext {
 
   @Override
   public void saveCheckpoint(Object value) {
-    state.saveCheckpoint(LeaseReport.checkedCheckpoint(Payloads.encode(value, codec)));
+    prepareCheckpoint(value).run();
   }
 
   @Override
   public void saveCheckpointJson(String json) {
-    state.saveCheckpoint(LeaseReport.checkedCheckpoint(JsonReader.read(json)));
+    prepareCheckpointJson(json).run();
+  }
+
+  @Override
+  public Runnable prepareCheckpoint(Object value) {
+    // The text is a copy, so the handler can go on changing the value.
+    return prepareCheckpointJson(JsonWriter.write(Payloads.encode(value, codec)));
+  }
+
+  @Override
+  public Runnable prepareCheckpointJson(String json) {
+    Object checkpoint = LeaseReport.checkedCheckpoint(JsonReader.read(json));
+    return () -> state.saveCheckpoint(checkpoint);
   }
 
   @Override
@@ -123,6 +135,11 @@ final class LeasedJob implements JobContext {
   @Override
   public Optional<StopReason> stopReason() {
     return Optional.ofNullable(state.stopReason());
+  }
+
+  @Override
+  public boolean isTimedOut() {
+    return state.isTimedOut();
   }
 
   /** Describes the attempt without its token. */

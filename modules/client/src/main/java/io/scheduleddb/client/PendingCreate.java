@@ -16,6 +16,7 @@ final class PendingCreate {
   private final boolean isAwaited;
   private final long started = System.nanoTime();
   private final CompletableFuture<Job> result = new CompletableFuture<>();
+  private CompletableFuture<?> predecessors = CompletableFuture.completedFuture(null);
 
   /**
    * Serializes the request, because the caller may change its job as soon as the call returns.
@@ -69,8 +70,17 @@ final class PendingCreate {
     return sent;
   }
 
+  /** Makes a resend wait for another call of the batch, and for those that it follows. */
+  void follow(PendingCreate previous) {
+    predecessors = CompletableFuture.allOf(previous.predecessors, previous.result);
+  }
+
   /** Sends the call alone after a batch, within the rest of its time limit. */
   void resend(Requests requests, boolean mayHaveBeenStored) {
+    predecessors.whenComplete((done, thrown) -> resendNow(requests, mayHaveBeenStored));
+  }
+
+  private void resendNow(Requests requests, boolean mayHaveBeenStored) {
     Duration left = requests.timeLimit().minusNanos(System.nanoTime() - started);
     Duration least = requests.timeLimit().dividedBy(10).plusNanos(1);
     request.timeLimit(left.compareTo(least) < 0 ? least : left).mayHaveArrived(mayHaveBeenStored);

@@ -79,7 +79,7 @@ final class ReportQueue {
     } finally {
       thread.interrupt();
       if (unanswered > 0) {
-        ConnectionStatus.LOG.log(
+        BackgroundLog.log(
             Level.WARNING, unanswered + " outcomes were not reported; their leases will expire");
       }
     }
@@ -119,7 +119,7 @@ final class ReportQueue {
         again.add(entries.get(i));
       } else {
         entries.get(i).whenAnswered.run();
-        warnIfNotKept(entries.get(i).execution, results.get(i));
+        warnIfNotKept(entries.get(i), results.get(i));
       }
     }
     synchronized (this) {
@@ -130,13 +130,16 @@ final class ReportQueue {
     return again.isEmpty();
   }
 
-  private static void warnIfNotKept(String execution, JsonObject result) {
+  private static void warnIfNotKept(Entry entry, JsonObject result) {
+    String execution = entry.execution;
     if (ReportSender.status(result) != 200) {
-      ConnectionStatus.LOG.log(
-          Level.WARNING,
-          "The outcome of " + execution + " was not recorded: " + result.value("problem"));
+      // An attempt whose lease has ended has already failed, so nothing is lost.
+      boolean isExpected = entry.report.isFailure() && ReportSender.isLeaseLost(result);
+      BackgroundLog.log(
+          isExpected ? Level.DEBUG : Level.WARNING,
+          "The outcome of " + execution + " was not recorded: " + ReportSender.problem(result));
     } else if (Boolean.TRUE.equals(result.value("result_truncated"))) {
-      ConnectionStatus.LOG.log(
+      BackgroundLog.log(
           Level.WARNING, "The result of " + execution + " was too large and has been truncated");
     }
   }

@@ -26,6 +26,13 @@ final class ReportSender {
     return Math.toIntExact(result.integer("status").orElse(503L));
   }
 
+  static String problem(JsonObject result) {
+    return result
+        .object("problem")
+        .flatMap(problem -> problem.string("detail"))
+        .orElse("status " + status(result));
+  }
+
   /** Returns whether a result is temporary, so that its report must be sent again. */
   static boolean isRetryable(JsonObject result) {
     return status(result) >= 500 || status(result) == 429;
@@ -65,11 +72,11 @@ final class ReportSender {
     for (int i = 0; i < batch.size(); i++) {
       JsonObject result = results.get(i);
       if (status(result) == 400 && batch.get(i).dropOptionalFields()) {
-        ConnectionStatus.LOG.log(
+        BackgroundLog.log(
             Level.WARNING,
             "A lease report was rejected, and is resent without its result, progress and"
                 + " checkpoint: "
-                + result.value("problem"));
+                + problem(result));
         results.set(i, request(batch.subList(i, i + 1), timeLimit).get(0));
       }
     }
@@ -93,7 +100,8 @@ final class ReportSender {
         throw e;
       }
       if (batch.size() == 1) {
-        return List.of(JsonObject.of(Map.of("status", 400L, "problem", e.detail())));
+        return List.of(
+            JsonObject.of(Map.of("status", 400L, "problem", Map.of("detail", e.detail()))));
       }
       List<JsonObject> halves = new ArrayList<>();
       halves.addAll(request(batch.subList(0, batch.size() / 2), timeLimit));

@@ -3,7 +3,9 @@ package io.scheduleddb.client;
 import io.scheduleddb.client.http.HttpCall;
 import io.scheduleddb.client.http.HttpResult;
 import io.scheduleddb.client.http.NodeClient;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -29,6 +31,10 @@ final class Requests {
 
   Duration timeLimit() {
     return timeLimit;
+  }
+
+  List<URI> nodes() {
+    return nodes.nodes();
   }
 
   PayloadCodec codec() {

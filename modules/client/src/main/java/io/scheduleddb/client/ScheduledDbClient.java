@@ -40,7 +40,7 @@ public final class ScheduledDbClient {
 
   private final Requests requests;
 
-  /** Sends the requests that belong to no namespace. */
+  /** Sends lease reports, which belong to no namespace and must not wait for other requests. */
   private final Requests clusterWide;
 
   private final Jobs jobs;
@@ -49,7 +49,7 @@ public final class ScheduledDbClient {
   private final Notifications notifications;
 
   private ScheduledDbClient(Requests requests, Requests clusterWide, boolean combinesCreates) {
-    this.clusterWide = clusterWide;
+    this.clusterWide = clusterWide.independent();
     this.requests = requests;
     jobs = new Jobs(new AsyncJobs(requests, combinesCreates));
     executions = new Executions(new AsyncExecutions(requests));

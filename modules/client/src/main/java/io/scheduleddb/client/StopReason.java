@@ -8,7 +8,10 @@ public enum StopReason {
   /** A newer execution replaces this one, according to the job's overlap policy. */
   REPLACED,
 
-  /** The lease has expired or the job was deleted. Another attempt may already be running. */
+  /**
+   * The lease has expired, the attempt has {@linkplain JobContext#isTimedOut() timed out}, or the
+   * job was deleted. Another attempt may already be running.
+   */
   LEASE_LOST,
 
   /** The worker is closing, and the handler did not finish within the shutdown timeout. */

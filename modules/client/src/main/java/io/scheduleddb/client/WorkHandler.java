@@ -1,5 +1,7 @@
 package io.scheduleddb.client;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +12,21 @@ import org.jspecify.annotations.Nullable;
 public interface WorkHandler {
   /**
    * Runs one attempt. Returning completes the execution, so a handler that stops early must throw.
+   * A handler that was asked to stop and returns with its interrupt flag set also counts as
+   * stopped.
    *
    * @throws Exception to fail the attempt, which is then retried according to the job's policy.
    *     {@link JobFailedException} controls the retry
    */
   void handle(JobContext job) throws Exception;
+
+  /**
+   * Returns the time that this handler needs to stop, to override {@link
+   * Worker.Builder#stopTimeout}.
+   */
+  default Optional<Duration> stopTimeout() {
+    return Optional.empty();
+  }
 
   /**
    * A handler that receives the payload as an object.

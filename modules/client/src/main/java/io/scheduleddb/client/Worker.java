@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -26,13 +27,14 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * <p>The worker sends heartbeats while a handler runs, and interrupts the handler if its job is
- * cancelled. It keeps trying all of the client's nodes while none is reachable, and keeps the JVM
- * alive until it is closed.
+ * cancelled or its {@code work_timeout} has passed. It keeps trying all of the client's nodes while
+ * none is reachable, and keeps the JVM alive until it is closed.
  */
 public final class Worker implements AutoCloseable {
   private static final int MAX_LEASES_PER_POLL = 100;
   private static final int MAX_POLLERS = 8;
 
+  private final WorkerSettings settings;
   private final HandlerSlots slots;
   private final HandlerPool pool;
   private final ConnectionStatus status;
@@ -41,10 +43,13 @@ public final class Worker implements AutoCloseable {
   private boolean isClosed;
 
   private Worker(Builder builder, WorkerSettings settings) {
+    this.settings = settings;
     int concurrency = builder.concurrency;
     int count = Math.min(MAX_POLLERS, (concurrency - 1) / MAX_LEASES_PER_POLL + 1);
     slots = new HandlerSlots(concurrency, Math.min(MAX_LEASES_PER_POLL, concurrency / count));
-    pool = new HandlerPool(builder.clusterWide.independent(), concurrency, builder.threads);
+    pool =
+        new HandlerPool(
+            builder.clusterWide.independent(), concurrency, builder.threads, () -> slots.give(1));
     status = new ConnectionStatus("Polling the queue \"" + settings.queue() + "\"");
     shutdownTimeout = builder.shutdownTimeout;
     Requests requests = builder.requests.independent();
@@ -53,9 +58,35 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Returns the number of handlers that are running. */
+  /** Returns the number of handlers that are running, including abandoned ones. */
   public int running() {
     return pool.running();
+  }
+
+  /**
+   * Returns the handlers that have ignored their stop signal and are still running, oldest first.
+   */
+  public List<AbandonedHandler> abandonedHandlers() {
+    return pool.abandoned().list();
+  }
+
+  /**
+   * Returns whether abandoned handlers occupy all slots. The worker then fetches no jobs until one
+   * of them ends, so a liveness check should fail.
+   */
+  public boolean isExhausted() {
+    return pool.abandoned().occupyAllSlots();
+  }
+
+  /**
+   * Replaces all handlers, without affecting running attempts. Jobs for a new name are fetched from
+   * the next poll on, within five seconds.
+   *
+   * @throws IllegalArgumentException if a name is invalid
+   * @throws IllegalStateException if there is no handler, or more than 100
+   */
+  public void replaceHandlers(Map<String, ? extends WorkHandler> handlers) {
+    settings.handlers().set(Builder.checkedHandlers(handlers));
   }
 
   /**
@@ -80,8 +111,9 @@ public final class Worker implements AutoCloseable {
 
   /**
    * Stops fetching jobs and waits until the running handlers have ended and their outcomes are
-   * reported. Handlers that still run after the shutdown timeout are interrupted. Their attempts
-   * fail, and are retried with their last checkpoints if their jobs allow another attempt.
+   * reported. Handlers that still run after the shutdown timeout are interrupted. Their executions
+   * return to the queue with their last checkpoints. That uses up no attempt if the job and the
+   * server allow it.
    */
   @Override
   public synchronized void close() {
@@ -117,6 +149,7 @@ public final class Worker implements AutoCloseable {
     private int concurrency = 10;
     private Duration heartbeatInterval = Duration.ofSeconds(5);
     private Duration shutdownTimeout = Duration.ofSeconds(20);
+    private Duration stopTimeout = HandlerPool.DEFAULT_STOP_TIMEOUT;
     private ThreadFactory threads = HandlerPool.platformThreads();
     private Consumer<RuntimeException> onPollFailure = failure -> {};
 
@@ -138,6 +171,16 @@ public final class Worker implements AutoCloseable {
                 .formatted(kind, name));
       }
       return name;
+    }
+
+    private static Map<String, WorkHandler> checkedHandlers(
+        Map<String, ? extends WorkHandler> handlers) {
+      if (handlers.isEmpty() || handlers.size() > MAX_HANDLERS) {
+        throw new IllegalStateException(
+            "a worker needs 1 to " + MAX_HANDLERS + " handlers, but has " + handlers.size());
+      }
+      handlers.keySet().forEach(name -> checkedName("handler", name));
+      return Map.copyOf(handlers);
     }
 
     static int checkedConcurrency(int handlers) {
@@ -195,6 +238,15 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Sets how long an interrupted handler has to end before it is {@linkplain
+     * Worker#abandonedHandlers() abandoned}. The default is 5 seconds.
+     */
+    public Builder stopTimeout(Duration timeout) {
+      stopTimeout = ScheduledDbClient.Builder.positive(timeout);
+      return this;
+    }
+
     /** Sets the factory for the threads of handlers, such as one for virtual threads. */
     public Builder threadFactory(ThreadFactory factory) {
       threads = factory;
@@ -216,15 +268,16 @@ public final class Worker implements AutoCloseable {
      * @throws IllegalStateException if there is no handler, or more than 100
      */
     public Worker start() {
-      if (handlers.isEmpty() || handlers.size() > MAX_HANDLERS) {
-        throw new IllegalStateException(
-            "a worker needs 1 to " + MAX_HANDLERS + " handlers, but has " + handlers.size());
-      }
       Worker worker =
           new Worker(
               this,
               new WorkerSettings(
-                  queue, name, Map.copyOf(handlers), heartbeatInterval, onPollFailure));
+                  queue,
+                  name,
+                  new AtomicReference<>(checkedHandlers(handlers)),
+                  stopTimeout,
+                  heartbeatInterval,
+                  onPollFailure));
       worker.pollers.forEach(LeasePoller::start);
       return worker;
     }

@@ -2,13 +2,15 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** The settings that a worker's polling threads share. {@link Worker.Builder} describes them. */
 record WorkerSettings(
     String queue,
     String name,
-    Map<String, WorkHandler> handlers,
+    AtomicReference<Map<String, WorkHandler>> handlers,
+    Duration stopTimeout,
     Duration longestHeartbeatInterval,
     Consumer<RuntimeException> onPollFailure) {
 

@@ -97,6 +97,42 @@ class CreateBatchingTest {
   }
 
   @Test
+  void createsWithOneKeyStayInOrderWhenTheyAreResentSingly() throws Exception {
+    AsyncJobs jobs = busyClient(_ -> ScriptedNode.response(400, "{}"));
+    CompletableFuture<Job> first = jobs.create(job("hangs").concurrencyKey("k"));
+    List<String> ids = IntStream.range(0, 40).mapToObj(i -> "j" + i).toList();
+    List<CompletableFuture<Job>> results =
+        ids.stream().map(id -> jobs.create(job(id).concurrencyKey("k"))).toList();
+    assertEquals("other", jobs.create(job("other").concurrencyKey("free")).join().id());
+    first.cancel(true);
+    results.forEach(CompletableFuture::join);
+    assertEquals(
+        ids,
+        node.requests().stream()
+            .filter(each -> !isBatch(each))
+            .map(each -> JsonObject.parse(each.body()).value("id"))
+            .filter(ids::contains)
+            .toList());
+  }
+
+  @Test
+  void theTimeLimitsOfOneKeyDoNotAddUpDuringAnOutage() throws Exception {
+    node = new ScriptedNode(ScriptedNode.HANGS);
+    AsyncJobs jobs =
+        ScheduledDbClient.builder(node.url())
+            .timeLimit(Duration.ofMillis(300))
+            .build()
+            .jobs()
+            .async();
+    List<CompletableFuture<Job>> results =
+        IntStream.range(0, CALLS)
+            .mapToObj(_ -> jobs.replace("a", job("a").concurrencyKey("k")))
+            .toList();
+    results.forEach(each -> assertThrows(NoAnswerException.class, () -> Requests.await(each)));
+    assertTrue(node.requests().size() < CALLS / 2);
+  }
+
+  @Test
   void callsThatDoNotOverlapAreSentAlone() throws Exception {
     node = new ScriptedNode(CreateBatchingTest::single);
     Jobs jobs = ScheduledDbClient.of(node.url()).jobs();

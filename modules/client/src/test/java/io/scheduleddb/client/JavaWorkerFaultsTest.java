@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ScriptedNode.Request;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -15,10 +16,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests how a worker handles the faults that a real node can't be made to show on demand. */
 @Timeout(30)
 class JavaWorkerFaultsTest {
+  private static final String SHORT_TIMEOUT = ",\"work_timeout\":\"PT0.01S\"";
   private static final String OK = "{\"status\":200}";
 
   private final BlockingQueue<String> pollResponses = new LinkedBlockingQueue<>();
@@ -191,6 +195,79 @@ class JavaWorkerFaultsTest {
     worker = builder().handle("h", job -> job.result("x")).start();
     assertEquals("x", next("complete").value("result"));
     assertEquals(Set.of("token", "action"), next("complete").asMap().keySet());
+  }
+
+  /** Queues a lease for the execution {@code job@time}, with further JSON fields. */
+  private void offer(String job, int time, String fields) {
+    String lease =
+        """
+        {"leases":[{"token":"%s@%d","job_id":"%1$s","handler":"h","webhook_id":"%1$s@%2$d","attempt":1%s}]}
+        """;
+    pollResponses.add(ScriptedNode.response(200, lease.formatted(job, time, fields)));
+  }
+
+  private Worker startHanging(Semaphore finish) throws Exception {
+    return builder()
+        .concurrency(1)
+        .stopTimeout(Duration.ofMillis(1))
+        .handle("h", _ -> finish.acquireUninterruptibly())
+        .start();
+  }
+
+  @Test
+  void abandonedHandlersAreBoundedAndReturnTheirSlotsOnce() throws Exception {
+    Semaphore finish = new Semaphore(0);
+    IntStream.range(0, 12).forEach(i -> offer("job" + i, 0, SHORT_TIMEOUT));
+    worker = startHanging(finish);
+    while (!worker.isExhausted()) {
+      next("heartbeat");
+    }
+    assertEquals(12, worker.abandonedHandlers().size());
+    assertEquals(12, polls.size());
+    polls.clear();
+    finish.release(12);
+    while (worker.running() > 0) {
+      reports.poll(10, TimeUnit.MILLISECONDS);
+    }
+    assertEquals(List.of(), worker.abandonedHandlers());
+    assertEquals(1L, polls.take().value("max"));
+  }
+
+  @Test
+  void aRecurringJobThatAlwaysHangsGetsThreeHandlers() throws Exception {
+    Semaphore finish = new Semaphore(0);
+    IntStream.range(0, 4).forEach(i -> offer("cron", i, SHORT_TIMEOUT));
+    worker = startHanging(finish);
+    assertEquals("cron@3", next("release").value("token"));
+    assertEquals(3, worker.running());
+    finish.release(3);
+  }
+
+  @Test
+  void aHandlerThatRestoresItsInterruptFlagIsReturnedIfTheServerAllowsIt() throws Exception {
+    CountDownLatch started = new CountDownLatch(3);
+    offer("free", 0, ",\"shutdown_returns\":1");
+    offer("used", 0, ",\"shutdown_returns\":0");
+    offer("old", 0, "");
+    WorkHandler handler =
+        job -> {
+          List<Long> pages = new ArrayList<>(List.of(1L));
+          Runnable save = job.prepareCheckpoint(pages);
+          pages.add(2L);
+          save.run();
+          job.prepareCheckpoint("never committed");
+          started.countDown();
+          assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+          Thread.currentThread().interrupt();
+        };
+    worker = builder().shutdownTimeout(Duration.ZERO).handle("h", handler).start();
+    started.await();
+    close();
+    for (int i = 0; i < 3; i++) {
+      JsonObject report = next("fail");
+      assertEquals("free@0".equals(report.value("token")) ? true : null, report.value("shutdown"));
+      assertEquals(List.of(1L), report.value("checkpoint"));
+    }
   }
 
   @Test

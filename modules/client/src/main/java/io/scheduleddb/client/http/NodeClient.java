@@ -108,7 +108,8 @@ public final class NodeClient {
         : new CompletableFuture<>().defaultExecutor();
   }
 
-  List<URI> nodes() {
+  /** Returns the base URLs. */
+  public List<URI> nodes() {
     return nodes;
   }
 

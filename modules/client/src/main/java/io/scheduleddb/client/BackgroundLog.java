@@ -1,0 +1,61 @@
+package io.scheduleddb.client;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs from its own thread, so that a blocked output stream delays no heartbeat, report or poll.
+ */
+final class BackgroundLog {
+  private static final int MAX_WAITING_MESSAGES = 10_000;
+  private static final long IDLE_THREAD_SECONDS = 10;
+  private static final long FLUSH_TIMEOUT_MS = 1000;
+  private static final System.Logger LOG = System.getLogger("io.scheduleddb.client");
+  private static final AtomicLong DROPPED = new AtomicLong();
+  private static final Executor WRITER =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          IDLE_THREAD_SECONDS,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(MAX_WAITING_MESSAGES),
+          work -> {
+            Thread thread = new Thread(work, "scheduled-db-log");
+            thread.setDaemon(true);
+            return thread;
+          },
+          (work, executor) -> DROPPED.incrementAndGet());
+
+  private BackgroundLog() {}
+
+  static void log(Level level, String message) {
+    log(level, message, null);
+  }
+
+  static void log(Level level, String message, @Nullable Throwable cause) {
+    if (LOG.isLoggable(level)) {
+      WRITER.execute(() -> write(level, message, cause));
+    }
+  }
+
+  private static void write(Level level, String message, @Nullable Throwable cause) {
+    LOG.log(level, message, cause);
+    long dropped = DROPPED.getAndSet(0);
+    if (dropped > 0) {
+      LOG.log(Level.WARNING, dropped + " messages were dropped because logging was too slow");
+    }
+  }
+
+  /** Waits briefly for the messages so far, and returns whether they were written. */
+  static boolean flush() throws InterruptedException {
+    CountDownLatch written = new CountDownLatch(1);
+    WRITER.execute(written::countDown);
+    return written.await(FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+  }
+}
