@@ -8,6 +8,7 @@ module io.scheduleddb.cli {
   requires java.net.http;
   requires java.xml;
   requires jdk.httpserver;
+  requires jdk.unsupported;
   requires org.snakeyaml.engine;
   requires static org.jspecify;
 

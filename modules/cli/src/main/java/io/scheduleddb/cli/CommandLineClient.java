@@ -8,6 +8,7 @@ import io.scheduleddb.cli.invocation.Action;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.invocation.TimeArgument;
 import io.scheduleddb.cli.receiver.RunCommandsCommand;
+import io.scheduleddb.cli.terminal.BlockedOutputException;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
 import io.scheduleddb.cli.terminal.Terminal;
@@ -124,7 +125,11 @@ public final class CommandLineClient {
       while (result.hasSubcommand()) {
         result = result.subcommand();
       }
-      return run(result, terminal);
+      int exitCode = run(result, terminal);
+      terminal.out().flush();
+      return exitCode;
+    } catch (BlockedOutputException e) {
+      return e.exitCode();
     } catch (ParameterException e) {
       String message =
           e instanceof UnmatchedArgumentException unmatched
@@ -147,8 +152,6 @@ public final class CommandLineClient {
       }
       terminal.err().print(hints);
       return CliException.USAGE;
-    } finally {
-      terminal.out().flush();
     }
   }
 
@@ -164,6 +167,8 @@ public final class CommandLineClient {
     }
     try (Invocation invocation = new Invocation(result, terminal)) {
       return action.run(invocation);
+    } catch (BlockedOutputException e) {
+      throw e;
     } catch (CliException e) {
       if (!e.text().isEmpty()) {
         terminal.say(PROGRAM + ": " + e.text());

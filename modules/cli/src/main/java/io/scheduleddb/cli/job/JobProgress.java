@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -41,11 +40,12 @@ final class JobProgress {
   }
 
   private static int run(Invocation invocation) {
-    while (invocation.has("--wait") && isAnyOpen(invocation)) {
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-      if (Thread.currentThread().isInterrupted()) {
-        throw new CliException(CliException.UNAVAILABLE, "interrupted");
-      }
+    boolean waits = invocation.has("--wait") && isAnyOpen(invocation);
+    while (waits) {
+      OutageRetries.pause(POLL_INTERVAL);
+      waits =
+          OutageRetries.read(
+              invocation.terminal(), OutageRetries.MAX_OUTAGE, () -> isAnyOpen(invocation));
     }
     Map<String, Long> counts = new LinkedHashMap<>();
     FINISHED.forEach(status -> counts.put(status, count(status, invocation)));

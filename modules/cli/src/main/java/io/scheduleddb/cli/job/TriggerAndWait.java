@@ -7,6 +7,7 @@ import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ final class TriggerAndWait {
 
   private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
+  /// A node that is stopping responds without waiting.
+  private static final Duration POLL_PAUSE = Duration.ofMillis(100);
+
   private final Invocation invocation;
   private final @Nullable Duration timeout;
 
@@ -38,23 +42,33 @@ final class TriggerAndWait {
   /// Waits for the execution that a trigger has returned, prints its outcome, and returns the exit
   /// code.
   int await(String id, JsonObject triggered) {
-    RequestUrl url =
-        RequestUrl.of("jobs", id, "executions", JsonFields.text(triggered, "scheduled_at"));
+    String time = JsonFields.text(triggered, "scheduled_at");
     long start = System.nanoTime();
     while (true) {
-      Duration left =
-          timeout == null ? LONGEST_POLL : timeout.minusNanos(System.nanoTime() - start);
-      long millis =
-          left.compareTo(LONGEST_POLL) > 0 ? LONGEST_POLL.toMillis() : Math.max(0, left.toMillis());
-      JsonObject execution = invocation.server().get(url.with("wait", millis + "ms")).body();
+      JsonObject execution =
+          OutageRetries.read(
+              invocation.terminal(),
+              timeLeft(start, OutageRetries.MAX_OUTAGE),
+              () -> poll(id, time, timeLeft(start, LONGEST_POLL)));
       if (execution.containsKey("outcome")) {
         return report(id, execution);
       }
-      if (millis == 0) {
+      if (timeLeft(start, LONGEST_POLL).isZero()) {
         invocation.terminal().say("job/" + id + " is still " + JsonFields.text(execution, "state"));
         return STILL_OPEN;
       }
+      OutageRetries.pause(POLL_PAUSE);
     }
+  }
+
+  private Duration timeLeft(long start, Duration atMost) {
+    Duration left = timeout == null ? atMost : timeout.minusNanos(System.nanoTime() - start);
+    return left.isNegative() ? Duration.ZERO : Collections.min(List.of(left, atMost));
+  }
+
+  private JsonObject poll(String id, String time, Duration wait) {
+    RequestUrl url = RequestUrl.of("jobs", id, "executions", time);
+    return invocation.server().get(url.with("wait", wait.toMillis() + "ms")).body();
   }
 
   private int report(String id, JsonObject execution) {

@@ -29,8 +29,9 @@ record CommandRun(int exitCode, String output) {
   /// @param variables environment variables in addition to the command's own
   static CommandRun of(ListedCommand command, Map<String, String> variables)
       throws InterruptedException {
-    ProcessBuilder builder = command.processBuilder(List.of(), variables).redirectErrorStream(true);
     try {
+      ProcessBuilder builder =
+          command.processBuilder(List.of(), variables).redirectErrorStream(true);
       ProcessBuilder relay =
           new ProcessBuilder("/bin/sh", "-c", RELAY).redirectError(ProcessBuilder.Redirect.DISCARD);
       List<Process> pipeline = ProcessBuilder.startPipeline(List.of(builder, relay));

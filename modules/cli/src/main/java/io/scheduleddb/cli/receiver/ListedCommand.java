@@ -3,11 +3,13 @@ package io.scheduleddb.cli.receiver;
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.SourceValue;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A command that `run-commands` or `work` is allowed to run.
@@ -40,6 +42,13 @@ public record ListedCommand(
   ///
   /// @throws CliException if the file is invalid
   public static Map<String, ListedCommand> read(List<SourceValue> documents, String file) {
+    return read(documents, file, List.of());
+  }
+
+  /// Returns the commands in a file, which may have further fields that the caller reads.
+  public static Map<String, ListedCommand> read(
+      List<SourceValue> documents, String file, List<String> furtherFields) {
+    List<String> fields = Stream.concat(FIELDS.stream(), furtherFields.stream()).toList();
     if (documents.size() != 1 || documents.getFirst().member("commands").isNull()) {
       throw CliException.badData(file + " must contain a \"commands\" object");
     }
@@ -49,12 +58,12 @@ public record ListedCommand(
     commands
         .object("commands")
         .keySet()
-        .forEach(name -> all.put(name, read(name, commands.member(name))));
+        .forEach(name -> all.put(name, read(name, commands.member(name), fields)));
     return all;
   }
 
-  private static ListedCommand read(String name, SourceValue command) {
-    command.requireKeys(name, FIELDS);
+  private static ListedCommand read(String name, SourceValue command, List<String> fields) {
+    command.requireKeys(name, fields);
     String run = command.member("run").text("run");
     if (run.isBlank()) {
       throw command.error(name + " is missing the required field \"run\"");
@@ -101,7 +110,9 @@ public record ListedCommand(
   ///
   /// @param notInherited the variables of this process that the command doesn't get
   /// @param variables environment variables in addition to the command's own
-  public ProcessBuilder processBuilder(List<String> notInherited, Map<String, String> variables) {
+  /// @throws IOException if the directory is missing
+  public ProcessBuilder processBuilder(List<String> notInherited, Map<String, String> variables)
+      throws IOException {
     var builder = new ProcessBuilder();
     notInherited.forEach(builder.environment()::remove);
     Map<String, String> all = new HashMap<>(environment);

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.receiver;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,8 @@ final class ShellProcess {
       String shell,
       String commandLine,
       @Nullable String directory,
-      Map<String, String> variables) {
+      Map<String, String> variables)
+      throws IOException {
     StringBuilder script = new StringBuilder();
     variables.forEach((name, value) -> {
       boolean needsDecoding = !isAscii(value) && name.matches("[A-Za-z_]\\w*");
@@ -34,7 +36,12 @@ final class ShellProcess {
     });
     String escapedDirectory = "";
     if (directory != null && isAscii(directory)) {
-      builder.directory(new File(directory));
+      File file = new File(directory);
+      if (!file.isDirectory()) {
+        throw new IOException(
+            "the directory \"" + directory + (file.exists() ? "\" is a file" : "\" doesn't exist"));
+      }
+      builder.directory(file);
     } else if (directory != null) {
       escapedDirectory = escaped(directory);
       script.append("decode \"$3\"; CDPATH= cd -- \"$_decoded\" || exit 126\n");

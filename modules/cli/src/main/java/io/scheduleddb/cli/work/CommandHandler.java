@@ -1,7 +1,6 @@
 package io.scheduleddb.cli.work;
 
 import io.scheduleddb.cli.receiver.ListedCommand;
-import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.StopReason;
@@ -12,51 +11,78 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Runs one listed command for each attempt of a job.
-record CommandHandler(ListedCommand command, Terminal terminal) implements WorkHandler {
-  /// The time between SIGTERM and SIGKILL. A worker that is closing waits five seconds for a
-  /// handler that it has interrupted, so this must leave time for [#DRAIN_TIME].
-  private static final Duration KILL_DELAY = Duration.ofSeconds(3);
+record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput output)
+    implements WorkHandler {
+  /// The time for sending signals and reading the last output, in addition to the grace period.
+  private static final Duration STOP_MARGIN = Duration.ofSeconds(10);
 
   /// How long to wait for the lines that are still in a pipe when the shell exits. The wait ends
   /// sooner unless a background process holds the pipe open.
   private static final Duration DRAIN_TIME = Duration.ofMillis(750);
 
   @Override
+  public Optional<Duration> stopTimeout() {
+    return Optional.of(exitPolicy.gracePeriod().plus(STOP_MARGIN));
+  }
+
+  @Override
   public void handle(JobContext job) {
     String id = job.webhookId();
-    terminal.say(id + ": attempt " + job.attempt() + " started");
-    String failure;
-    try (var inputs = new CommandInputs(command, job);
-        var group = ProcessGroup.start(inputs.processBuilder())) {
-      // A command may write more than a pipe holds before it reads its input.
-      Thread.ofPlatform().daemon().name("command-input").start(() -> inputs.feed(group.shell()));
-      failure = supervise(group, job);
-    } catch (IOException e) {
-      failure = "cannot run the command: " + e.getMessage();
+    output.say(id + ": attempt " + job.attempt() + " started");
+    try {
+      run(job);
     } catch (JobFailedException e) {
-      terminal.say(id + ": " + e.getMessage());
+      output.say(id + ": " + e.getMessage());
       throw e;
     }
-    terminal.say(id + ": " + (failure == null ? "exit code 0" : failure));
-    if (failure != null) {
-      throw new JobFailedException(failure);
+    output.say(id + ": exit code 0");
+    // The command has succeeded, even if it was asked to stop afterward.
+    Thread.interrupted();
+  }
+
+  private void run(JobContext job) {
+    try (var inputs = new CommandInputs(command, job);
+        var processes = CommandProcesses.start(inputs.processBuilder())) {
+      // A command may write more than a pipe holds before it reads its input.
+      Thread.ofPlatform()
+          .daemon()
+          .name("command-input")
+          .start(() -> inputs.feed(processes.shell()));
+      supervise(processes, job);
+    } catch (IOException e) {
+      throw new JobFailedException("cannot run the command: " + e.getMessage());
     }
   }
 
-  /// Waits for the command, and returns why it failed, or null if it succeeded.
-  private @Nullable String supervise(ProcessGroup group, JobContext job) {
-    var reports = new CommandReports(job, line -> show(job.webhookId() + " | " + line));
-    var output = new LineReader(group.output(), reports::output);
-    var reportLines = new LineReader(group.reports(), reports::report);
-    String failure = awaitExit(group.shell(), job);
-    if (failure != null) {
-      stop(group, output);
+  /// Waits for the command, and throws unless it succeeds.
+  private void supervise(CommandProcesses processes, JobContext job) {
+    Process shell = processes.shell();
+    var reports = new CommandReports(job, line -> output.show(job.webhookId() + " | " + line));
+    var outputLines =
+        new LineReader(
+            processes.output(),
+            line -> {
+              reports.output(line);
+              output.throttle(shell::isAlive);
+            });
+    var reportLines = new LineReader(processes.reports(), reports::report);
+    String stopReason = awaitExit(shell, job);
+    if (stopReason != null) {
+      processes.stop(exitPolicy.gracePeriod());
     }
-    int exitCode = group.shell().onExit().join().exitValue();
+    int exitCode = shell.onExit().join().exitValue();
     drain(reportLines);
-    drain(output);
-    reports.finish(exitCode, failure == null && exitCode == 0);
-    return failure == null && exitCode != 0 ? "exit code " + exitCode : failure;
+    drain(outputLines);
+    reports.finish(exitCode, stopReason == null && exitCode == 0);
+    if (stopReason != null) {
+      throw new JobFailedException(stopReason);
+    }
+    if (exitCode != 0) {
+      String error = "exit code " + exitCode;
+      throw exitPolicy.finalExitCodes().contains(exitCode)
+          ? JobFailedException.permanent(error)
+          : new JobFailedException(error);
+    }
   }
 
   /// Returns null when the shell has exited, or the reason to stop it.
@@ -69,30 +95,18 @@ record CommandHandler(ListedCommand command, Terminal terminal) implements WorkH
       }
       return shell.waitFor(timeout) ? null : "the command exceeded its timeout and was stopped";
     } catch (InterruptedException e) {
-      return shell.isAlive() ? "the command was stopped because " + why(job.stopReason()) : null;
+      return shell.isAlive() ? "the command was stopped because " + why(job) : null;
     }
   }
 
-  private static String why(Optional<StopReason> reason) {
-    return switch (reason.orElse(StopReason.SHUTDOWN)) {
+  private static String why(JobContext job) {
+    return switch (job.stopReason().orElse(StopReason.SHUTDOWN)) {
       case CANCELLED -> "its job was cancelled";
       case REPLACED -> "a newer execution replaced it";
-      case LEASE_LOST -> "its lease has ended";
+      case LEASE_LOST ->
+          job.isTimedOut() ? "it exceeded its job's work_timeout" : "its lease has ended";
       case SHUTDOWN -> "the worker is shutting down";
     };
-  }
-
-  /// Gives the processes time to clean up. The end of the output shows that all have exited.
-  private static void stop(ProcessGroup group, LineReader output) {
-    long deadline = System.nanoTime() + KILL_DELAY.toNanos();
-    group.terminate();
-    try {
-      group.shell().waitFor(KILL_DELAY);
-      output.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
-    } catch (InterruptedException e) {
-      // A second reason to stop shortens the wait.
-    }
-    group.kill();
   }
 
   private static void drain(LineReader reader) {
@@ -101,10 +115,5 @@ record CommandHandler(ListedCommand command, Terminal terminal) implements WorkH
     } catch (InterruptedException e) {
       // The command has already exited, so its outcome stands.
     }
-  }
-
-  private void show(String line) {
-    terminal.show(line);
-    terminal.out().flush();
   }
 }

@@ -72,7 +72,7 @@ final class CommandInputs implements AutoCloseable {
         : json;
   }
 
-  ProcessBuilder processBuilder() {
+  ProcessBuilder processBuilder() throws IOException {
     return command.processBuilder(NOT_INHERITED, variables);
   }
 

@@ -16,6 +16,7 @@ final class CommandReports {
   /// The server keeps this much of a result.
   private static final int MAX_RESULT_BYTES = 1_024;
 
+  private static final int ESCAPE_BYTES = 6;
   private static final int QUOTED_CHARACTERS = 60;
   private static final String NUMBER = "(\\d{1,18}(?:\\.\\d{1,18})?|\\.\\d{1,18})";
   private static final Pattern PROGRESS =
@@ -28,7 +29,7 @@ final class CommandReports {
   private boolean isFinished;
   private @Nullable String result;
 
-  /// @param log receives each line of output
+  /// @param log receives each line of output, and must not block
   CommandReports(JobContext job, Consumer<String> log) {
     this.job = job;
     this.log = log;
@@ -107,16 +108,24 @@ final class CommandReports {
   /// Returns the exit code and as much of the end of the output as the server keeps.
   private String summary(int exitCode) {
     String output = tail.toString().stripTrailing();
-    for (int start = 0; ; start++) {
-      if (start < output.length() && Character.isLowSurrogate(output.charAt(start))) {
-        continue;
-      }
-      String json =
-          "{\"exit_code\":" + exitCode + ",\"output\":" + jsonString(output.substring(start)) + "}";
-      if (json.getBytes(StandardCharsets.UTF_8).length <= MAX_RESULT_BYTES) {
-        return json;
-      }
+    String prefix = "{\"exit_code\":" + exitCode + ",\"output\":";
+    int room = MAX_RESULT_BYTES - (prefix + "\"\"}").length();
+    int start = output.length();
+    while (start > 0 && storedBytes(output.codePointBefore(start)) <= room) {
+      room -= storedBytes(output.codePointBefore(start));
+      start = output.offsetByCodePoints(start, -1);
     }
+    return prefix + jsonString(output.substring(start)) + "}";
+  }
+
+  /// Returns the size of a character in the server's JSON, which has no short escape for a newline.
+  private static int storedBytes(int codePoint) {
+    if (codePoint < ' ' || Character.getType(codePoint) == Character.SURROGATE) {
+      return ESCAPE_BYTES;
+    }
+    return codePoint == '"' || codePoint == '\\'
+        ? 2
+        : Character.toString(codePoint).getBytes(StandardCharsets.UTF_8).length;
   }
 
   private static String jsonString(String text) {

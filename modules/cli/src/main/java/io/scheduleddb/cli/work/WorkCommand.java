@@ -3,11 +3,9 @@ package io.scheduleddb.cli.work;
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
-import io.scheduleddb.cli.receiver.ListedCommand;
+import io.scheduleddb.cli.terminal.BlockedOutputException;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.CountText;
-import io.scheduleddb.cli.terminal.DocumentFile;
-import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.Worker;
 import java.time.Duration;
@@ -45,24 +43,40 @@ public final class WorkCommand {
   private static int run(Invocation invocation) {
     // The Java client logs connection failures. By default, each would take two lines.
     System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format", "%5$s%6$s%n");
-    Terminal terminal = invocation.terminal();
+    WorkerOutput output = new WorkerOutput(invocation.terminal());
+    int exitCode;
+    boolean isPrinted;
+    try {
+      exitCode = work(invocation, output);
+    } finally {
+      isPrinted = output.finish();
+    }
+    if (!isPrinted) {
+      throw new BlockedOutputException(exitCode);
+    }
+    return exitCode;
+  }
+
+  private static int work(Invocation invocation, WorkerOutput output) {
     String queue = invocation.required("--queue");
-    String config = invocation.required("--config");
-    Map<String, ListedCommand> commands =
-        ListedCommand.read(DocumentFile.parse(config, terminal), config);
+    var file = new CommandsFile(invocation.required("--config"), invocation.terminal(), output);
+    Map<String, CommandHandler> commands = file.read();
     Worker.Builder builder = builder(queue, invocation);
     try (StopRequest stop = new StopRequest();
         Worker worker =
             start(builder.onPollFailure(e -> onFailure(e, stop)), commands, invocation)) {
-      terminal.say(CountText.of(commands.size(), "command") + ", for the queue " + queue);
+      if (!HangupSignal.handle(() -> file.reload(worker))) {
+        output.say("SIGHUP is ignored, as under nohup, so the commands can't be reloaded");
+      }
+      output.say(CountText.of(commands.size(), "command") + ", for the queue " + queue);
       String refusal = stop.await();
-      if (worker.running() > 0) {
-        terminal.say("Stopping; waiting for " + CountText.of(worker.running(), "command"));
-      }
       if (refusal != null) {
-        throw new CliException(CliException.REFUSED, refusal);
+        output.say("scheduled-db: " + refusal);
       }
-      return 0;
+      if (worker.running() > 0) {
+        output.say("Stopping; waiting for " + CountText.of(worker.running(), "command"));
+      }
+      return refusal == null ? 0 : CliException.REFUSED;
     }
   }
 
@@ -104,10 +118,9 @@ public final class WorkCommand {
   }
 
   private static Worker start(
-      Worker.Builder builder, Map<String, ListedCommand> commands, Invocation invocation) {
+      Worker.Builder builder, Map<String, CommandHandler> commands, Invocation invocation) {
     try {
-      commands.forEach((name, command) ->
-          builder.handle(name, new CommandHandler(command, invocation.terminal())));
+      commands.forEach(builder::handle);
       return builder.start();
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw CliException.badData(invocation.required("--config") + ": " + e.getMessage());

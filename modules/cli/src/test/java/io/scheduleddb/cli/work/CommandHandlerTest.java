@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.cli.receiver.ListedCommand;
+import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.Predecessor;
 import io.scheduleddb.client.StopReason;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -24,6 +27,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandHandlerTest {
   private final RecordedJob job = new RecordedJob();
 
+  private ExitPolicy exitPolicy = ExitPolicy.DEFAULT;
+  private OutputStream printed = OutputStream.nullOutputStream();
+
   @TempDir private Path folder;
 
   private void run(String script) {
@@ -43,11 +50,25 @@ class CommandHandlerTest {
   }
 
   private void run(ListedCommand command) {
-    var silent = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-    InputStream in = InputStream.nullInputStream();
-    var terminal =
-        new Terminal(Map.of(), in, silent, silent, ZoneOffset.UTC, InstantSource.system());
-    new CommandHandler(command, terminal).handle(job);
+    var output = new WorkerOutput(terminal());
+    try {
+      new CommandHandler(command, exitPolicy, output).handle(job);
+    } finally {
+      output.finish();
+    }
+  }
+
+  private Terminal terminal() {
+    var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    return new Terminal(
+        Map.of(), InputStream.nullInputStream(), out, out, ZoneOffset.UTC, InstantSource.system());
+  }
+
+  private ExitPolicy read(String fields) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("commands.yaml"), "commands:\n  a: {run: x, " + fields + "}");
+    return new CommandsFile(file.toString(), terminal(), null).read().get("a").exitPolicy();
   }
 
   private String output() {
@@ -145,7 +166,9 @@ class CommandHandlerTest {
         reports.output(text.toString());
       }
       reports.finish(1, false);
-      assertTrue(job.result.getBytes(StandardCharsets.UTF_8).length <= 1_024, job.result);
+      assertTrue(
+          JsonObject.parse(job.result).toString().getBytes(StandardCharsets.UTF_8).length <= 1_024,
+          job.result);
       assertFalse(output().isEmpty());
     }
     assertTrue(job.fractions.stream().allMatch(each -> each >= 0 && each <= 1));
@@ -179,9 +202,87 @@ class CommandHandlerTest {
   }
 
   @Test
+  void bothSignalsReachProcessesThatLeftTheGroupOrTheSession() throws Exception {
+    Files.writeString(
+        folder.resolve("stubborn"),
+        """
+        trap 'touch $1.term' TERM
+        echo $$ > $1.pid; echo ready; exec >/dev/null 2>&1 3>&-
+        for i in 1 2 3 4 5; do sleep 20 & wait; done
+        """);
+    String script =
+        """
+        (env -i timeout 60 sh stubborn group &)
+        env -i setsid sh stubborn session &
+        (setsid sh stubborn daemon &)
+        cp /bin/sh 'a) * b'; timeout 60 './a) * b' stubborn name; echo end
+        """;
+    List<String> names = List.of("group", "session", "daemon", "name");
+    var attempt = new FutureTask<>(() -> assertThrows(JobFailedException.class, () -> run(script)));
+    Thread thread = Thread.ofPlatform().start(attempt);
+    for (String name : names) {
+      assertEquals("ready", job.messages.take(), name);
+    }
+    Process unrelated = new ProcessBuilder("sleep", "60").start();
+    thread.interrupt();
+    attempt.get();
+    assertTrue(unrelated.isAlive());
+    unrelated.destroy();
+    for (String name : names) {
+      assertTrue(Files.exists(folder.resolve(name + ".term")), name);
+      long pid = Long.parseLong(Files.readString(folder.resolve(name + ".pid")).strip());
+      assertEquals(Optional.empty(), ProcessHandle.of(pid).flatMap(each -> each.info().command()));
+    }
+  }
+
+  @Test
+  void aLongGracePeriodLastsUntilTheCleanupHasEnded() throws Exception {
+    exitPolicy = read("grace_period: 1h, final_exit_codes: [143]");
+    String script = "(trap 'sleep 4; echo cleaned; exit' TERM; sleep 60 & echo ready; wait) & wait";
+    var attempt = new FutureTask<>(() -> assertThrows(JobFailedException.class, () -> run(script)));
+    Thread thread = Thread.ofPlatform().start(attempt);
+    assertEquals("ready", job.messages.take());
+    thread.interrupt();
+    assertFalse(attempt.get().isPermanent());
+    assertTrue(output().endsWith("cleaned"), job.result);
+  }
+
+  @Test
+  void onlyTheListedExitCodesAreFinal() throws Exception {
+    exitPolicy = read("final_exit_codes: [64, 127]");
+    assertTrue(assertThrows(JobFailedException.class, () -> run("exit 127")).isPermanent());
+    assertFalse(assertThrows(JobFailedException.class, () -> run("exit 1")).isPermanent());
+  }
+
+  @Test
+  void anInvalidExitPolicyIsRejectedWithItsFieldAndLine() {
+    for (String field :
+        List.of(
+            "grace_period: 30",
+            "grace_period: 2h",
+            "final_exit_codes: [0]",
+            "final_exit_codes: [256]",
+            "final_exit_codes: 1-5",
+            "final_exit_codes: [[1]]")) {
+      String message = assertThrows(CliException.class, () -> read(field), field).text();
+      assertTrue(message.contains("line 2: " + field.substring(0, field.indexOf(':'))), message);
+    }
+  }
+
+  @Test
+  void outputThatExceedsTheBufferIsPrintedCompletely() {
+    var all = new ByteArrayOutputStream();
+    printed = all;
+    run("seq -f %0500g 20000");
+    assertEquals(
+        20_000,
+        all.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains(" | ")).count());
+  }
+
+  @Test
   void aCommandThatCannotStartFailsWithTheReason() {
     var command = new ListedCommand("true", "", Map.of(), Map.of(), folder + "/absent", null);
     var failure = assertThrows(JobFailedException.class, () -> run(command));
-    assertTrue(failure.getMessage().contains("absent"), failure.getMessage());
+    assertTrue(failure.getMessage().endsWith("absent\" doesn't exist"), failure.getMessage());
   }
 }

@@ -6,9 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes maps, lists, strings, numbers, booleans and null as compact JSON. */
 public final class JsonWriter {
-  /** These take two bytes instead of six, which matters for the size limits of the server. */
-  private static final String SHORT_ESCAPES = "\b\f\n\r\t";
-
   private final StringBuilder text = new StringBuilder();
   private int depth;
 
@@ -94,8 +91,6 @@ public final class JsonWriter {
       char c = value.charAt(i);
       if (c == '"' || c == '\\') {
         text.append('\\').append(c);
-      } else if (c < ' ' && SHORT_ESCAPES.indexOf(c) >= 0) {
-        text.append('\\').append("bfnrt".charAt(SHORT_ESCAPES.indexOf(c)));
       } else if (c < ' ' || isUnpairedSurrogate(value, i)) {
         text.append("\\u%04x".formatted((int) c));
       } else {
