@@ -1,20 +1,42 @@
+import { setMaxListeners } from 'node:events';
+import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ApiError, InvalidRequestError, messageOf } from './errors.js';
 import { decode, encode } from './json.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
-import { type Handler, JobFailure, JobStoppedError, type LeasedJob } from './leased-job.js';
+import { type Handler, HandlerAbandonedError, JobFailure, JobStoppedError, type LeasedJob } from './leased-job.js';
+import { abortable, startTimer } from './timing.js';
+import { pause } from './transport.js';
 
 const PROGRESS_DELAY_MS = 1000;
 const MAX_CHECKPOINT_BYTES = 4096;
 const MAX_MESSAGE_CHARACTERS = 1024;
 /** The server keeps only the first kilobyte of a result, so a longer one can be truncated. */
 const MAX_RESULT_CHARACTERS = 16_384;
+/** The lease began before it arrived here, so the server can report its timeout slightly early. */
+const TRANSIT_MS = 250;
+/**
+ * How long the failure of a timed-out attempt is held back. The server normally expires the lease first, so that the
+ * outcome is `timeout` instead of depending on a race.
+ */
+const EXPIRY_WAIT_MS = 3000;
+
+/** The error of an attempt that an earlier handler keeps from starting. */
+export const STILL_RUNNING = 'not started: an abandoned handler of this job is still running in the worker';
+
+/** The attempts whose handlers haven't ended, in all workers and clients, by cluster and execution. */
+const RUNNING = new Map<string, Attempt>();
 
 export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'saveCheckpoint'>;
 
 export interface AttemptContext {
   reporter: LeaseReporter;
   heartbeatIntervalMs: number;
+  workTimeoutMs: number;
+  stopTimeoutMs: number;
+  /** Whether the server takes the execution back after a shutdown without counting the attempt. */
+  hasShutdownReturns: boolean;
+  onAbandon?(): void;
   onError(error: unknown, job: LeasedJob): void;
   /** Is aborted when reports should no longer be repeated. */
   giveUp: AbortSignal;
@@ -22,10 +44,19 @@ export interface AttemptContext {
 
 /** Runs a handler under its lease: sends heartbeats while it runs, and then reports its outcome. */
 export class Attempt {
-  readonly #token: string;
+  #token: string;
+  #fence: number;
   readonly #context: AttemptContext;
   readonly #job: LeasedJob;
   readonly #stop = new AbortController();
+  /** Is aborted at the work timeout, even if the handler was first stopped for another reason. */
+  readonly #timeout = new AbortController();
+  readonly #deadline: number;
+  readonly #cancelWorkTimer: () => void;
+  #stopError: JobStoppedError | undefined;
+  #stopTimer: NodeJS.Timeout | undefined;
+  #abandonedAt = Infinity;
+  #hasEnded = false;
   #status: Pick<Report, 'progress' | 'message'> = {};
   #hasNewStatus = false;
   #timer: NodeJS.Timeout | undefined;
@@ -33,6 +64,7 @@ export class Attempt {
   /** The last checkpoint request. Each waits for its predecessor, so that an older one can't overwrite a newer one. */
   #saving: Promise<unknown> = Promise.resolve();
 
+  /** Starts the heartbeats and the work timeout. The caller must then call `run` or `release`. */
   constructor(token: string, facts: JobFacts, context: AttemptContext) {
     this.#token = token;
     this.#context = context;
@@ -46,25 +78,108 @@ export class Attempt {
       progress: (fraction, message) => this.#progress(fraction, message),
       saveCheckpoint: (checkpoint) => this.#save(checkpoint),
     };
+    this.#fence = facts.fence;
+    this.#deadline = performance.now() + context.workTimeoutMs;
+    this.#cancelWorkTimer = startTimer(context.workTimeoutMs, () => {
+      this.stop('lease_lost');
+      this.#timeout.abort(new JobStoppedError('lease_lost', true));
+    });
+    this.#schedule(context.heartbeatIntervalMs);
+    RUNNING.set(keyOf(context.reporter, facts.webhookId), this);
   }
 
-  /** Asks the handler to stop. */
+  /** Returns the attempt of an execution whose handler is running in this process. */
+  static running(reporter: LeaseReporter, webhookId: string): Attempt | undefined {
+    return RUNNING.get(keyOf(reporter, webhookId));
+  }
+
+  get job(): LeasedJob {
+    return this.#job;
+  }
+
+  get isStopped(): boolean {
+    return this.#stopError !== undefined;
+  }
+
+  isAbandonedFor(ms: number): boolean {
+    return performance.now() - this.#abandonedAt >= ms;
+  }
+
+  /** Continues the work under the lease of another call, unless that call is older. */
+  adopt(token: string, fence: number): void {
+    if (fence >= this.#fence) {
+      [this.#token, this.#fence] = [token, fence];
+    }
+  }
+
+  /** Finds out now whether the lease has ended. */
+  requestHeartbeat(): void {
+    if (this.#timer) {
+      this.#schedule(0);
+    }
+  }
+
+  /** Asks the handler to stop, and abandons it if it doesn't. */
   stop(reason: JobStoppedError['reason']): void {
-    this.#stop.abort(new JobStoppedError(reason));
+    const isLost = reason === 'lease_lost';
+    const error = new JobStoppedError(reason, isLost && performance.now() >= this.#deadline - TRANSIT_MS);
+    if (!this.#stopError && !this.#hasEnded) {
+      this.#stopError = error;
+      this.#stopTimer = setTimeout(() => this.#abandon(), this.#context.stopTimeoutMs);
+      this.#stop.abort(error);
+      if (isLost) {
+        this.#context.onError(error, this.#job);
+      }
+    }
   }
 
-  /** Ends the heartbeats of a handler that has ignored the request to stop, so that its lease expires. */
-  abandon(): void {
+  #abandon(): void {
+    const { onAbandon, onError, giveUp } = this.#context;
+    const { attempt, webhookId } = this.#job;
+    this.#abandonedAt = performance.now();
+    if (giveUp.aborted) {
+      this.endHeartbeats();
+    }
+    onAbandon?.();
+    const message = `The handler in attempt ${attempt} of ${webhookId} ignored its stop signal and was abandoned`;
+    onError(new HandlerAbandonedError(message, { cause: this.#stopError }), this.#job);
+  }
+
+  /** Lets the lease expire, and no longer keeps the process alive. */
+  endHeartbeats(): void {
     this.#isOver = true;
     clearTimeout(this.#timer);
+    this.#cancelWorkTimer();
   }
 
-  /** Resolves when the outcome has been reported, and never rejects. */
+  #end(): void {
+    this.#hasEnded = true;
+    clearTimeout(this.#stopTimer);
+    RUNNING.delete(keyOf(this.#context.reporter, this.#job.webhookId));
+  }
+
+  /** Gives the lease back without starting the handler. Never rejects. */
+  release(): Promise<void> {
+    this.#end();
+    return this.#report({ token: this.#token, action: 'release' });
+  }
+
+  /** Resolves when the outcome has been reported or the attempt has timed out, and never rejects. */
   async run(handler: Handler): Promise<void> {
-    this.#schedule(this.#context.heartbeatIntervalMs);
     const report = await this.#outcome(handler);
+    this.#end();
     await this.#saving;
-    this.abandon();
+    if (report.action === 'fail' && this.#stopError?.timedOut) {
+      const { giveUp } = this.#context;
+      this.endHeartbeats();
+      void pause(EXPIRY_WAIT_MS, giveUp).then(() => (giveUp.aborted ? undefined : this.#report(report)));
+    } else {
+      await this.#report(report);
+    }
+  }
+
+  async #report(report: Report): Promise<void> {
+    this.endHeartbeats();
     const { reporter, giveUp } = this.#context;
     try {
       await reporter.deliver(report, giveUp).catch((error: unknown) => {
@@ -73,25 +188,40 @@ export class Attempt {
         }
         // An invalid detail, such as `retryAfter`, must not leave the attempt without an outcome.
         this.#context.onError(error, this.#job);
-        const { token, action, error: text, final } = report;
-        return reporter.deliver({ token, action, error: text, final }, giveUp);
+        const { token, action, error: text, final, shutdown } = report;
+        return reporter.deliver({ token, action, error: text, final, shutdown }, giveUp);
       });
     } catch (error) {
-      this.#context.onError(error, this.#job);
+      const isKnown = this.#stopError?.reason === 'lease_lost' && isLeaseLost(error);
+      if (!isKnown || report.action === 'complete') {
+        this.#context.onError(error, this.#job);
+      }
     }
   }
 
   async #outcome(handler: Handler): Promise<Report> {
-    const token = this.#token;
     try {
-      return { token, action: 'complete', result: this.#result(await handler(this.#job)) };
+      const result = this.#result(await handler(this.#job));
+      return { token: this.#token, action: 'complete', result };
     } catch (error) {
-      if (!(error instanceof JobFailure) && !this.#stop.signal.aborted) {
+      if (!(error instanceof JobFailure) && !this.isStopped) {
         this.#context.onError(error, this.#job);
       }
       const { final, retryAfter, result } = error instanceof JobFailure ? error.options : {};
-      const text = cut(messageOf(error));
-      return { token, action: 'fail', error: text, final, retry_after: retryAfter, result: this.#result(result) };
+      const isShutdown = this.#stopError?.reason === 'shutdown' && !final && retryAfter === undefined;
+      const text = cut(
+        (isShutdown && !(error instanceof JobFailure) ? 'the worker shut down: ' : '') + messageOf(error),
+      );
+      const shutdown = (isShutdown && this.#context.hasShutdownReturns) || undefined;
+      return {
+        token: this.#token,
+        action: 'fail',
+        error: text,
+        shutdown,
+        final,
+        retry_after: retryAfter,
+        result: this.#result(result),
+      };
     }
   }
 
@@ -119,17 +249,20 @@ export class Attempt {
   }
 
   async #save(checkpoint: unknown): Promise<void> {
-    const json = encode(checkpoint);
+    const json = encode(checkpoint, true);
     if (Buffer.byteLength(json) > MAX_CHECKPOINT_BYTES) {
       throw new RangeError(
         `The checkpoint has ${Buffer.byteLength(json)} bytes; expected at most ${MAX_CHECKPOINT_BYTES}`,
       );
     }
     // The copy is needed because the handler can change the value before it is sent.
-    const report: Report = { token: this.#token, action: 'heartbeat', ...this.#status, checkpoint: decode(json) };
-    const saved = this.#saving.then(() => this.#watch(this.#context.reporter.deliver(report, this.#context.giveUp)));
+    const fields = { ...this.#status, checkpoint: decode(json) };
+    const { reporter, giveUp } = this.#context;
+    const saved = this.#saving.then(() => this.#beat(fields, (report) => reporter.deliver(report, giveUp)));
     this.#saving = saved.catch(() => {});
-    await saved;
+    // During an outage, the handler would otherwise wait here beyond its work timeout.
+    setMaxListeners(0, this.#timeout.signal);
+    await abortable(saved, this.#timeout.signal);
   }
 
   #schedule(delayMs: number): void {
@@ -143,7 +276,7 @@ export class Attempt {
     this.#hasNewStatus = false;
     let isUrgent = false;
     try {
-      await this.#watch(reporter.send({ token: this.#token, action: 'heartbeat', ...this.#status }));
+      await this.#beat(this.#status, (report) => reporter.send(report));
     } catch (error) {
       isUrgent = true;
       if (!this.#isOver) {
@@ -153,21 +286,33 @@ export class Attempt {
     this.#schedule(Math.min(heartbeatIntervalMs, isUrgent || this.#hasNewStatus ? PROGRESS_DELAY_MS : Infinity));
   }
 
-  /** Stops the handler if the response to a heartbeat calls for that. */
-  async #watch(heartbeat: ReturnType<LeaseReporter['send']>): Promise<void> {
+  /** Sends a heartbeat, and stops the handler if the response calls for that. */
+  async #beat(fields: Partial<Report>, send: LeaseReporter['send']): Promise<void> {
+    const token = this.#token;
     try {
-      const { stop } = await heartbeat;
+      const { stop } = await send({ token, action: 'heartbeat', ...fields });
       if (stop) {
         this.stop(stop);
       }
     } catch (error) {
-      if (error instanceof ApiError && error.type.startsWith('/problems/lease-') && !this.#isOver) {
-        this.abandon();
+      if (token !== this.#token) {
+        return this.#beat(fields, send);
+      }
+      if (isLeaseLost(error) && !this.#isOver) {
+        this.endHeartbeats();
         this.stop('lease_lost');
       }
       throw error;
     }
   }
+}
+
+function keyOf({ cluster }: LeaseReporter, webhookId: string): string {
+  return `${cluster} ${webhookId}`;
+}
+
+function isLeaseLost(error: unknown): boolean {
+  return error instanceof ApiError && error.type.startsWith('/problems/lease-');
 }
 
 function cut(text: string): string {

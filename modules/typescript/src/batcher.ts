@@ -2,9 +2,9 @@ import { nextTick } from 'node:process';
 import { clearTimeout, setTimeout } from 'node:timers';
 
 const MAX_IN_FLIGHT = 4;
-const MAX_ITEMS = 500;
+export const MAX_ITEMS = 500;
 /** At three bytes per character, a batch stays below the default limit of 1 MB for a request body. */
-const MAX_CHARACTERS = 300_000;
+export const MAX_CHARACTERS = 300_000;
 /** A batch that takes longer, for example because it waits for a retry, no longer holds up other items. */
 const SLOW_MS = 100;
 /** An idle batcher sends this many items as two batches, so that the server reads one while it stores the other. */
@@ -19,6 +19,8 @@ export class Batcher<T extends { json: string }> {
   readonly #waiting: T[] = [];
   #inFlight = 0;
   #scheduled = false;
+  #isHeld = false;
+  readonly #sending = new Set<Promise<void>>();
 
   /** @param send settles each item itself, and never rejects */
   constructor(send: (items: T[]) => Promise<void>) {
@@ -30,6 +32,18 @@ export class Batcher<T extends { json: string }> {
     this.#schedule();
   }
 
+  /** Collects items without sending them, until `resume` is called. */
+  hold(): void {
+    this.#isHeld = true;
+  }
+
+  /** Sends the collected items, and resolves when the batches in flight have ended. */
+  async resume(): Promise<void> {
+    this.#isHeld = false;
+    this.#flush();
+    await Promise.all(this.#sending);
+  }
+
   #schedule(): void {
     if (!this.#scheduled && this.#waiting.length > 0) {
       this.#scheduled = true;
@@ -39,7 +53,7 @@ export class Batcher<T extends { json: string }> {
 
   #flush(): void {
     this.#scheduled = false;
-    while (this.#inFlight < MAX_IN_FLIGHT && this.#waiting.length > 0) {
+    while (!this.#isHeld && this.#inFlight < MAX_IN_FLIGHT && this.#waiting.length > 0) {
       let counted = true;
       const release = () => {
         clearTimeout(timer);
@@ -50,7 +64,11 @@ export class Batcher<T extends { json: string }> {
       const timer = setTimeout(release, SLOW_MS);
       const items = this.#take();
       this.#inFlight++;
-      void this.#send(items).finally(release);
+      const sent: Promise<void> = this.#send(items).finally(() => {
+        this.#sending.delete(sent);
+        release();
+      });
+      this.#sending.add(sent);
     }
   }
 

@@ -1,6 +1,6 @@
-import { Attempt, type JobFacts } from './attempt.js';
+import { Attempt, type JobFacts, STILL_RUNNING } from './attempt.js';
 import { ScheduledDbError } from './errors.js';
-import { errorListener, type HandlerOptions } from './handler-options.js';
+import { errorListener, type HandlerOptions, stopTimeoutOf } from './handler-options.js';
 import { decode } from './json.js';
 import type { LeaseReporter } from './lease-reporter.js';
 import type { Handler } from './leased-job.js';
@@ -10,6 +10,9 @@ import type { WebhookCall } from './webhook-call.js';
 
 /** Less than a third of the shortest `heartbeat_timeout`. A call doesn't state the one that its job has. */
 const HEARTBEAT_INTERVAL_MS = 1500;
+
+/** Lets a later call of an execution wait for the handler that an earlier call started. */
+const OUTCOMES = new WeakMap<Attempt, Promise<void>>();
 
 export interface CallbackOptions extends HandlerOptions {
   /** Aborts the handler and stops repeating its reports, for example during a shutdown. */
@@ -38,7 +41,20 @@ export class CallbackRunner {
     }
     const { heartbeatIntervalMs = HEARTBEAT_INTERVAL_MS, signal = new AbortController().signal } = options;
     signal.throwIfAborted();
-    const attempt = new Attempt(token, factsOf(call), {
+    const facts = factsOf(call);
+    const previous = Attempt.running(this.#reporter, call.id);
+    if (previous?.isStopped) {
+      const refused = this.#reporter.deliver({ token, action: 'fail', error: STILL_RUNNING }, signal);
+      return refused.then(() => {}, errorListener(options));
+    }
+    if (previous) {
+      previous.adopt(token, facts.fence);
+      return this.#track(token, OUTCOMES.get(previous) ?? Promise.resolve());
+    }
+    const attempt = new Attempt(token, facts, {
+      workTimeoutMs: Infinity,
+      stopTimeoutMs: stopTimeoutOf(options),
+      hasShutdownReturns: false,
       reporter: this.#reporter,
       heartbeatIntervalMs: inRange('heartbeatIntervalMs', heartbeatIntervalMs, 1, MAX_TIMEOUT_MS),
       onError: errorListener(options),
@@ -46,10 +62,13 @@ export class CallbackRunner {
     });
     const stop = () => attempt.stop('shutdown');
     signal.addEventListener('abort', stop);
-    const ended = attempt.run(handler).then(() => {
-      this.#running.delete(token);
-      signal.removeEventListener('abort', stop);
-    });
+    const outcome = attempt.run(handler).then(() => signal.removeEventListener('abort', stop));
+    OUTCOMES.set(attempt, outcome);
+    return this.#track(token, outcome);
+  }
+
+  #track(token: string, outcome: Promise<void>): Promise<void> {
+    const ended = outcome.finally(() => this.#running.delete(token));
     this.#running.set(token, ended);
     return ended;
   }

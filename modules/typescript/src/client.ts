@@ -1,5 +1,6 @@
 import { type CallbackOptions, CallbackRunner } from './callback-runner.js';
 import { Executions } from './executions.js';
+import type { HandlerMethods } from './handlers.js';
 import { Jobs } from './jobs.js';
 import { LeaseReporter } from './lease-reporter.js';
 import type { Handler } from './leased-job.js';
@@ -37,7 +38,10 @@ export class ScheduledDb {
   }
 
   /** Starts a worker that runs the jobs of `queue` whose `handler` is a key of `handlers`. */
-  work(queue: string, handlers: Record<string, Handler>, options: WorkerOptions = {}): Worker {
+  work(queue: string, handlers: Record<string, Handler>, options?: WorkerOptions): Worker;
+  /** Starts a worker whose handlers are the methods of an instance. */
+  work<T extends object>(queue: string, handlers: T & HandlerMethods<T>, options?: WorkerOptions): Worker;
+  work(queue: string, handlers: object, options: WorkerOptions = {}): Worker {
     return new Worker([this.#transport, this.#reporter], queue, handlers, options);
   }
 

@@ -1,6 +1,8 @@
 import http from 'node:http';
 import https from 'node:https';
-import { clearTimeout, setTimeout } from 'node:timers';
+import { performance } from 'node:perf_hooks';
+import { startResponseTimer } from './response-timer.js';
+import type { ClientOptions } from './transport.js';
 
 /** The server closes a connection after 60 s without a request, so the client must drop it earlier. */
 const IDLE_TIMEOUT_MS = 30_000;
@@ -12,8 +14,10 @@ export interface HttpRequest {
   target: string;
   headers: Record<string, string>;
   body: string | undefined;
-  /** A long poll, which must not occupy one of the limited connections. */
-  waits: boolean;
+  /** A poll or a lease report, which must neither occupy nor wait for one of the limited connections. */
+  urgent: boolean;
+  /** Whether waiting for a connection counts toward the time limit even while the node serves other requests. */
+  countsQueueTime: boolean;
   signal: AbortSignal | undefined;
 }
 
@@ -26,9 +30,11 @@ export class Connection {
   readonly url: string;
   readonly #base: URL;
   readonly #agent: http.Agent;
-  readonly #pollAgent: http.Agent;
+  readonly #urgentAgent: http.Agent;
+  /** When a request on one of the limited connections last succeeded. */
+  #lastServed = 0;
 
-  constructor(url: string, ca: string | undefined) {
+  constructor(url: string, { ca, cert, key, createAgent }: ClientOptions) {
     const base = URL.canParse(url) ? new URL(url) : undefined;
     if (base?.username || base?.password) {
       throw new TypeError(`The URL of ${base.host} must not contain credentials; use the option apiKey`);
@@ -38,33 +44,53 @@ export class Connection {
     }
     this.#base = base;
     this.url = base.href.replace(/\/+$/, '');
-    const Agent = base.protocol === 'https:' ? https.Agent : http.Agent;
-    const options = { keepAlive: true, timeout: IDLE_TIMEOUT_MS, ca };
-    this.#agent = new Agent({ ...options, maxSockets: MAX_CONNECTIONS });
-    this.#pollAgent = new Agent(options);
+    if ((cert === undefined) !== (key === undefined)) {
+      throw new TypeError(
+        `${cert === undefined ? 'cert' : 'key'} is missing; a client certificate needs both cert and key`,
+      );
+    }
+    const { Agent, globalAgent } = base.protocol === 'https:' ? https : http;
+    // Node.js applies NODE_USE_ENV_PROXY only to its global agents.
+    const proxyEnv = (globalAgent as { options?: { proxyEnv?: NodeJS.ProcessEnv } }).options?.proxyEnv;
+    const options = { keepAlive: true, timeout: IDLE_TIMEOUT_MS, ca, cert, key, proxyEnv };
+    const create = createAgent ?? ((all: https.AgentOptions) => new Agent(all));
+    this.#agent = create({ ...options, maxSockets: MAX_CONNECTIONS });
+    this.#urgentAgent = create(options);
   }
 
   /** Makes one attempt, which ends after `timeoutMs` or when the request's signal is aborted. */
-  send({ method, target, headers, body, waits, signal }: HttpRequest, timeoutMs: number): Promise<HttpResult> {
+  send(
+    { method, target, headers, body, urgent, countsQueueTime, signal }: HttpRequest,
+    timeoutMs: number,
+  ): Promise<HttpResult & { queuedMs: number }> {
     return new Promise((resolve) => {
       const isSecure = this.#base.protocol === 'https:';
       const path = this.#base.pathname.replace(/\/+$/, '') + target;
-      const agent = waits ? this.#pollAgent : this.#agent;
+      const agent = urgent ? this.#urgentAgent : this.#agent;
       const request = (isSecure ? https : http).request(this.#base, { method, path, headers, agent });
       let mayHaveArrived = false;
+      const created = performance.now();
+      let fixedStart = urgent || countsQueueTime ? created : undefined;
+      const start = () => fixedStart ?? Math.max(created, this.#lastServed);
       const finish = (result: HttpResult) => {
-        clearTimeout(timer);
+        cancelTimer();
         signal?.removeEventListener('abort', abort);
-        resolve(result);
+        resolve({ ...result, queuedMs: start() - created });
+        if (!urgent && result.kind === 'response' && result.status < 429) {
+          this.#lastServed = performance.now();
+        }
       };
       const fail = (reason: string) => {
         finish({ kind: 'failure', reason, mayHaveArrived });
         request.destroy();
       };
       const abort = () => fail('aborted');
-      const timer = setTimeout(() => fail(`no response within ${Math.round(timeoutMs)} ms`), timeoutMs);
+      const cancelTimer = startResponseTimer(timeoutMs, start, () =>
+        fail(`no ${request.socket ? 'response' : 'free connection'} within ${Math.round(timeoutMs)} ms`),
+      );
       signal?.addEventListener('abort', abort);
       request.on('socket', (socket) => {
+        fixedStart = start();
         mayHaveArrived = request.reusedSocket || !socket.connecting;
         if (!mayHaveArrived) {
           socket.once(isSecure ? 'secureConnect' : 'connect', () => {

@@ -1,9 +1,8 @@
 import { type IdempotentOptions, once, path, type RequestOptions } from './request.js';
 import { type Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
-import { pause } from './transport.js';
+import { pause, WAIT_MS } from './transport.js';
 
-const WAIT_MS = 20_000;
 const REPEAT_PAUSE_MS = 100;
 
 /** Identifies an execution. `jobs.trigger` and `executions.list` return such objects. */

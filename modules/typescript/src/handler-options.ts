@@ -1,19 +1,27 @@
 import type { LeasedJob } from './leased-job.js';
+import { inRange } from './request.js';
+import { MAX_TIMEOUT_MS } from './transport.js';
 
 export interface HandlerOptions {
   /** The time between heartbeats, and thus how soon a handler learns of a cancellation. */
   heartbeatIntervalMs?: number | undefined;
+  /** How long a handler has to end after its signal is aborted, before it is abandoned. Default: 5,000. */
+  stopTimeoutMs?: number | undefined;
   /** Receives the errors of handlers and of background requests. Default: `console.error`. */
   onError?: ((error: unknown, job?: LeasedJob) => void) | undefined;
 }
 
-/** Returns a listener that never throws, because that would end the heartbeats or the polling. */
+export function stopTimeoutOf({ stopTimeoutMs = 5000 }: HandlerOptions): number {
+  return inRange('stopTimeoutMs', stopTimeoutMs, 1, MAX_TIMEOUT_MS);
+}
+
+/** Returns a listener that never throws or rejects, because that would end the heartbeats or the polling. */
 export function errorListener({ onError }: HandlerOptions): (error: unknown, job?: LeasedJob) => void {
   const print = (error: unknown, job?: LeasedJob) =>
     console.error(`scheduled-db ${job?.webhookId ?? 'worker'}:`, error);
   return (error, job) => {
     try {
-      (onError ?? print)(error, job);
+      Promise.resolve((onError ?? print)(error, job)).catch((thrown: unknown) => print(thrown, job));
     } catch (thrown) {
       print(thrown, job);
     }

@@ -1,3 +1,4 @@
+export type { AbandonedHandler } from './abandoned-handlers.js';
 export type { CallbackOptions } from './callback-runner.js';
 export { ScheduledDb } from './client.js';
 export {
@@ -15,10 +16,12 @@ export {
 } from './errors.js';
 export type { ExecutionId, Executions } from './executions.js';
 export type { HandlerOptions } from './handler-options.js';
+export type { HandlerMethods } from './handlers.js';
 export type { BatchOptions, JobPatch, Jobs, ReplaceOptions } from './jobs.js';
 export {
   type FailureOptions,
   type Handler,
+  HandlerAbandonedError,
   JobFailure,
   JobStoppedError,
   type LeasedJob,

@@ -1,8 +1,9 @@
 import { NotFoundError } from './errors.js';
-import { JobCreator } from './job-creator.js';
+import { encodeJob, JobCreator } from './job-creator.js';
 import { type IdempotentOptions, once, path, type RequestOptions, type RevisionOptions } from './request.js';
 import { type Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
+import type { TransportRequest } from './transport.js';
 
 /** A JSON merge patch: objects are merged, and `null` removes a field. */
 export type JobPatch = { [Field in keyof Api.JobRequest]?: Patch<Api.JobRequest[Field]> };
@@ -30,7 +31,12 @@ export class Jobs extends Resource {
       return { results: [], created: 0, existing: 0, refused: 0 };
     }
     const timeoutMs = options.timeoutMs ?? Math.max(this.transport.timeoutMs, jobs.length * 6);
-    const request = { ...once(options), timeoutMs, query: { atomic: options.atomic }, body: jobs };
+    const json = `[${jobs.map(encodeJob).join()}]`;
+    const request = { ...once(options), timeoutMs, query: { atomic: options.atomic }, json };
+    return this.#creator.inOrder(jobs, request, () => this.#sendBatch(request));
+  }
+
+  async #sendBatch(request: TransportRequest): Promise<Api.BatchResult> {
     const isUncertain = ({ results }: Api.BatchResult) => results.some(({ status }) => status === 503);
     let result = await this.transport.send<Api.BatchResult>('POST', '/jobs/batch', request);
     // A failover can interrupt a batch. Repeating it with the same key stores only the remaining jobs.
@@ -67,7 +73,9 @@ export class Jobs extends Resource {
 
   /** Creates the job with this ID, or replaces it. */
   async put(id: string, job: Api.JobRequest, options?: ReplaceOptions): Promise<Api.Job> {
-    return this.transport.send('PUT', path`/jobs/${id}`, { ...once(options), body: job });
+    const route = path`/jobs/${id}`;
+    const request = { ...once(options), json: encodeJob(job) };
+    return this.#creator.inOrder([job], request, () => this.transport.send('PUT', route, request));
   }
 
   /** Changes only the given fields. */

@@ -4,19 +4,36 @@ import { randomUUID } from 'node:crypto';
 
 /** Deeper than any request that the server accepts. Also ends the search of a circular value. */
 const MAX_DEPTH = 64;
+const TRANSPARENT_TYPES = new Set(['Object', 'Number', 'String', 'Boolean']);
+const OPAQUE_TYPES = new Set(['Error', 'Map', 'Set', 'Promise']);
 const LONG_NUMBER = /\d{16}/;
 const NUMBER = /-?\d[\d.eE+-]*/y;
 
 /** Prefixes the digits of a `bigint` while it passes through the built-in functions as a string. */
 const MARKER = randomUUID();
-const MARKED = new RegExp(`"${MARKER}(-?\\d+)"`, 'g');
+const MARKED = new RegExp(`"${MARKER}([-+.e\\d]+)"`, 'g');
 
-/** Writes `value` as JSON, with a `bigint` as an integer. Throws a TypeError if JSON can't represent it. */
-export function encode(value: unknown): string {
+/**
+ * Writes `value` as JSON, with a `bigint` as an integer. Throws a TypeError if JSON can't represent it.
+ *
+ * @param isForHandler writes a `number` beyond 2^53 with an exponent, so that it isn't read back as a `bigint`. The
+ *   receiver of a webhook may need the plain digits instead
+ */
+export function encode(value: unknown, isForHandler = false): string {
   if (!check(value, [])) {
     return JSON.stringify(value) ?? 'null';
   }
-  return JSON.stringify(value, (_, each) => (typeof each === 'bigint' ? MARKER + each : each)).replace(MARKED, '$1');
+  const mark = (_: string, each: unknown) => {
+    if (isForHandler && isLargeNumber(each)) {
+      return MARKER + each.toExponential();
+    }
+    return typeof each === 'bigint' ? MARKER + each : each;
+  };
+  return JSON.stringify(value, mark).replace(MARKED, '$1');
+}
+
+function isLargeNumber(value: unknown): value is number {
+  return Number.isInteger(value) && !Number.isSafeInteger(value);
 }
 
 /** Parses JSON. An integer that a `number` can't hold exactly becomes a `bigint`. */
@@ -53,37 +70,42 @@ function markLargeIntegers(text: string): string {
   return result + text.slice(copied);
 }
 
-/** Throws if a part of `value` would be lost, and returns whether it contains a `bigint`. */
+/** Throws if a part of `value` would be lost, and returns whether it contains a `bigint` or a large number. */
 function check(value: unknown, path: string[]): boolean {
   const loss = describeLoss(value);
   if (loss) {
     throw new TypeError(`/${path.join('/')} is ${loss}, which JSON can't represent`);
   }
   if (typeof value !== 'object' || value === null || typeof (value as { toJSON?: unknown }).toJSON === 'function') {
-    return typeof value === 'bigint';
+    return typeof value === 'bigint' || isLargeNumber(value);
   }
   if (path.length === MAX_DEPTH) {
     throw new TypeError(`/${path.slice(0, 4).join('/')} is circular or has more than ${MAX_DEPTH} levels`);
   }
-  let hasBigint = false;
+  let needsMarker = false;
   for (const key of Object.keys(value)) {
     path.push(key);
-    hasBigint = check((value as Record<string, unknown>)[key], path) || hasBigint;
+    needsMarker = check((value as Record<string, unknown>)[key], path) || needsMarker;
     path.pop();
   }
-  return hasBigint;
+  return needsMarker;
 }
 
 function describeLoss(value: unknown): string | undefined {
   if (typeof value === 'number') {
     return Number.isFinite(value) ? undefined : String(value);
   }
-  if (typeof value !== 'object') {
+  if (typeof value !== 'object' || value === null) {
     return undefined;
   }
   if (value instanceof Date) {
     return Number.isNaN(value.getTime()) ? 'an invalid Date' : undefined;
   }
-  const isOpaque = value instanceof Map || value instanceof Set || value instanceof Promise;
-  return isOpaque && !('toJSON' in value) ? `a ${value[Symbol.toStringTag]}` : undefined;
+  const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  if (TRANSPARENT_TYPES.has(type) || 'toJSON' in value || type.endsWith('Array')) {
+    return undefined;
+  }
+  // Built-in objects, such as `Headers`, keep their content where JSON.stringify doesn't look.
+  const isOpaque = OPAQUE_TYPES.has(type) || Object.keys(value).length === 0;
+  return isOpaque ? `${/^[AEIO]/.test(type) ? 'an' : 'a'} ${type}` : undefined;
 }

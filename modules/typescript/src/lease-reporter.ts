@@ -1,14 +1,20 @@
+import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
 import { Batcher } from './batcher.js';
 import { ApiError, apiError, UnavailableError } from './errors.js';
 import { encode } from './json.js';
 import type * as Api from './schemas.js';
+import { within } from './timing.js';
 import { pause, type Transport } from './transport.js';
 
 /** A hung node must not use up the shortest `heartbeat_timeout`, which is 5 s. Each node gets a third of this. */
 const TIMEOUT_MS = 6000;
 const RETRY_PAUSE_MS = 500;
+/** How long starting handlers may hold reports back, and how long the next handler then waits for them. */
+const MAX_HOLD_MS = 50;
+const MAX_FLUSH_MS = 1000;
 
-export type Report = Api.LeaseReport;
+export type Report = Api.LeaseReport & { shutdown?: boolean | undefined };
 export type ReportResult = Api.LeaseReportResult;
 
 interface PendingReport {
@@ -31,8 +37,32 @@ export class LeaseReporter {
     this.#transport = transport;
   }
 
+  get cluster(): string {
+    return this.#transport.cluster;
+  }
+
+  /**
+   * Starts handlers one after another. The reports of quick ones share a request. After one that blocks the event loop,
+   * the due heartbeats and outcomes are sent first, so that the delays don't add up.
+   */
+  async interleave(starts: (() => void)[]): Promise<void> {
+    let heldSince = performance.now();
+    for (const start of starts) {
+      this.#batcher.hold();
+      start();
+      await setImmediate();
+      if (performance.now() - heldSince > MAX_HOLD_MS) {
+        // Overdue heartbeat timers fire before this one.
+        await pause(1, undefined);
+        await within(MAX_FLUSH_MS, this.#batcher.resume());
+        heldSince = performance.now();
+      }
+    }
+    void this.#batcher.resume();
+  }
+
   send(report: Report): Promise<ReportResult> {
-    return new Promise((resolve, reject) => this.#batcher.add({ json: encode(report), resolve, reject }));
+    return new Promise((resolve, reject) => this.#batcher.add({ json: encode(report, true), resolve, reject }));
   }
 
   /** Repeats a report while the cluster is unavailable, until `signal` is aborted. Leases outlast such an outage. */
@@ -51,7 +81,7 @@ export class LeaseReporter {
 
   async #sendBatch(reports: PendingReport[]): Promise<void> {
     const json = `{"reports":[${reports.map((each) => each.json).join(',')}]}`;
-    const request = { json, global: true, repeatable: true, timeoutMs: TIMEOUT_MS };
+    const request = { json, global: true, urgent: true, repeatable: true, timeoutMs: TIMEOUT_MS };
     try {
       const { results } = await this.#transport.send<Api.LeaseReportResults>('POST', '/leases/batch', request);
       reports.forEach(({ resolve, reject }, index) => {

@@ -54,7 +54,14 @@ export class JobFailure extends ScheduledDbError {
 
 /** The reason of a job's `signal`. */
 export class JobStoppedError extends ScheduledDbError {
-  constructor(readonly reason: 'cancelled' | 'replaced' | 'lease_lost' | 'shutdown' | (string & {})) {
-    super(`The handler was stopped: ${reason}`);
+  /** @param timedOut whether the lease was lost because the attempt reached its job's `work_timeout` */
+  constructor(
+    readonly reason: 'cancelled' | 'replaced' | 'lease_lost' | 'shutdown' | (string & {}),
+    readonly timedOut = false,
+  ) {
+    super(`The handler was stopped: ${reason}${timedOut ? ' (work_timeout exceeded)' : ''}`);
   }
 }
+
+/** Passed to `onError` when a handler is still running `stopTimeoutMs` after its signal was aborted. */
+export class HandlerAbandonedError extends ScheduledDbError {}

@@ -63,7 +63,7 @@ export interface PollRequest {
   worker?: string;
   /** The most leases to return. The default is 1 */
   max?: number;
-  /** How long to wait for work, at most 50 s. The default is 20 s */
+  /** How long to wait for work, at most 50 s. The default is 10 s */
   wait?: string;
   /**
    * A repeated request with this ID gets the same leases while they are open, and ends the original if it is still

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ScheduledDb } from './client.js';
 import { ScheduledDbError } from './errors.js';
+import type { HandlerMethods } from './handlers.js';
 import type { Handler } from './leased-job.js';
 import type { Worker, WorkerOptions } from './worker.js';
 
@@ -68,7 +69,9 @@ export class TestNode {
   }
 
   /** Starts a worker that stops when the node is reset or stopped, and waits until the node knows it. */
-  async work(queue: string, handlers: Record<string, Handler>, options?: WorkerOptions): Promise<Worker> {
+  work(queue: string, handlers: Record<string, Handler>, options?: WorkerOptions): Promise<Worker>;
+  work<T extends object>(queue: string, handlers: T & HandlerMethods<T>, options?: WorkerOptions): Promise<Worker>;
+  async work(queue: string, handlers: object, options?: WorkerOptions): Promise<Worker> {
     const worker = this.client.work(queue, handlers, { shutdownTimeoutMs: 0, ...options });
     this.#workers.push(worker);
     await worker.ready;

@@ -1,3 +1,5 @@
+import type { Agent } from 'node:http';
+import type { AgentOptions } from 'node:https';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Connection, type HttpRequest, type HttpResult } from './connection.js';
@@ -7,6 +9,8 @@ import { type ApiRequest, headersOf, inRange, path, queryString } from './reques
 import type { Problem } from './schemas.js';
 
 export const MAX_TIMEOUT_MS = 86_400_000;
+/** The length of a long poll. It stays below 15 seconds, a common response timeout of proxies. */
+export const WAIT_MS = 10_000;
 const FIRST_BACKOFF_MS = 50;
 const MAX_BACKOFF_MS = 2000;
 const UNAVAILABLE = [502, 503, 504];
@@ -20,6 +24,14 @@ export interface ClientOptions {
   namespace?: string | undefined;
   /** The certificate authorities to trust, in PEM. Default: those of Node.js. */
   ca?: string | undefined;
+  /** The client certificate, in PEM, for a node that requires one. */
+  cert?: string | undefined;
+  /** The private key of `cert`, in PEM. */
+  key?: string | undefined;
+  /** Further headers for every request, for example for a proxy. */
+  headers?: Record<string, string> | undefined;
+  /** Creates an HTTP agent. Return a new one for each call, so that heartbeats keep their own connections. */
+  createAgent?: ((options: AgentOptions) => Agent) | undefined;
   /** The time limit for a request, including its retries. Default: 10,000. */
   timeoutMs?: number | undefined;
   /** Receives the server's warnings, such as a reference to a missing secret. Default: `process.emitWarning`. */
@@ -32,6 +44,8 @@ export interface TransportRequest extends ApiRequest {
   contentType?: string;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
+  /** Doesn't wait for one of the connections that the application's requests share. Implied by `waitMs`. */
+  urgent?: boolean;
   /** Omits the namespace from the path. */
   global?: boolean;
 }
@@ -41,6 +55,8 @@ type Response = Extract<HttpResult, { kind: 'response' }>;
 /** Sends requests to a cluster. It tries the nodes in turn, and backs off after each full round. */
 export class Transport {
   readonly timeoutMs: number;
+  /** Is the same for all clients that have the same nodes. */
+  readonly cluster: string;
   readonly #nodes: Connection[];
   readonly #prefix: string;
   readonly #headers: Record<string, string> = { accept: 'application/json', 'user-agent': 'scheduled-db-typescript' };
@@ -51,9 +67,16 @@ export class Transport {
   constructor(options: ClientOptions) {
     const { SCHEDULED_DB_URL, SCHEDULED_DB_KEY, SCHEDULED_DB_NAMESPACE } = process.env;
     const urls = [options.url ?? (SCHEDULED_DB_URL || 'http://localhost:8080')].flat();
-    this.#nodes = urls.flatMap((url) => url.split(',')).map((url) => new Connection(url.trim(), options.ca));
+    this.#nodes = urls.flatMap((url) => url.split(',')).map((url) => new Connection(url.trim(), options));
     if (this.#nodes.length === 0) {
       throw new TypeError('url is an empty list; expected at least one node');
+    }
+    this.cluster = this.#nodes
+      .map(({ url }) => url)
+      .sort()
+      .join();
+    for (const [name, value] of Object.entries(options.headers ?? {})) {
+      this.#headers[name.toLowerCase()] = value;
     }
     this.#preferred = Math.floor(Math.random() * this.#nodes.length);
     const namespace = options.namespace ?? (SCHEDULED_DB_NAMESPACE || 'default');
@@ -81,7 +104,7 @@ export class Transport {
       const node = this.#nodes[index] as Connection;
       const start = performance.now();
       const result = await node.send(http, Math.max(1, Math.min(attemptMs, deadline - start)) + waitMs);
-      deadline += Math.min(waitMs, performance.now() - start);
+      deadline += result.queuedMs + Math.min(waitMs, performance.now() - start);
       signal?.throwIfAborted();
       if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
         this.#preferred = index;
@@ -110,7 +133,16 @@ export class Transport {
       headers['content-length'] = String(Buffer.byteLength(body));
     }
     const target = (request.global ? '' : this.#prefix) + route + queryString(request.query);
-    return { method, target, headers, body, waits: Boolean(request.waitMs), signal: request.signal };
+    const urgent = request.urgent ?? request.waitMs !== undefined;
+    return {
+      method,
+      target,
+      headers,
+      body,
+      urgent,
+      countsQueueTime: request.timeoutMs !== undefined,
+      signal: request.signal,
+    };
   }
 
   #read(response: Response, node: Connection, mayHaveBeenApplied: boolean): unknown {

@@ -2,20 +2,23 @@ import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { hostname } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
-import { Attempt } from './attempt.js';
-import { errorListener, type HandlerOptions } from './handler-options.js';
-import type { LeaseReporter } from './lease-reporter.js';
+import { type AbandonedHandler, AbandonedHandlers } from './abandoned-handlers.js';
+import { Attempt, type JobFacts, STILL_RUNNING } from './attempt.js';
+import { errorListener, type HandlerOptions, stopTimeoutOf } from './handler-options.js';
+import { checkedName, handlersOf } from './handlers.js';
+import type { LeaseReporter, Report } from './lease-reporter.js';
 import type { Handler, LeasedJob } from './leased-job.js';
 import { inRange, path } from './request.js';
 import type * as Api from './schemas.js';
-import { MAX_TIMEOUT_MS, pause, type Transport } from './transport.js';
+import { milliseconds, within } from './timing.js';
+import { MAX_TIMEOUT_MS, pause, type Transport, WAIT_MS } from './transport.js';
 
-const NAME = /^[\w.~-]{1,128}$/;
 const MAX_LEASES_PER_POLL = 100;
-const WAIT_MS = 20_000;
 const MAX_RETRY_PAUSE_MS = 5000;
-/** How long a stopping worker waits for its last poll, and for handlers that it has aborted. */
+/** How long a stopping worker waits for its last poll, and for the last reports. */
 const GRACE_MS = 5000;
+/** How long after its abandonment a handler only postpones other attempts. Then they fail. */
+const MAX_POSTPONEMENT_MS = 30_000;
 
 export interface WorkerOptions extends HandlerOptions {
   /** The maximum number of handlers that run at once. Default: 10. */
@@ -39,6 +42,9 @@ export class Worker {
   readonly #heartbeatIntervalMs: number;
   readonly #shutdownTimeoutMs: number;
   readonly #onError: (error: unknown, job?: LeasedJob) => void;
+  readonly #stopTimeoutMs: number;
+  readonly #abandoned: AbandonedHandlers;
+  /** The attempts that have a slot, with a promise for when they give it up. */
   readonly #running = new Map<Attempt, Promise<void>>();
   readonly #stopping = new AbortController();
   readonly #giveUp = new AbortController();
@@ -51,19 +57,20 @@ export class Worker {
   constructor(
     [transport, reporter]: [Transport, LeaseReporter],
     queue: string,
-    handlers: Record<string, Handler>,
+    handlers: object,
     options: WorkerOptions,
   ) {
     this.#transport = transport;
     this.#reporter = reporter;
-    this.#handlers = new Map(Object.entries(handlers).map(([name, each]) => [checked(name), each.bind(handlers)]));
-    inRange('The number of handlers', this.#handlers.size, 1, 100);
-    this.#route = path`/queues/${checked(queue)}/leases`;
+    this.#handlers = handlersOf(handlers);
+    this.#route = path`/queues/${checkedName(queue)}/leases`;
     this.#name = options.name ?? `${hostname().slice(0, 100)}-${process.pid}`;
     inRange('The length of name', this.#name.length, 1, 128);
     this.#concurrency = inRange('concurrency', options.concurrency ?? 10, 1, 100_000);
     this.#heartbeatIntervalMs = inRange('heartbeatIntervalMs', options.heartbeatIntervalMs ?? 5000, 1, MAX_TIMEOUT_MS);
     this.#shutdownTimeoutMs = inRange('shutdownTimeoutMs', options.shutdownTimeoutMs ?? 20_000, 0, MAX_TIMEOUT_MS);
+    this.#stopTimeoutMs = stopTimeoutOf(options);
+    this.#abandoned = new AbandonedHandlers(this.#concurrency);
     this.#onError = errorListener(options);
     setMaxListeners(0, this.#giveUp.signal);
     this.ready = new Promise((resolve) => {
@@ -72,9 +79,20 @@ export class Worker {
     this.#polling = this.#pollUntilStopped();
   }
 
+  /** The handlers that have ignored their signal and are still running, oldest first. */
+  get abandonedHandlers(): AbandonedHandler[] {
+    return this.#abandoned.list();
+  }
+
+  /** Whether abandoned handlers occupy all slots. The worker then fetches no jobs, so a liveness check should fail. */
+  get isExhausted(): boolean {
+    return this.#abandoned.occupiedSlots >= this.#concurrency;
+  }
+
   /**
    * Fetches no more jobs, and waits until the running handlers have ended and their outcomes are reported. Handlers that
-   * outlast the shutdown timeout are aborted, and their attempts fail. A handler must not wait for this promise.
+   * outlast the shutdown timeout are aborted, and their executions return to the queue. A handler must not
+   * wait for this promise.
    */
   stop(): Promise<void> {
     this.#stopped ??= this.#shutDown();
@@ -88,19 +106,17 @@ export class Worker {
     // Dropping the open poll could lose a job that is being leased to it. Repeating it makes its node answer at once.
     const repeat = this.#openPoll && this.#poll(this.#openPoll, 0).catch(() => {});
     const polls = within(GRACE_MS, Promise.all([repeat, this.#polling]));
-    // A handler that calls stop() before its first await isn't in the map yet.
-    await Promise.resolve();
     await within(this.#shutdownTimeoutMs, Promise.all(this.#running.values()));
     this.#running.forEach((_, attempt) => attempt.stop('shutdown'));
-    await Promise.all([polls, within(GRACE_MS, Promise.all(this.#running.values()))]);
-    this.#running.forEach((_, attempt) => attempt.abandon());
+    await Promise.all([polls, within(this.#stopTimeoutMs + GRACE_MS, Promise.all(this.#running.values()))]);
+    [...this.#running.keys(), ...this.#abandoned.attempts()].forEach((attempt) => attempt.endHeartbeats());
     this.#giveUp.abort();
   }
 
   async #pollUntilStopped(): Promise<void> {
     // The first poll doesn't wait, so that the worker is ready sooner.
     for (let failures = 0, waitMs = 0; !this.#stopping.signal.aborted; ) {
-      const max = Math.min(MAX_LEASES_PER_POLL, this.#concurrency - this.#running.size);
+      const max = Math.min(MAX_LEASES_PER_POLL, this.#concurrency - this.#running.size - this.#abandoned.occupiedSlots);
       if (max === 0) {
         await new Promise<void>((resolve) => {
           this.#wake = resolve;
@@ -129,57 +145,74 @@ export class Worker {
     const request = { body: { ...poll, wait: `${waitMs / 1000}s` }, waitMs, repeatable: true, signal };
     const { leases } = await this.#transport.send<Api.GrantedLeases>('POST', this.#route, request);
     this.#openPoll = undefined;
-    const unstarted = leases.filter((lease) => this.#stopping.signal.aborted || !this.#start(lease));
-    await Promise.all(unstarted.map(({ token }) => this.#reporter.deliver({ token, action: 'release' }, signal)));
+    const starts: (() => void)[] = [];
+    const refusals: Promise<unknown>[] = [];
+    for (const lease of leases) {
+      const handler = this.#stopping.signal.aborted ? undefined : this.#handlers.get(lease.handler);
+      const earlier = this.#abandoned.blocking(lease.job_id) ?? Attempt.running(this.#reporter, lease.webhook_id);
+      if (handler && !earlier) {
+        starts.push(this.#accept(lease, handler));
+      } else {
+        // The earlier handler may not know yet that its lease has ended.
+        earlier?.requestHeartbeat();
+        refusals.push(this.#reporter.deliver(refusal(lease.token, earlier), signal).catch(this.#onError));
+      }
+    }
+    await Promise.all([this.#reporter.interleave(starts), ...refusals]);
   }
 
-  #start(lease: Api.GrantedLease): boolean {
-    const handler = this.#handlers.get(lease.handler);
-    if (!handler) {
-      return false;
-    }
-    const facts = {
-      id: lease.job_id,
-      webhookId: lease.webhook_id,
-      scheduledAt: new Date(lease.scheduled_at),
-      attempt: lease.attempt,
-      fence: lease.fence,
-      data: lease.data,
-      checkpoint: lease.checkpoint ?? undefined,
-      after: lease.after ?? [],
-      traceparent: lease.traceparent,
+  /** Gives a lease a slot and heartbeats, and returns the function that starts its handler. */
+  #accept(lease: Api.GrantedLease & { shutdown_returns?: number }, handler: Handler): () => void {
+    let resolveSlot = () => {};
+    const freeSlot = () => {
+      this.#running.delete(attempt);
+      resolveSlot();
+      this.#wake();
     };
-    const attempt = new Attempt(lease.token, facts, {
+    const attempt: Attempt = new Attempt(lease.token, factsOf(lease), {
       reporter: this.#reporter,
       heartbeatIntervalMs: Math.min(this.#heartbeatIntervalMs, milliseconds(lease.heartbeat_timeout) / 3),
+      workTimeoutMs: milliseconds(lease.work_timeout),
+      stopTimeoutMs: this.#stopTimeoutMs,
+      hasShutdownReturns: (lease.shutdown_returns ?? 0) > 0,
+      onAbandon: () => {
+        this.#abandoned.add(attempt, lease.handler);
+        freeSlot();
+      },
       onError: this.#onError,
       giveUp: this.#giveUp.signal,
     });
-    const ended = attempt.run(handler).then(() => {
-      this.#running.delete(attempt);
-      this.#wake();
-    });
-    this.#running.set(attempt, ended);
-    return true;
+    this.#running.set(
+      attempt,
+      new Promise((resolve) => {
+        resolveSlot = resolve;
+      }),
+    );
+    return async () => {
+      await (this.#stopping.signal.aborted || attempt.isStopped ? attempt.release() : attempt.run(handler));
+      this.#abandoned.delete(attempt);
+      freeSlot();
+    };
   }
 }
 
-function checked(name: string): string {
-  if (typeof name !== 'string' || !NAME.test(name)) {
-    throw new TypeError(`"${name}" is not a queue or handler name; expected 1 to 128 of A-Z a-z 0-9 . _ ~ -`);
-  }
-  return name;
+/** Returns the report for a lease whose handler doesn't start, possibly because an earlier one is in its way. */
+function refusal(token: string, earlier: Attempt | undefined): Report {
+  return earlier?.isAbandonedFor(MAX_POSTPONEMENT_MS)
+    ? { token, action: 'fail', error: STILL_RUNNING }
+    : { token, action: 'release', delay: earlier && '1s' };
 }
 
-/** Parses a duration in the form that the server writes, such as `PT1M30S`. Without one, there is no limit. */
-function milliseconds(duration: string | undefined): number {
-  const [, hours = 0, minutes = 0, seconds = 0] = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(duration ?? '') ?? [];
-  return ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000 || Infinity;
-}
-
-/** Waits for `work`, but for at most `ms`. */
-async function within(ms: number, work: Promise<unknown>): Promise<void> {
-  const timer = new AbortController();
-  await Promise.race([work, pause(ms, timer.signal)]);
-  timer.abort();
+function factsOf(lease: Api.GrantedLease): JobFacts {
+  return {
+    id: lease.job_id,
+    webhookId: lease.webhook_id,
+    scheduledAt: new Date(lease.scheduled_at),
+    attempt: lease.attempt,
+    fence: lease.fence,
+    data: lease.data,
+    checkpoint: lease.checkpoint ?? undefined,
+    after: lease.after ?? [],
+    traceparent: lease.traceparent,
+  };
 }

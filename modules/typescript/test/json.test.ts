@@ -33,6 +33,16 @@ it('values that JSON would change are rejected by path', () => {
   assert.throws(() => encode({ timestamp: new Date('soon') }), /\/timestamp is an invalid Date/);
   assert.throws(() => encode({ payload: [new Map()] }), /\/payload\/0 is a Map/);
   assert.throws(() => encode({ payload: Promise.resolve() }), /\/payload is a Promise/);
+  for (const payload of [
+    new Error('x'),
+    new ArrayBuffer(1),
+    new Headers(),
+    new URLSearchParams('a=1'),
+    /a/,
+    new Blob([]),
+  ]) {
+    assert.throws(() => encode({ payload }), new RegExp(`/payload is an? ${payload.constructor.name}`));
+  }
   const circular: unknown[] = [];
   circular.push(circular);
   assert.throws(() => encode(circular), /circular/);

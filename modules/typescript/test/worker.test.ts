@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { describe, it } from 'node:test';
 import { type Handler, JobFailure, type JobRequest, type LeasedJob, ScheduledDb, WebhookCall } from '../src/index.js';
 import { closedUrl, firstOnly, proxy, START, serve, suiteNode } from './support/servers.js';
-import { until } from './support/until.js';
+import { block, until } from './support/until.js';
 
 const QUICK = { heartbeatIntervalMs: 20, onError: () => {} };
 
@@ -57,9 +57,14 @@ describe('workers and callbacks', () => {
     await node().advance('1s');
     const ids: string[] = [];
     let [running, most] = [0, 0];
+    let release = () => {};
+    const full = new Promise<void>((resolve) => (release = resolve));
     const run: Handler = async ({ id }) => {
       most = Math.max(most, ++running);
-      await Promise.resolve(ids.push(id));
+      if (ids.push(id) === 20) {
+        release();
+      }
+      await full;
       running--;
     };
     const worker = new ScheduledDb(url).work('q', { run }, { concurrency: 20 });
@@ -181,6 +186,93 @@ describe('workers and callbacks', () => {
     assert.equal((await execution('quick'))?.outcome, 'completed');
     assert.match((await execution('slow'))?.attempts[0]?.error_message ?? '', /shutdown/);
     assert.deepEqual([started.length, await lease('late')], [2, undefined]);
+  });
+
+  it('the methods of an instance are handlers, and a large number stays a number', async () => {
+    class Doubler {
+      factor = 2;
+      run(job: LeasedJob<number>) {
+        return job.data * this.factor;
+      }
+    }
+    await node().work('q', new Doubler());
+    await create('a', { payload: 1.8e18, work_timeout: '30d', retry: { max_attempts: 1 } });
+    assert.equal(Number((await finished('a')).attempts[0]?.response_excerpt), 3.6e18);
+    assert.throws(() => node().client.work('q', { run: undefined }), /"run" has the type undefined/);
+    assert.throws(() => node().client.work('q', new Map() as never), /handlers is a Map/);
+  });
+
+  it('abandoned handlers are reported and bounded, even if onError rejects', async (t) => {
+    const printed = t.mock.method(console, 'error', () => {});
+    const hanging: (() => void)[] = [];
+    const run: Handler = async ({ id }) => {
+      if (id !== 'last') {
+        await node().client.jobs.cancel(id);
+        await new Promise<void>((resolve) => hanging.push(resolve));
+      }
+    };
+    const onError = (error: unknown) => Promise.reject(error);
+    const worker = await node().work('q', { run }, { ...QUICK, concurrency: 1, stopTimeoutMs: 1, onError });
+    await Promise.all(Array.from({ length: 12 }, (_, index) => create(`job-${index}`)));
+    await until('the worker is exhausted', () => worker.isExhausted && hanging.length === 12, Boolean);
+    assert.equal(worker.abandonedHandlers.filter(({ reason }) => reason === 'cancelled').length, 12);
+    assert.match(String(printed.mock.calls[0]?.arguments[1]), /HandlerAbandonedError/);
+    await create('last');
+    hanging.forEach((resolve) => resolve());
+    assert.equal((await finished('last')).outcome, 'completed');
+  });
+
+  it('a checkpoint that cannot be sent does not outlast the work timeout', async (t) => {
+    const outage = { status: 503, detail: 'down' };
+    const { url } = await proxy(t, node().url, ({ body }) =>
+      body.includes('checkpoint') && !error ? outage : undefined,
+    );
+    let error: unknown;
+    const run: Handler = (job) =>
+      job.saveCheckpoint(1).catch((thrown) => {
+        error = thrown;
+      });
+    const worker = new ScheduledDb(url).work('q', { run }, { onError: () => {} });
+    await create('a', { work_timeout: '1s' });
+    await until('the checkpoint is rejected', () => error, Boolean);
+    await worker.stop();
+    assert.match(String(error), /work_timeout/);
+  });
+
+  it('reports are sent between handlers that block the event loop', async (t) => {
+    const { url, exchanges } = await proxy(t, node().url);
+    await Promise.all([create('a'), create('b')]);
+    await node().advance('1s');
+    const reported: boolean[] = [];
+    const run = async () => {
+      await Promise.resolve();
+      reported.push(exchanges.some(({ body }) => body.includes('complete')));
+      block(100);
+    };
+    const worker = new ScheduledDb(url).work('q', { run });
+    await Promise.all([finished('a'), finished('b')]);
+    await worker.stop();
+    assert.deepEqual(reported, [false, true]);
+  });
+
+  it('a second call of a running callback continues its handler', async (t) => {
+    let [calls, runs, finish] = [0, 0, () => {}];
+    const run = () => {
+      runs++;
+      return new Promise<void>((resolve) => (finish = resolve));
+    };
+    const webhook_url = await serve(t, async (request, response) => {
+      void node().client.runCallback(new WebhookCall(await buffer(request), request.headers), run, {
+        heartbeatIntervalMs: 60_000,
+      });
+      response.writeHead(++calls === 1 ? 502 : 202).end();
+      if (calls === 2) {
+        finish();
+      }
+    });
+    await node().client.jobs.create({ id: 'a', delay: '0s', webhook_url, completion: 'callback' });
+    await node().advance('10s');
+    assert.deepEqual([(await finished('a')).outcome, calls, runs], ['completed', 2, 1]);
   });
 
   it('invalid names and options are rejected at once', () => {

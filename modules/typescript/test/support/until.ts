@@ -22,3 +22,8 @@ export async function until<T>(
     await sleep(10);
   }
 }
+
+/** Blocks the event loop, as a long computation does. */
+export function block(ms: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+}

@@ -3667,9 +3667,9 @@ components:
         handlers: {type: array, minItems: 1, maxItems: 100, items: {type: string}, description: The handlers that the worker can run}
         worker: {type: string, maxLength: 128, description: 'The name under which the worker is shown'}
         max: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The most leases to return. The default is 1'}
-        wait: {type: string, description: 'How long to wait for work, at most 50 s. The default is 20 s'}
+        wait: {type: string, description: 'How long to wait for work, at most 50 s. The default is 10 s'}
         request_id: {type: string, minLength: 1, maxLength: 128, description: 'A repeated request with this ID gets the same leases while they are open, and ends the original if it is still waiting on the same node'}
-      example: {worker: host-1, handlers: [resize], max: 10, wait: 20s, request_id: r-123}
+      example: {worker: host-1, handlers: [resize], max: 10, wait: 10s, request_id: r-123}
     GrantedLeases:
       type: object
       additionalProperties: true

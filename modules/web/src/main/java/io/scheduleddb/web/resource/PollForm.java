@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The parsed body of `POST /queues/{name}/leases`.
 public final class PollForm {
-  private static final Duration DEFAULT_WAIT = Duration.ofSeconds(20);
+  /// Stays below 15 seconds, a common response timeout of proxies.
+  private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
 
   /// Below the 60 seconds after which many proxies close a silent connection.
   private static final Duration MAX_WAIT = Duration.ofSeconds(50);
