@@ -24,13 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs `scheduled-db work` as a process, against a real node.
 @Timeout(180)
 class WorkIT {
-  /// The background process of `long` is an orphan, so only its process group identifies it.
+  /// The background process of `long` is an orphan in a process group of its own.
   private static final String COMMANDS =
       """
       commands:
         long:
           run: |
-            (sleep 600 & echo $! > $SCHEDULED_JOB_ID.pid)
+            (timeout 600 sleep 600 & echo $! > $SCHEDULED_JOB_ID.pid)
             trap 'echo checkpoint stopped >&3; exit' TERM
             echo 'progress 1/4 started' >&3
             sleep 600 & wait
@@ -109,13 +109,20 @@ class WorkIT {
   }
 
   @Test
-  void cancellingAJobStopsItsProcessGroup() throws Exception {
+  void cancellingAJobStopsAllItsProcesses() throws Exception {
     startLongJob("cancelled");
     assertShows("jobs describe cancelled", "attempt 1, host-1, 25%, started");
     assertShows("queues workers cancelled", "host-1");
     run("scheduled-db jobs cancel cancelled");
     awaitResponse("/jobs/cancelled/executions", "its job was cancelled");
     awaitEndOfOrphan("cancelled");
+  }
+
+  @Test
+  void aWaitThatTimesOutExitsWithFour() throws Exception {
+    startWorker("slow");
+    run("scheduled-db jobs create slow --manual --queue slow --handler long");
+    assertShows("jobs trigger slow --wait --wait-timeout 1s || echo exit $?", "exit 4");
   }
 
   @Test
