@@ -3,20 +3,21 @@ package io.scheduleddb.outbox;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
-import java.nio.charset.StandardCharsets;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /**
- * Creates and cancels jobs in the caller's JDBC transaction. Each operation is a row in a table of
- * the application's database, and is sent to the cluster after the commit.
+ * Creates, replaces and cancels jobs in the caller's JDBC transaction. Each operation is a row in a
+ * table of the application's database, and is sent to the cluster after the commit.
  *
  * <pre>{@code
  * Outbox outbox = Outbox.builder(client, dataSource).build().start();
@@ -32,20 +33,23 @@ import javax.sql.DataSource;
  * class is thread-safe.
  */
 public final class Outbox implements AutoCloseable {
-  private static final int MAX_JOB_BYTES = 1 << 20;
+  private static final long FLUSH_POLL_MS = 20;
 
   private final ScheduledDbClient client;
   private final OutboxTable table;
   private final OutboxTransactions transactions;
   private final InstantSource clock;
   private final OutboxThread thread;
+  private final Duration flushTimeout;
+  private volatile boolean hasWrittenHiddenRows;
 
   private Outbox(Builder builder) {
     client = builder.client;
     table = new OutboxTable(builder.table);
     transactions = new OutboxTransactions(builder.dataSource);
     clock = builder.clock;
-    thread = new OutboxThread(this::flush, builder.pollInterval);
+    thread = new OutboxThread(() -> sendUnlocked(Long.MAX_VALUE), builder.pollInterval);
+    flushTimeout = builder.flushTimeout;
   }
 
   /**
@@ -81,21 +85,59 @@ public final class Outbox implements AutoCloseable {
   /**
    * Creates a job when the connection's transaction commits. A delay counts from now.
    *
+   * <p>Repeating a call has no effect, even if its job has finished. If a different job has the ID,
+   * the operation is {@linkplain #rejected rejected} after the commit.
+   *
    * @return the job's ID, which is generated if the job has none
-   * @throws IllegalArgumentException if the ID, the delay or the payload is invalid. The server
-   *     checks the other fields after the commit; see {@link #rejected}
+   * @throws IllegalArgumentException if the job is invalid. Checks that need the cluster take place
+   *     after the commit
    */
   public String create(Connection connection, NewJob job) throws SQLException {
-    Instant now = clock.instant();
-    JsonObject fixed = OutboxJobs.fixed(job.toJson(client.payloadCodec()), now);
-    String body = fixed.toString();
-    int bytes = body.getBytes(StandardCharsets.UTF_8).length;
-    if (bytes > MAX_JOB_BYTES) {
-      throw new IllegalArgumentException(
-          "the job has " + bytes + " bytes as JSON; the limit is " + MAX_JOB_BYTES);
+    JsonObject fields = job.toJson(client.payloadCodec());
+    boolean mayWait = hasWrittenHiddenRows && fields.value("after") != null;
+    return write(connection, mayWait ? Operation.CREATE_DEPENDENT : Operation.CREATE, fields);
+  }
+
+  /**
+   * Creates a job when the connection's transaction commits, unless a job has its ID. That job
+   * stays as it is, even if it differs or has finished.
+   *
+   * @return the job's ID
+   * @throws IllegalArgumentException if the job is invalid or has no ID
+   */
+  public String createIfAbsent(Connection connection, NewJob job) throws SQLException {
+    return write(connection, Operation.CREATE_IF_ABSENT, withRequiredId(job));
+  }
+
+  /**
+   * Creates a job, or replaces the one with its ID, when the connection's transaction commits. A
+   * job that has finished or was cancelled runs again, unless it has already run for the same time.
+   *
+   * @return the job's ID
+   * @throws IllegalArgumentException if the job is invalid or has no ID
+   */
+  public String replace(Connection connection, NewJob job) throws SQLException {
+    return write(connection, Operation.REPLACE, withRequiredId(job));
+  }
+
+  private JsonObject withRequiredId(NewJob job) {
+    JsonObject fields = job.toJson(client.payloadCodec());
+    if (fields.value("id") == null) {
+      throw new IllegalArgumentException("the job has no id; createIfAbsent and replace need one");
     }
+    return fields;
+  }
+
+  private String write(Connection connection, Operation operation, JsonObject job)
+      throws SQLException {
+    Instant now = clock.instant();
+    JsonObject fixed = OutboxJobs.fixed(job, now);
+    JobValidator.check(fixed);
     String id = fixed.string("id").orElseThrow();
-    table.insert(connection, id, body, now);
+    if (operation.isHidden()) {
+      hasWrittenHiddenRows = true;
+    }
+    table.insert(connection, operation, id, fixed, now);
     return id;
   }
 
@@ -106,7 +148,8 @@ public final class Outbox implements AutoCloseable {
    * @throws IllegalArgumentException if the ID is invalid
    */
   public void cancel(Connection connection, String jobId) throws SQLException {
-    table.insert(connection, OutboxJobs.checkedId(jobId), null, clock.instant());
+    FieldRules.check("id", Objects.requireNonNullElse(jobId, ""));
+    table.insert(connection, Operation.CANCEL, jobId, null, clock.instant());
   }
 
   /** Has the thread look for new rows now. Call this after a commit to avoid the poll interval. */
@@ -115,25 +158,67 @@ public final class Outbox implements AutoCloseable {
   }
 
   /**
-   * Sends all committed operations from the calling thread, except those that another thread or
-   * instance is sending.
+   * Sends the operations that were committed before this call. It waits for those that another
+   * thread or instance is sending, up to the {@linkplain Builder#flushTimeout flush timeout}.
    *
    * @throws RuntimeException the client's exception if an operation failed temporarily. The
    *     operation stays in the table
    */
   public void flush() throws SQLException {
+    Optional<Long> last = lastPending(Long.MAX_VALUE);
+    long waitedNanos = 0;
+    while (last.isPresent()) {
+      long start = System.nanoTime();
+      boolean hasProgressed = sendUnlocked(last.get());
+      last = lastPending(last.get());
+      if (last.isEmpty()) {
+        return;
+      }
+      if (Duration.ofNanos(waitedNanos).compareTo(flushTimeout) >= 0) {
+        OutboxRelay.LOG.log(
+            Level.WARNING,
+            "Outbox row %d is still unsent after %s, because another connection holds a lock"
+                .formatted(last.get(), flushTimeout));
+        return;
+      }
+      pause();
+      waitedNanos = hasProgressed ? 0 : waitedNanos + System.nanoTime() - start;
+    }
+  }
+
+  private Optional<Long> lastPending(long maxId) throws SQLException {
+    return transactions.run(connection -> table.lastPending(connection, maxId));
+  }
+
+  /**
+   * Waits before the next poll. Waiting for a row lock instead would have no portable time limit.
+   */
+  private static void pause() {
+    try {
+      Thread.sleep(FLUSH_POLL_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while sending the outbox", e);
+    }
+  }
+
+  /** Sends the rows up to an ID that nobody else is sending, and returns whether there were any. */
+  private boolean sendUnlocked(long maxId) throws SQLException {
+    boolean hasProgressed = false;
     OutboxRelay pass;
     do {
-      pass = new OutboxRelay(client.jobs().async(), table, transactions);
+      pass = new OutboxRelay(client.jobs().async(), table, transactions, maxId);
       boolean hasMore = true;
       while (hasMore) {
         hasMore = pass.sendPage();
       }
+      hasProgressed |= pass.settled() > 0;
       // Settling a row can make the next row of its job sendable.
     } while (pass.settled() > 0 && !Thread.currentThread().isInterrupted());
     if (pass.failure() != null) {
       throw pass.failure();
     }
+    return hasProgressed;
   }
 
   /** Returns why the thread's latest attempt to send failed, or empty if it succeeded. */
@@ -175,6 +260,7 @@ public final class Outbox implements AutoCloseable {
     private final DataSource dataSource;
     private String table = OutboxTable.DEFAULT_NAME;
     private Duration pollInterval = Duration.ofSeconds(1);
+    private Duration flushTimeout = Duration.ofSeconds(15);
     private InstantSource clock = InstantSource.system();
 
     private Builder(ScheduledDbClient client, DataSource dataSource) {
@@ -203,6 +289,19 @@ public final class Outbox implements AutoCloseable {
             "the poll interval must be at least 1 ms, but is " + interval);
       }
       pollInterval = interval;
+      return this;
+    }
+
+    /**
+     * Sets how long {@link Outbox#flush} waits for rows that another thread or instance has locked,
+     * before it logs a warning and leaves them to their owner. The default is 15 seconds.
+     */
+    public Builder flushTimeout(Duration timeout) {
+      if (timeout.isNegative()) {
+        throw new IllegalArgumentException(
+            "the flush timeout must be zero or more, but is " + timeout);
+      }
+      flushTimeout = timeout;
       return this;
     }
 

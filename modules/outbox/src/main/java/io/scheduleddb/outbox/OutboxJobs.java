@@ -1,5 +1,7 @@
 package io.scheduleddb.outbox;
 
+import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
@@ -7,15 +9,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites jobs so that they mean the same however late and however often they are sent. */
 final class OutboxJobs {
-  private static final Pattern ID = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._~-]{1,128}");
-
   /** The fields that a placeholder drops, because they schedule the job or make it recurring. */
   private static final List<String> SCHEDULE_FIELDS =
       List.of(
@@ -43,38 +43,88 @@ final class OutboxJobs {
 
   private static final Duration PLACEHOLDER_DELAY = Duration.ofDays(3650);
 
-  private OutboxJobs() {}
+  /** The largest prime below the number of nanoseconds in a millisecond. */
+  private static final int CHECKSUM_MODULUS = 999_983;
 
-  static String checkedId(@Nullable Object id) {
-    if (id instanceof String text && ID.matcher(text).matches()) {
-      return text;
-    }
-    throw new IllegalArgumentException(
-        "invalid job ID \"" + id + "\": expected 1 to 128 characters from A-Z a-z 0-9 . _ ~ -");
-  }
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
+
+  private OutboxJobs() {}
 
   /** Returns the job with an ID, and with its delay converted to a timestamp. */
   static JsonObject fixed(JsonObject job, Instant now) {
     if (job.value("max_delay") != null) {
       throw new IllegalArgumentException(
-          "max_delay is not supported in the outbox, because debouncing replaces a job");
+          "max_delay is not supported in the outbox, which converts a delay to a timestamp");
     }
     NewJob copy = NewJob.fromJson(job);
-    copy.id(job.value("id") == null ? UUID.randomUUID().toString() : checkedId(job.value("id")));
+    FieldRules.check("id", job.value("id"));
+    copy.id(job.string("id").orElseGet(() -> UUID.randomUUID().toString()));
     // The delay of a dependent job counts from the end of its predecessors.
     if (job.value("delay") != null
         && job.value("after") == null
         && job.value("timestamp") == null) {
-      Instant due = now.plus(delay(job.value("delay"))).plusNanos(999_999);
-      copy.set("delay", null).set("timestamp", due.truncatedTo(ChronoUnit.MILLIS).toString());
+      Instant due = roundedUp(now.plus(delay(job.value("delay"))));
+      Duration delay = Duration.between(now.truncatedTo(ChronoUnit.MILLIS), due);
+      copy.set("delay", null).set("timestamp", timestamp(due, delay));
     }
     return copy.toJson(PayloadCodec.plain());
+  }
+
+  private static Instant roundedUp(Instant instant) {
+    return instant.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /**
+   * Formats a time with a checksum of the delay's seconds in the digits below a millisecond.
+   *
+   * <p>The server rounds those digits up, but compares requests as they were written. It thus
+   * remembers the delay, and {@link #earlierForms} can tell a repeated call from a different one.
+   */
+  private static String timestamp(Instant due, Duration delay) {
+    return due.minusNanos(1L + Math.floorMod(delay.toSeconds(), CHECKSUM_MODULUS)).toString();
+  }
+
+  /**
+   * Returns the requests with which an earlier, identical call could have created a stored job. The
+   * server accepts the one that it has seen, without changing the job.
+   */
+  static List<NewJob> earlierForms(JsonObject job, Instant written, Job stored) {
+    List<NewJob> forms = new ArrayList<>();
+    Instant due = stored.json().instant("timestamp").orElse(null);
+    Duration delay = convertedDelay(job, written);
+    if (due != null && delay != null) {
+      forms.add(NewJob.fromJson(job).set("timestamp", timestamp(due, delay)));
+      // Without the outbox, the request has the delay itself. Rounding may have added a
+      // millisecond.
+      for (Duration original : List.of(delay, delay.minusMillis(1))) {
+        forms.add(NewJob.fromJson(job).set("timestamp", null).set("delay", original.toString()));
+      }
+      // Release 1.1 wrote no checksum, so only a delay that is too short can be ruled out.
+      if (due.minus(delay).isBefore(stored.createdAt().plus(MAX_CLOCK_SKEW))) {
+        forms.add(NewJob.fromJson(job).set("timestamp", due.toString()));
+      }
+    }
+    if (stored.status() == JobStatus.CANCELLED) {
+      forms.add(placeholder(job));
+    }
+    return forms;
+  }
+
+  /** Returns the delay that {@link #fixed} has converted, which leaves the field as a JSON null. */
+  private static @Nullable Duration convertedDelay(JsonObject job, Instant written) {
+    try {
+      return job.asMap().containsKey("delay") && job.value("timestamp") instanceof String due
+          ? Duration.between(written, roundedUp(Instant.parse(due)))
+          : null;
+    } catch (DateTimeParseException notConverted) {
+      return null;
+    }
   }
 
   private static Duration delay(@Nullable Object value) {
     try {
       Duration delay = Duration.parse(String.valueOf(value));
-      if (!delay.isNegative()) {
+      if (!delay.isNegative() && delay.compareTo(ChronoUnit.MILLENNIA.getDuration()) <= 0) {
         return delay;
       }
     } catch (DateTimeParseException e) {
@@ -83,7 +133,7 @@ final class OutboxJobs {
     throw new IllegalArgumentException(
         "invalid delay \""
             + value
-            + "\": expected an ISO 8601 duration of zero or more, such as PT1H");
+            + "\": expected an ISO 8601 duration from zero to 1000 years, such as PT1H");
   }
 
   /**

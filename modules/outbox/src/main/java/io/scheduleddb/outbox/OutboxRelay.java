@@ -2,15 +2,12 @@ package io.scheduleddb.outbox;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.AsyncJobs;
-import io.scheduleddb.client.JsonObject;
-import io.scheduleddb.client.NewJob;
-import io.scheduleddb.client.RequestOption;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -18,29 +15,33 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes one pass over the table, and sends the committed rows to the cluster.
  *
- * <p>A row stays locked from before its request until it is deleted, and only the oldest row of
- * each job is sent. The operations on one job therefore stay in order, however many instances run.
- * If the process dies, the database releases the lock and the row is sent again, which is harmless.
- * Every pass starts at the lowest ID, because transactions don't commit in the order of their IDs.
+ * <p>A row stays locked from before its request until it is deleted, and only the oldest pending
+ * row of each job is sent. The operations on one job therefore stay in order, however many
+ * instances run. If the process dies, the database releases the lock and the row is sent again,
+ * which is harmless. Every pass starts at the lowest ID, because transactions don't commit in the
+ * order of their IDs.
  */
 final class OutboxRelay {
   static final System.Logger LOG = System.getLogger("io.scheduleddb.outbox");
 
   private static final int PAGE_ROWS = 100;
 
-  /** The statuses that reject this operation itself. Any other failure is temporary. */
-  private static final Set<Integer> REJECTIONS = Set.of(400, 403, 404, 409, 413, 422);
-
-  private final AsyncJobs jobs;
+  private final RowSender sender;
   private final OutboxTable table;
   private final OutboxTransactions transactions;
+  private final long maxId;
   private long lastId = Long.MIN_VALUE;
+
+  /** The jobs of the previous page. Their other rows have to wait, so the next page skips them. */
+  private List<String> previousJobs = List.of();
+
   private int settled;
   private boolean isUnreachable;
   private @Nullable RuntimeException failure;
 
-  OutboxRelay(AsyncJobs jobs, OutboxTable table, OutboxTransactions transactions) {
-    this.jobs = jobs;
+  OutboxRelay(AsyncJobs jobs, OutboxTable table, OutboxTransactions transactions, long maxId) {
+    this.sender = new RowSender(jobs);
+    this.maxId = maxId;
     this.table = table;
     this.transactions = transactions;
   }
@@ -58,16 +59,26 @@ final class OutboxRelay {
   /** Sends the next page of rows in one transaction, and returns whether more may follow. */
   boolean sendPage() throws SQLException {
     return transactions.run(connection -> {
-      List<Long> candidates = table.candidates(connection, lastId, PAGE_ROWS);
+      List<OutboxTable.Position> candidates =
+          table.pending(connection, lastId, maxId, previousJobs, PAGE_ROWS);
       if (candidates.isEmpty()) {
         return false;
       }
-      lastId = candidates.get(candidates.size() - 1);
-      List<OutboxRow> rows = table.lock(connection, candidates);
-      send(connection, rows.stream().filter(row -> row.predecessors().isEmpty()).toList());
-      for (OutboxRow row : rows) {
-        boolean isDependent = !row.predecessors().isEmpty();
-        if (isDependent && !isUnreachable && !table.waitsForPredecessor(connection, row)) {
+      lastId = candidates.get(candidates.size() - 1).id();
+      previousJobs = candidates.stream().map(OutboxTable.Position::jobId).distinct().toList();
+      List<OutboxRow> independent = new ArrayList<>();
+      List<OutboxRow> dependent = new ArrayList<>();
+      for (OutboxRow row : table.lock(connection, candidates)) {
+        try {
+          FieldRules.check("id", row.jobId());
+          (row.predecessors().isEmpty() ? independent : dependent).add(row);
+        } catch (IllegalArgumentException e) {
+          reject(connection, row, "the row is invalid: " + e.getMessage());
+        }
+      }
+      send(connection, independent);
+      for (OutboxRow row : dependent) {
+        if (!isUnreachable && !table.waitsForPredecessor(connection, row)) {
           send(connection, List.of(row));
         }
       }
@@ -79,61 +90,57 @@ final class OutboxRelay {
   private void send(Connection connection, List<OutboxRow> rows) throws SQLException {
     List<CompletableFuture<?>> requests = new ArrayList<>();
     rows.forEach(row -> requests.add(request(row)));
-    List<Long> done = new ArrayList<>();
+    // All requests end before the next statement, whose failure would unlock the rows.
+    requests.forEach(this::failureOf);
+    List<OutboxRow> done = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       OutboxRow row = rows.get(i);
       RuntimeException thrown = failureOf(requests.get(i));
       if (thrown == null) {
-        done.add(row.id());
-      } else if (!(thrown instanceof ApiException problem) || !isRejection(problem)) {
+        done.add(row);
+      } else if (thrown instanceof IllegalArgumentException) {
+        reject(connection, row, "the row is invalid: " + thrown.getMessage());
+      } else if (thrown instanceof ApiException problem
+          && Refusal.of(problem) != Refusal.TEMPORARY) {
+        reject(connection, row, String.valueOf(problem.getMessage()));
+      } else {
         failure = thrown;
         isUnreachable |= !(thrown instanceof ApiException);
-      } else if (isMoot(row, problem)) {
-        done.add(row.id());
-      } else {
-        table.reject(connection, row.id(), String.valueOf(problem.getMessage()));
-        settled++;
-        LOG.log(
-            Level.ERROR,
-            "The server rejected outbox row %d for the job \"%s\": %s"
-                .formatted(row.id(), row.jobId(), problem.getMessage()));
       }
     }
-    table.delete(connection, done);
+    table.deleteApplied(connection, done);
     settled += done.size();
   }
 
   private CompletableFuture<?> request(OutboxRow row) {
-    JsonObject job = row.job();
-    if (job == null) {
-      return jobs.cancel(row.jobId());
+    try {
+      return sender.send(row);
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.failedFuture(e);
     }
-    return row.isCancelledLater()
-        ? jobs.create(OutboxJobs.placeholder(job))
-        : jobs.create(NewJob.fromJson(job), RequestOption.idempotencyKey(row.key()));
   }
 
-  private static @Nullable RuntimeException failureOf(CompletableFuture<?> request) {
+  private void reject(Connection connection, OutboxRow row, String problem) throws SQLException {
+    table.reject(connection, row, problem);
+    settled++;
+    LOG.log(
+        Level.ERROR,
+        "Outbox row %d for the job \"%s\" was rejected: %s"
+            .formatted(row.id(), row.jobId(), problem));
+  }
+
+  private @Nullable RuntimeException failureOf(CompletableFuture<?> request) {
     try {
       request.get();
       return null;
     } catch (ExecutionException e) {
       return e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (CancellationException e) {
+      return e;
     } catch (InterruptedException e) {
-      request.cancel(true);
+      sender.abort();
       Thread.currentThread().interrupt();
       return new IllegalStateException("interrupted while sending the outbox", e);
     }
-  }
-
-  /** A response without a problem type comes from a proxy, and says nothing about the operation. */
-  private static boolean isRejection(ApiException problem) {
-    return REJECTIONS.contains(problem.status()) && !problem.type().isEmpty();
-  }
-
-  /** Returns whether the rejection is harmless, because the job isn't meant to run anyway. */
-  private static boolean isMoot(OutboxRow row, ApiException problem) {
-    boolean isGoneOrFinished = problem.status() == 404 || problem.status() == 409;
-    return row.job() == null ? isGoneOrFinished : row.isCancelledLater();
   }
 }

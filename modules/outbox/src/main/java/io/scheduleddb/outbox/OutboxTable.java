@@ -15,22 +15,45 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The outbox's SQL, which is the same for PostgreSQL, MySQL and MariaDB. */
+/**
+ * The outbox's SQL, which is the same for PostgreSQL, MySQL and MariaDB.
+ *
+ * <p>Rows of the same job are looked up with lists of IDs, not with joins or subqueries. The
+ * table's size changes faster than its statistics, and MariaDB would then scan a backlog once for
+ * each row.
+ */
 final class OutboxTable {
   static final String DEFAULT_NAME = "scheduled_db_outbox";
 
   private static final int MAX_PROBLEM_LENGTH = 2000;
+  private static final int MAX_SUPERSEDED_ROWS = 10_000;
 
-  private static final String IS_CANCELLED_LATER =
-      "o.operation = 'create' AND EXISTS (SELECT 1 FROM {table} l"
-          + " WHERE l.job_id = o.job_id AND l.id > o.id AND l.operation = 'cancel')";
-  private static final String IS_SENDABLE = "(o.problem IS NULL OR (" + IS_CANCELLED_LATER + "))";
+  private static final String HIDDEN_OPERATIONS =
+      Stream.of(Operation.values())
+          .filter(Operation::isHidden)
+          .map(Operation::text)
+          .collect(Collectors.joining("', '", "('", "')"));
+
+  /** Whether a row is waiting to be sent; see {@link Operation}. */
+  private static final String IS_PENDING =
+      "(problem IS NULL OR (operation IN "
+          + HIDDEN_OPERATIONS
+          + " AND problem NOT LIKE '"
+          + Operation.REJECTED
+          + "%'))";
 
   private final String name;
+
+  /** A row's ID and its job. */
+  record Position(long id, String jobId) {}
 
   @FunctionalInterface
   private interface RowReader<T> {
@@ -59,67 +82,102 @@ final class OutboxTable {
     }
   }
 
-  /** Adds a row that creates a job, or that cancels it if {@code body} is null. */
-  void insert(Connection connection, String jobId, @Nullable String body, Instant now)
+  /** Adds a row. {@code job} is null for a cancellation. */
+  void insert(
+      Connection connection,
+      Operation operation,
+      String jobId,
+      @Nullable JsonObject job,
+      Instant now)
       throws SQLException {
     update(
         connection,
-        "INSERT INTO {table} (job_id, operation, body, row_key, written) VALUES (?, ?, ?, ?, ?)",
+        "INSERT INTO {table} (job_id, operation, body, row_key, written, problem)"
+            + " VALUES (?, ?, ?, ?, ?, ?)",
         jobId,
-        body == null ? "cancel" : "create",
-        body,
+        operation.text(),
+        job == null ? null : operation.body(job),
         UUID.randomUUID().toString(),
-        now.toEpochMilli());
+        now.toEpochMilli(),
+        operation.initialProblem());
   }
 
-  /** Returns the IDs of rows that no earlier row of the same job precedes, without locking them. */
-  List<Long> candidates(Connection connection, long afterId, int limit) throws SQLException {
-    return query(
-        connection,
-        row -> row.getLong(1),
-        "SELECT o.id FROM {table} o WHERE o.id > ? AND "
-            + IS_SENDABLE
-            + " AND NOT EXISTS (SELECT 1 FROM {table} e WHERE e.job_id = o.job_id AND e.id < o.id)"
-            + " ORDER BY o.id LIMIT ?",
-        afterId,
-        limit);
+  /** Returns the ID of the last pending row, up to {@code maxId}. */
+  Optional<Long> lastPending(Connection connection, long maxId) throws SQLException {
+    String sql =
+        "SELECT id FROM {table} WHERE id <= ? AND " + IS_PENDING + " ORDER BY id DESC LIMIT 1";
+    return query(connection, row -> row.getLong(1), sql, maxId).stream().findFirst();
   }
 
-  /**
-   * Locks and reads the candidates that no other instance has locked. The lock is a separate
-   * statement, because databases differ in whether {@code SKIP LOCKED} applies to subqueries.
-   */
-  List<OutboxRow> lock(Connection connection, List<Long> candidates) throws SQLException {
+  /** Returns a page of pending rows, without locking them. */
+  List<Position> pending(
+      Connection connection, long afterId, long maxId, List<String> skippedJobs, int limit)
+      throws SQLException {
+    String sql =
+        "SELECT id, job_id FROM {table} WHERE id > ? AND id <= ? AND "
+            + IS_PENDING
+            + (skippedJobs.isEmpty() ? "" : " AND job_id NOT IN " + list(skippedJobs))
+            + (" ORDER BY id LIMIT " + limit);
+    List<Object> values = new ArrayList<>(List.of(afterId, maxId));
+    values.addAll(skippedJobs);
+    return query(connection, OutboxTable::position, sql, values.toArray());
+  }
+
+  private static Position position(ResultSet row) throws SQLException {
+    return new Position(row.getLong(1), row.getString(2));
+  }
+
+  /** Locks and reads the rows that are next in line for their job, unless they are locked. */
+  List<OutboxRow> lock(Connection connection, List<Position> page) throws SQLException {
+    Map<Long, Line> lines =
+        lines(connection, page.stream().map(Position::jobId).distinct().toList());
     List<Long> locked =
-        query(
-            connection,
-            row -> row.getLong(1),
-            "SELECT id FROM {table} WHERE id IN " + list(candidates) + " FOR UPDATE SKIP LOCKED",
-            candidates.toArray());
+        tryLock(connection, page.stream().map(Position::id).filter(lines::containsKey).toList());
     if (locked.isEmpty()) {
       return List.of();
     }
     return query(
         connection,
-        OutboxTable::row,
-        "SELECT o.id, o.job_id, o.body, o.row_key, CASE WHEN "
-            + IS_CANCELLED_LATER
-            + " THEN 1 ELSE 0 END FROM {table} o WHERE o.id IN "
-            + list(locked)
-            + " AND "
-            + IS_SENDABLE
-            + " ORDER BY o.id",
+        row -> row(connection, row, Objects.requireNonNull(lines.get(row.getLong(1)))),
+        "SELECT id, job_id, operation, body, row_key, written FROM {table} WHERE id IN "
+            + (list(locked) + " AND " + IS_PENDING + " ORDER BY id"),
         locked.toArray());
   }
 
-  private static OutboxRow row(ResultSet row) throws SQLException {
-    String body = row.getString(3);
+  /** The IDs of some pending rows of one job, or 0 where it has no such row. */
+  private record Line(long first, long lastCancel, long lastReplace) {}
+
+  /** Returns the line of each job by the ID of its first row. */
+  private Map<Long, Line> lines(Connection connection, List<String> jobIds) throws SQLException {
+    String sql =
+        "SELECT MIN(id), MAX(CASE WHEN operation = 'cancel' THEN id END),"
+            + " MAX(CASE WHEN operation = 'replace' THEN id END) FROM {table} WHERE job_id IN "
+            + (list(jobIds) + " AND " + IS_PENDING + " GROUP BY job_id");
+    RowReader<Line> reader = row -> new Line(row.getLong(1), row.getLong(2), row.getLong(3));
+    return query(connection, reader, sql, jobIds.toArray()).stream()
+        .collect(Collectors.toMap(Line::first, line -> line));
+  }
+
+  private List<Long> tryLock(Connection connection, List<Long> ids) throws SQLException {
+    String sql = "SELECT id FROM {table} WHERE id IN " + list(ids) + " FOR UPDATE SKIP LOCKED";
+    return ids.isEmpty() ? ids : query(connection, row -> row.getLong(1), sql, ids.toArray());
+  }
+
+  private OutboxRow row(Connection connection, ResultSet row, Line line) throws SQLException {
     return new OutboxRow(
         row.getLong(1),
         row.getString(2),
-        body == null ? null : JsonObject.parse(body),
+        row.getString(3),
         row.getString(4),
-        row.getInt(5) == 1);
+        row.getString(5),
+        Instant.ofEpochMilli(row.getLong(6)),
+        line.lastCancel() > line.first(),
+        line.lastReplace() > line.first() ? body(connection, line.lastReplace()) : null);
+  }
+
+  private @Nullable String body(Connection connection, long id) throws SQLException {
+    String sql = "SELECT body FROM {table} WHERE id = ? AND body IS NOT NULL";
+    return query(connection, row -> row.getString(1), sql, id).stream().findFirst().orElse(null);
   }
 
   /** Returns whether an earlier row creates one of the jobs that this row's job depends on. */
@@ -131,13 +189,37 @@ final class OutboxTable {
             found -> true,
             "SELECT 1 FROM {table} WHERE job_id IN "
                 + list(row.predecessors())
-                + " AND id < ? AND operation = 'create' AND problem IS NULL LIMIT 1",
+                + " AND id < ? AND operation <> 'cancel' AND "
+                + IS_PENDING
+                + " LIMIT 1",
             values.toArray())
         .isEmpty();
   }
 
+  /** Deletes applied rows, and the rejected rows that a cancellation or replacement supersedes. */
+  void deleteApplied(Connection connection, List<OutboxRow> rows) throws SQLException {
+    Map<String, Long> superseding =
+        rows.stream()
+            .filter(
+                row -> row.operation() == Operation.CANCEL || row.operation() == Operation.REPLACE)
+            .collect(Collectors.toMap(OutboxRow::jobId, OutboxRow::id));
+    if (!superseding.isEmpty()) {
+      List<String> jobIds = List.copyOf(superseding.keySet());
+      String sql =
+          "SELECT id, job_id FROM {table} WHERE job_id IN "
+              + (list(jobIds) + " AND NOT " + IS_PENDING + " LIMIT " + MAX_SUPERSEDED_ROWS);
+      List<Long> superseded =
+          query(connection, OutboxTable::position, sql, jobIds.toArray()).stream()
+              .filter(row -> row.id() < superseding.getOrDefault(row.jobId(), Long.MIN_VALUE))
+              .map(Position::id)
+              .toList();
+      delete(connection, tryLock(connection, superseded));
+    }
+    delete(connection, rows.stream().map(OutboxRow::id).toList());
+  }
+
   /** Deletes rows one by one, so that no query plan can scan and wait for other locked rows. */
-  void delete(Connection connection, List<Long> ids) throws SQLException {
+  private void delete(Connection connection, List<Long> ids) throws SQLException {
     try (PreparedStatement statement = prepare(connection, "DELETE FROM {table} WHERE id = ?")) {
       for (long id : ids) {
         statement.setLong(1, id);
@@ -147,19 +229,24 @@ final class OutboxTable {
     }
   }
 
-  void reject(Connection connection, long id, String problem) throws SQLException {
+  void reject(Connection connection, OutboxRow row, String problem) throws SQLException {
+    boolean isHidden = Operation.find(row.operationText()).filter(Operation::isHidden).isPresent();
     // PostgreSQL can't store the NUL character, which a problem may quote from the job.
-    String text = problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH));
-    update(connection, "UPDATE {table} SET problem = ? WHERE id = ?", text.replace('\0', ' '), id);
+    String text =
+        problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH)).replace('\0', ' ');
+    String sql = "UPDATE {table} SET problem = ? WHERE id = ?";
+    update(connection, sql, isHidden ? Operation.REJECTED + text : text, row.id());
   }
 
   boolean retry(Connection connection, long id) throws SQLException {
-    String sql = "UPDATE {table} SET problem = NULL WHERE id = ? AND problem IS NOT NULL";
-    return update(connection, sql, id) > 0;
+    String sql =
+        ("UPDATE {table} SET problem = CASE WHEN operation IN " + HIDDEN_OPERATIONS + " THEN ? END")
+            + (" WHERE id = ? AND NOT " + IS_PENDING);
+    return update(connection, sql, Operation.REPLACE.initialProblem(), id) > 0;
   }
 
   boolean discard(Connection connection, long id) throws SQLException {
-    return update(connection, "DELETE FROM {table} WHERE id = ? AND problem IS NOT NULL", id) > 0;
+    return update(connection, "DELETE FROM {table} WHERE id = ? AND NOT " + IS_PENDING, id) > 0;
   }
 
   List<RejectedOperation> rejected(Connection connection, int limit) throws SQLException {
@@ -168,7 +255,8 @@ final class OutboxTable {
         row ->
             new RejectedOperation(
                 row.getLong(1), row.getString(2), row.getString(3), row.getString(4)),
-        "SELECT id, job_id, operation, problem FROM {table} WHERE problem IS NOT NULL"
+        "SELECT id, job_id, operation, problem FROM {table} WHERE NOT "
+            + IS_PENDING
             + " ORDER BY id LIMIT ?",
         limit);
   }
@@ -181,8 +269,10 @@ final class OutboxTable {
               long ageMs = pending == 0 ? 0 : Math.max(0, now.toEpochMilli() - row.getLong(3));
               return new OutboxStatus(pending, row.getLong(2), Duration.ofMillis(ageMs));
             },
-            "SELECT COUNT(*) - COUNT(problem), COUNT(problem),"
-                + " MIN(CASE WHEN problem IS NULL THEN written END) FROM {table}")
+            "SELECT COUNT(since), COUNT(*) - COUNT(since), MIN(since) FROM"
+                + (" (SELECT CASE WHEN "
+                    + IS_PENDING
+                    + " THEN written END AS since FROM {table}) o"))
         .get(0);
   }
 

@@ -16,7 +16,7 @@ final class OutboxThread {
   private final Flush flush;
   private final Duration interval;
   private final Semaphore wakeUps = new Semaphore(0);
-  private final Thread thread = new Thread(this::run, "scheduled-db-outbox");
+  private final Thread thread = new OutboxTransactions.OwnThread(this::run);
   private volatile boolean isClosed;
   private volatile @Nullable Exception failure;
 
@@ -32,7 +32,6 @@ final class OutboxThread {
 
   synchronized void start() {
     if (thread.getState() == Thread.State.NEW) {
-      thread.setDaemon(true);
       thread.start();
     }
   }

@@ -40,9 +40,16 @@ final class OutboxConfiguration {
 
   @Bean
   TransactionalOutbox scheduledDbTransactionalOutbox(
-      Outbox outbox, DataSource dataSource, ObjectProvider<PlatformTransactionManager> managers) {
+      Outbox outbox,
+      DataSource dataSource,
+      ScheduledDbProperties properties,
+      ObjectProvider<PlatformTransactionManager> managers) {
     boolean hasGlobalTransactions =
         managers.stream().anyMatch(each -> !(each instanceof ResourceTransactionManager));
-    return new TransactionalOutbox(outbox, dataSource, hasGlobalTransactions);
+    TransactionalOutbox transactional =
+        new TransactionalOutbox(
+            outbox, dataSource, properties.outbox().table(), hasGlobalTransactions);
+    managers.forEach(transactional::observe);
+    return transactional;
   }
 }

@@ -1,17 +1,24 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and cancels jobs. With {@code scheduled-db.outbox.enabled=true}, both join the current
- * transaction. Otherwise they are sent to the cluster at once. For all other operations, inject
- * {@link ScheduledDbClient}.
+ * Creates, replaces and cancels jobs. With {@code scheduled-db.outbox.enabled=true}, these
+ * operations join the current transaction. Otherwise they are sent to the cluster at once. For all
+ * other operations, inject {@link ScheduledDbClient}.
  */
 public final class ScheduledDbJobs {
+  private static final System.Logger LOG = System.getLogger(ScheduledDbJobs.class.getName());
+  private static final Set<JobStatus> FINISHED =
+      Set.of(JobStatus.COMPLETED, JobStatus.FAILED, JobStatus.TIMEOUT, JobStatus.CANCELLED);
+
   private final ScheduledDbClient client;
   private final ApplicationQueue queue;
   private final @Nullable TransactionalOutbox outbox;
@@ -25,16 +32,86 @@ public final class ScheduledDbJobs {
 
   /**
    * Creates a job. If it has a handler and no queue, it goes into the application's queue.
+   * Repeating a call has no effect, even if its job has finished; see {@link #replace}.
    *
    * @return the job's ID, which is generated if the job has none
    */
   public String create(NewJob job) {
+    if (outbox != null) {
+      return outbox.create(inQueue(job));
+    }
+    Job stored = client.jobs().create(inQueue(job));
+    if (FINISHED.contains(stored.status())) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "Creating the job \"%s\" had no effect, because it is already %s; use replace to run it again"
+              .formatted(stored.id(), stored.status()));
+    }
+    return stored.id();
+  }
+
+  /**
+   * Creates a job unless one has its ID. That job stays as it is, even if it differs or has
+   * finished.
+   *
+   * @return the job's ID
+   * @throws IllegalArgumentException if the job has no ID
+   */
+  public String createIfAbsent(NewJob job) {
+    NewJob copy = inQueue(job);
+    if (outbox != null) {
+      return outbox.createIfAbsent(copy);
+    }
+    String id = requiredId(copy);
+    try {
+      client.jobs().create(copy);
+    } catch (ApiException e) {
+      if (!isConflict(e)) {
+        throw e;
+      }
+    }
+    return id;
+  }
+
+  /**
+   * Creates a job, or replaces the one with its ID. A job that has finished or was cancelled runs
+   * again, unless it has already run for the same time.
+   *
+   * @return the job's ID
+   * @throws IllegalArgumentException if the job has no ID
+   */
+  public String replace(NewJob job) {
+    NewJob copy = inQueue(job);
+    if (outbox != null) {
+      return outbox.replace(copy);
+    }
+    String id = requiredId(copy);
+    // The server keeps a job cancelled if its schedule is the same.
+    if (client.jobs().replace(id, copy).status() == JobStatus.CANCELLED) {
+      client.jobs().delete(id);
+      client.jobs().replace(id, copy);
+    }
+    return id;
+  }
+
+  private String requiredId(NewJob job) {
+    return job.toJson(client.payloadCodec())
+        .string("id")
+        .orElseThrow(() ->
+            new IllegalArgumentException("the job has no id; createIfAbsent and replace need one"));
+  }
+
+  private static boolean isConflict(ApiException problem) {
+    return problem.type().endsWith("conflict");
+  }
+
+  private NewJob inQueue(NewJob job) {
     JsonObject fields = job.toJson(client.payloadCodec());
     NewJob copy = NewJob.fromJson(fields);
     if (fields.value("handler") != null && fields.value("queue") == null) {
       copy.queue(queue.name());
     }
-    return outbox == null ? client.jobs().create(copy).id() : outbox.create(copy);
+    return copy;
   }
 
   /** Cancels a job. It is not an error if the job has finished or does not exist. */
@@ -46,7 +123,9 @@ public final class ScheduledDbJobs {
     try {
       client.jobs().cancel(id);
     } catch (ApiException e) {
-      if (e.type().isEmpty() || (!e.isNotFound() && e.status() != 409)) {
+      // A namespace that doesn't exist has the same problem type as a job that doesn't.
+      boolean isUnknown = e.isNotFound() && e.detail().startsWith("there is no job ");
+      if (!isUnknown && !isConflict(e)) {
         throw e;
       }
     }

@@ -7,11 +7,16 @@ import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -20,6 +25,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Writes to the outbox in Spring's current transaction, and wakes it after the commit. */
 final class TransactionalOutbox implements SmartInitializingSingleton {
   private final Outbox outbox;
+  private final DataSource dataSource;
+  private final OutboxLocation location;
+  private final CommitTracker commits;
   private final JdbcTemplate jdbc;
   private final DataSourceTransactionManager localTransactions;
   private final boolean hasGlobalTransactions;
@@ -39,23 +47,43 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
    * @param hasGlobalTransactions whether a transaction manager, such as that of JTA, may enlist
    *     connections without Spring's knowledge
    */
-  TransactionalOutbox(Outbox outbox, DataSource dataSource, boolean hasGlobalTransactions) {
+  TransactionalOutbox(
+      Outbox outbox, DataSource dataSource, String table, boolean hasGlobalTransactions) {
     this.hasGlobalTransactions = hasGlobalTransactions;
     this.localTransactions = new DataSourceTransactionManager(dataSource);
     localTransactions.setTransactionSynchronization(
         DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
     this.outbox = outbox;
+    this.dataSource = dataSource;
+    this.location = new OutboxLocation(dataSource, table);
+    this.commits = new CommitTracker(Objects.requireNonNull(localTransactions.getDataSource()));
     this.jdbc = new JdbcTemplate(dataSource);
+  }
+
+  /** Has a manager report its transactions, so that no row is written to one that has ended. */
+  void observe(PlatformTransactionManager manager) {
+    if (manager instanceof ConfigurableTransactionManager configurable) {
+      configurable.addListener(commits);
+    }
   }
 
   /** Starts sending once all beans exist, which includes those that migrate the schema. */
   @Override
   public void afterSingletonsInstantiated() {
+    location.prepare();
     outbox.start();
   }
 
   String create(NewJob job) {
     return write(connection -> outbox.create(connection, job));
+  }
+
+  String createIfAbsent(NewJob job) {
+    return write(connection -> outbox.createIfAbsent(connection, job));
+  }
+
+  String replace(NewJob job) {
+    return write(connection -> outbox.replace(connection, job));
   }
 
   void cancel(String id) {
@@ -66,24 +94,32 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
   }
 
   private String write(ConnectionCallback<String> insert) {
-    boolean isInTransaction = TransactionSynchronizationManager.isActualTransactionActive();
-    ConnectionCallback<String> checked =
-        connection -> isInTransaction ? joined(connection, insert) : committed(connection, insert);
-    return String.valueOf(jdbc.execute(checked));
+    // A manager whose synchronization is turned off doesn't report its transaction as active.
+    boolean isInTransaction =
+        TransactionSynchronizationManager.isActualTransactionActive() || isManaged();
+    if (isInTransaction && !commits.hasEnded()) {
+      return String.valueOf(jdbc.execute((Connection connection) -> joined(connection, insert)));
+    }
+    try {
+      return committed(insert);
+    } catch (SQLException e) {
+      String task = "writing to the outbox";
+      RuntimeException translated = jdbc.getExceptionTranslator().translate(task, null, e);
+      throw translated != null ? translated : new UncategorizedSQLException(task, null, e);
+    }
   }
 
   private String joined(Connection connection, ConnectionCallback<String> insert)
       throws SQLException {
-    if (connection.getAutoCommit() || !isManaged()) {
+    if (connection.getAutoCommit() || !(hasGlobalTransactions || isManaged())) {
       throw new IllegalTransactionStateException(
           "the current transaction does not include the outbox's DataSource, so a rollback would"
               + " not remove the job");
     }
-    if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-      throw new IllegalTransactionStateException(
-          "the current transaction has already completed; use a new one (REQUIRES_NEW)");
+    location.check(connection);
+    if (TransactionSynchronizationManager.isSynchronizationActive()) {
+      TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
     }
-    TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
     return String.valueOf(insert.doInConnection(connection));
   }
 
@@ -92,9 +128,6 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
    * a connection to the transaction of another data source, but then only closes it.
    */
   private boolean isManaged() {
-    if (hasGlobalTransactions) {
-      return true;
-    }
     DataSource target = Objects.requireNonNull(localTransactions.getDataSource());
     if (TransactionSynchronizationManager.getResource(target) instanceof ConnectionHolder holder
         && !holder.isSynchronizedWithTransaction()) {
@@ -111,8 +144,28 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     }
   }
 
+  /** Writes a row outside a transaction, and commits nothing else with it. */
+  private String committed(ConnectionCallback<String> insert) throws SQLException {
+    DataSource target = Objects.requireNonNull(localTransactions.getDataSource());
+    if (TransactionSynchronizationManager.hasResource(target)) {
+      // Using the thread's connection where possible keeps a busy pool from running out.
+      Connection bound = DataSourceUtils.doGetConnection(target);
+      try {
+        if (bound.getAutoCommit()) {
+          return committed(bound, insert);
+        }
+      } finally {
+        DataSourceUtils.releaseConnection(bound, target);
+      }
+    }
+    try (Connection own = withoutTransactionAwareness().getConnection()) {
+      return committed(own, insert);
+    }
+  }
+
   private String committed(Connection connection, ConnectionCallback<String> insert)
       throws SQLException {
+    location.check(connection);
     String id = String.valueOf(insert.doInConnection(connection));
     // A pool without auto-commit would roll the row back when the connection is returned.
     if (!connection.getAutoCommit()) {
@@ -120,5 +173,12 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     }
     outbox.wake();
     return id;
+  }
+
+  private DataSource withoutTransactionAwareness() throws SQLException {
+    return dataSource.isWrapperFor(TransactionAwareDataSourceProxy.class)
+        ? Objects.requireNonNull(
+            dataSource.unwrap(TransactionAwareDataSourceProxy.class).getTargetDataSource())
+        : dataSource;
   }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.outbox.Outbox;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Tests which transactions the outbox joins if its pool has no auto-commit.
 class TransactionalOutboxTest {
   private final List<String> events = new ArrayList<>();
+  private final Thread application = Thread.currentThread();
   private final DataSource pool = recording(DataSource.class);
   private final DataSource otherPool = new DelegatingDataSource(pool);
 
-  /// Returns a JDBC object that records its inserts and commits.
+  /// Returns a JDBC object that records the application's inserts and commits.
   private <T> T recording(Class<T> type) {
     return type.cast(
         Proxy.newProxyInstance(
@@ -36,8 +38,12 @@ class TransactionalOutboxTest {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "getConnection" -> recording(Connection.class);
+                  case "getMetaData" -> recording(DatabaseMetaData.class);
                   case "prepareStatement" -> recording(PreparedStatement.class);
-                  case "executeUpdate", "commit" -> events.add(method.getName()) ? 1 : 0;
+                  case "executeUpdate", "commit" ->
+                      Thread.currentThread().equals(application) && events.add(method.getName())
+                          ? 1
+                          : 0;
                   case "getAutoCommit", "isClosed" -> false;
                   case "equals" -> System.identityHashCode(arguments[0]) == proxy.hashCode();
                   case "hashCode" -> System.identityHashCode(proxy);
@@ -47,7 +53,7 @@ class TransactionalOutboxTest {
 
   private static void cancel(DataSource dataSource, boolean hasGlobalTransactions) {
     Outbox outbox = Outbox.builder(ScheduledDbClient.of("http://127.0.0.1:1"), dataSource).build();
-    new TransactionalOutbox(outbox, dataSource, hasGlobalTransactions).cancel("job");
+    new TransactionalOutbox(outbox, dataSource, "outbox", hasGlobalTransactions).cancel("job");
   }
 
   private static void inTransactionOf(DataSource dataSource, Runnable work) {

@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.scheduleddb.client.Job;
-import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.NoAnswerException;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.junit.ReceivedCall;
-import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.outbox.OutboxStatus;
 import io.scheduleddb.outbox.RejectedOperation;
@@ -25,74 +22,23 @@ import io.scheduleddb.testkit.cluster.NodePlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /// Tests the outbox with a real database and a real node.
-@Timeout(180)
-class OutboxIT {
-  private static final Instant START = Instant.parse("2027-03-01T00:00:00Z");
-  private static final OutboxStatus EMPTY = new OutboxStatus(0, 0, Duration.ZERO);
-
-  @RegisterExtension
-  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt(START);
-
-  private final HikariDataSource database = new HikariDataSource();
-  private Outbox outbox;
-  private Connection connection;
-
-  @BeforeEach
-  void connect() throws Exception {
-    database.setJdbcUrl(TestDatabase.url());
-    database.setMinimumIdle(0);
-    new JdbcTemplate(database).execute("DROP TABLE IF EXISTS scheduled_db_outbox");
-    outbox = builder(NODE.client()).build();
-    outbox.createTable();
-    connection = transaction();
-  }
-
-  @AfterEach
-  void disconnect() {
-    database.close();
-  }
-
-  private Outbox.Builder builder(ScheduledDbClient client) {
-    return Outbox.builder(client, database).clock(NODE.clock());
-  }
-
-  private Connection transaction() throws SQLException {
-    Connection opened = database.getConnection();
-    opened.setAutoCommit(false);
-    return opened;
-  }
-
-  private static NewJob job(Duration delay) {
-    return NewJob.in(delay).webhookUrl(NODE.receiver().url("/call"));
-  }
-
-  private static List<Job> jobs() {
-    return NODE.client().jobs().list(new JobFilter()).toList();
-  }
-
-  private void commitAndFlush() throws SQLException {
-    connection.commit();
-    outbox.flush();
-  }
-
-  @Test
-  void aRollbackLeavesNoJobAndACommitCreatesOne() throws Exception {
+class OutboxIT extends OutboxTestBase {
+  @ParameterizedTest
+  @EnumSource
+  void aRollbackLeavesNoJobAndACommitCreatesOne(TestDatabase kind) throws Exception {
+    connect(kind);
     outbox.create(connection, job(Duration.ofHours(1)));
     outbox.flush();
     connection.rollback();
@@ -106,9 +52,11 @@ class OutboxIT {
 
   @Test
   void aCommitProducesOneJobWhereverTheProcessIsKilled(@TempDir Path folder) throws Exception {
+    connect(TestDatabase.POSTGRESQL);
     for (Step step : Step.values()) {
       new JdbcTemplate(database).execute("DROP TABLE IF EXISTS " + step.table());
-      Outbox survivor = builder(NODE.client()).table(step.table()).build();
+      Outbox survivor =
+          builder(NODE.client()).table(step.table()).flushTimeout(Duration.ofMillis(50)).build();
       survivor.createTable();
       String[] arguments = {
         step.name(),
@@ -142,8 +90,10 @@ class OutboxIT {
     }
   }
 
-  @Test
-  void afterAnOutageJobsKeepTheirTimeAndCancelledOnesNeverRun() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void afterAnOutageJobsKeepTheirTimeAndCancelledOnesNeverRun(TestDatabase kind) throws Exception {
+    connect(kind);
     ScheduledDbClient unreachable =
         ScheduledDbClient.builder("http://127.0.0.1:" + NodePlace.freePort())
             .timeLimit(Duration.ofMillis(100))
@@ -173,8 +123,10 @@ class OutboxIT {
     assertEquals(EMPTY, outbox.status());
   }
 
-  @Test
-  void sendsARowWhoseTransactionCommitsAfterALaterOne() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void sendsARowWhoseTransactionCommitsAfterALaterOne(TestDatabase kind) throws Exception {
+    connect(kind);
     outbox.create(connection, job(Duration.ofHours(1)).id("slow"));
     try (Connection other = transaction()) {
       outbox.create(other, job(Duration.ofHours(1)).id("SLOW"));
@@ -185,8 +137,10 @@ class OutboxIT {
     assertEquals(List.of("SLOW", "slow"), jobs().stream().map(Job::id).toList());
   }
 
-  @Test
-  void severalInstancesKeepTheOperationsOfEachJobInOrder() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void severalInstancesKeepTheOperationsOfEachJobInOrder(TestDatabase kind) throws Exception {
+    connect(kind);
     List<Outbox> instances = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       instances.add(builder(NODE.client()).pollInterval(Duration.ofMillis(5)).build().start());
@@ -210,8 +164,10 @@ class OutboxIT {
     }
   }
 
-  @Test
-  void sendsADependentJobAfterItsPredecessorAndKeepsItsDelay() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void sendsADependentJobAfterItsPredecessorAndKeepsItsDelay(TestDatabase kind) throws Exception {
+    connect(kind);
     String url = NODE.receiver().url("/call");
     outbox.create(connection, job(Duration.ofHours(1)).id("a"));
     outbox.create(connection, NewJob.after("a").id("b").webhookUrl(url));
@@ -225,11 +181,13 @@ class OutboxIT {
         List.of("c"), NODE.advance(Duration.ofHours(2)).stream().map(ReceivedCall::jobId).toList());
   }
 
-  @Test
-  void aRejectedOperationStaysUntilItIsRetriedOrDiscarded() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void aRejectedOperationStaysUntilItIsRetriedOrDiscarded(TestDatabase kind) throws Exception {
+    connect(kind);
     NODE.client().jobs().create(job(Duration.ofDays(1)).id("taken"));
     outbox.create(connection, job(Duration.ofHours(1)).id("taken"));
-    outbox.create(connection, NewJob.in(Duration.ZERO).webhookUrl("no-url").id("invalid"));
+    outbox.create(connection, NewJob.after("missing").id("invalid"));
     outbox.create(connection, job(Duration.ofHours(1)).id("fine"));
     outbox.cancel(connection, "unknown");
     commitAndFlush();
@@ -237,7 +195,7 @@ class OutboxIT {
     List<RejectedOperation> rejected = outbox.rejected(10);
     assertEquals(
         List.of("taken", "invalid"), rejected.stream().map(RejectedOperation::jobId).toList());
-    assertTrue(rejected.get(1).problem().contains("webhook_url"), rejected.toString());
+    assertTrue(rejected.get(1).problem().contains("/after/0"), rejected.toString());
 
     NODE.client().jobs().delete("taken");
     assertTrue(outbox.retry(rejected.get(0).id()));
@@ -250,6 +208,7 @@ class OutboxIT {
 
   @Test
   void rejectsWhatItCannotStoreBeforeItTouchesTheTransaction() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
     for (NewJob job :
         List.of(
             job(Duration.ZERO).id("a/b"),

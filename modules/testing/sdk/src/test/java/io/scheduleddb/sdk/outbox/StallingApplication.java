@@ -27,6 +27,7 @@ public final class StallingApplication {
   }
 
   private static Step stallAt;
+  private static boolean hasDeleted;
 
   private StallingApplication() {}
 
@@ -65,7 +66,8 @@ public final class StallingApplication {
                 reached(Step.ROW_LOCKED);
               } else if (sql.startsWith("DELETE")) {
                 reached(Step.REQUEST_ANSWERED);
-              } else if (method.getName().equals("commit")) {
+                hasDeleted = true;
+              } else if (hasDeleted && method.getName().equals("commit")) {
                 reached(Step.ROW_DELETED);
               }
               return method.invoke(connection, arguments);

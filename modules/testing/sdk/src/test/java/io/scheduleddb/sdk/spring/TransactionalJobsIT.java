@@ -84,7 +84,7 @@ class TransactionalJobsIT extends ShopTestBase {
   @Test
   void healthAndMetricsShowARejectedJob(
       @Autowired ApplicationContext context, @Autowired MeterRegistry meters) throws Exception {
-    jobs.create(NewJob.in(Duration.ZERO).id("broken").webhookUrl("no-url"));
+    jobs.create(NewJob.after("missing").id("broken"));
     awaitSent();
     String health = HealthProbe.of(context);
     assertTrue(health.startsWith("DOWN") && health.contains("for job broken: 400"), health);

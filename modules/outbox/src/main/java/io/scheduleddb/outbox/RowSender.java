@@ -1,0 +1,185 @@
+package io.scheduleddb.outbox;
+
+import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.AsyncJobs;
+import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobStatus;
+import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.RequestOption;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies rows to the cluster. Each row can be applied any number of times.
+ *
+ * <p>A job that a later row cancels or replaces must not run in between, which it would after an
+ * outage. Its row can't just be dropped either, because an earlier request for it may be delayed in
+ * the network. Such a row therefore sends a substitute, which makes that request fail: a
+ * placeholder before a cancellation, and the final job before a replacement.
+ */
+final class RowSender {
+  private static final Set<JobStatus> FINISHED =
+      Set.of(JobStatus.COMPLETED, JobStatus.FAILED, JobStatus.TIMEOUT, JobStatus.CANCELLED);
+
+  private final AsyncJobs jobs;
+  private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
+  private volatile boolean isAborted;
+
+  RowSender(AsyncJobs jobs) {
+    this.jobs = jobs;
+  }
+
+  /** Starts the row's requests. The future succeeds if the row can be deleted. */
+  CompletableFuture<?> send(OutboxRow row) {
+    if (row.operation() == Operation.CANCEL) {
+      return tolerating(tracked(jobs.cancel(row.jobId())), Refusal.NO_SUCH_JOB, Refusal.FINISHED);
+    }
+    if (row.isCancelledLater()) {
+      NewJob placeholder = OutboxJobs.placeholder(row.job());
+      return ifRefused(
+          row.operation() == Operation.REPLACE
+              ? tracked(jobs.replace(row.jobId(), placeholder, key(row)))
+              : tracked(jobs.create(placeholder)),
+          problem -> done());
+    }
+    Optional<JsonObject> replacement = row.replacement();
+    if (replacement.isEmpty()) {
+      return store(row);
+    }
+    // With 422, the row was applied before. A replacement that is invalid supersedes nothing.
+    return ifRefused(
+        tracked(jobs.replace(row.jobId(), NewJob.fromJson(replacement.get()), key(row))),
+        problem -> problem.status() == 422 ? done() : store(row));
+  }
+
+  /** Stops all requests, so that none is retried after its row has been unlocked. */
+  void abort() {
+    isAborted = true;
+    cancellations.forEach(Runnable::run);
+  }
+
+  private <T> CompletableFuture<T> tracked(CompletableFuture<T> request) {
+    Runnable cancellation = () -> request.cancel(true);
+    cancellations.add(cancellation);
+    if (isAborted) {
+      cancellation.run();
+    }
+    return request.whenComplete((result, thrown) -> cancellations.remove(cancellation));
+  }
+
+  private CompletableFuture<?> store(OutboxRow row) {
+    NewJob job = NewJob.fromJson(row.job());
+    if (row.operation() == Operation.REPLACE) {
+      return replace(row, job);
+    }
+    CompletableFuture<Job> created = tracked(jobs.create(job, key(row)));
+    return tolerating(
+        row.operation() == Operation.CREATE_IF_ABSENT
+            ? tolerating(created, Refusal.ID_TAKEN)
+            : ifRefused(
+                created.thenAccept(RowSender::warnIfFinished), problem -> repeat(row, problem)),
+        Refusal.PURGED,
+        Refusal.APPLIED_AND_DELETED);
+  }
+
+  /** Succeeds if the conflict is with a job that the same call created at another time. */
+  private CompletableFuture<?> repeat(OutboxRow row, ApiException conflict) {
+    if (Refusal.of(conflict) != Refusal.ID_TAKEN) {
+      return CompletableFuture.failedFuture(conflict);
+    }
+    CompletableFuture<?> compared =
+        tracked(jobs.get(row.jobId()))
+            .thenCompose(stored -> {
+              CompletableFuture<?> match = CompletableFuture.failedFuture(conflict);
+              for (NewJob earlier : OutboxJobs.earlierForms(row.job(), row.written(), stored)) {
+                match = ifRefused(match, different -> tracked(jobs.create(earlier)));
+              }
+              return match.thenRun(() -> warnIfFinished(stored));
+            });
+    return compared.exceptionallyCompose(thrown -> {
+      if (!(cause(thrown) instanceof ApiException problem)) {
+        return CompletableFuture.failedFuture(thrown);
+      }
+      if (problem.status() == 403) {
+        OutboxRelay.LOG.log(
+            Level.WARNING,
+            "Can't tell whether outbox row %d repeats an earlier create: %s"
+                .formatted(row.id(), problem.detail()));
+        return CompletableFuture.failedFuture(conflict);
+      }
+      return CompletableFuture.failedFuture(
+          Refusal.of(problem) == Refusal.TEMPORARY ? problem : conflict);
+    });
+  }
+
+  /** Replaces a job. The server keeps a job cancelled if its schedule is the same. */
+  private CompletableFuture<?> replace(OutboxRow row, NewJob job) {
+    RequestOption secondKey = RequestOption.idempotencyKey(row.key() + "-again");
+    Supplier<CompletableFuture<Void>> recreate =
+        () ->
+            tolerating(
+                tracked(jobs.replace(row.jobId(), job, secondKey)), Refusal.APPLIED_AND_DELETED);
+    return ifRefused(
+        tracked(jobs.replace(row.jobId(), job, key(row)))
+            .thenCompose(stored ->
+                stored.status() == JobStatus.CANCELLED
+                    ? tracked(jobs.delete(row.jobId())).thenCompose(deleted -> recreate.get())
+                    : done()),
+        // An earlier attempt may have ended between the deletion and the second request.
+        problem ->
+            Refusal.of(problem) == Refusal.APPLIED_AND_DELETED
+                ? recreate.get()
+                : CompletableFuture.failedFuture(problem));
+  }
+
+  private static void warnIfFinished(Job job) {
+    if (FINISHED.contains(job.status())) {
+      OutboxRelay.LOG.log(
+          Level.WARNING,
+          "Creating the job \"%s\" had no effect, because it is already %s; use replace to run it again"
+              .formatted(job.id(), job.status()));
+    }
+  }
+
+  private static RequestOption key(OutboxRow row) {
+    return RequestOption.idempotencyKey(row.key());
+  }
+
+  private static CompletableFuture<Void> tolerating(
+      CompletableFuture<?> request, Refusal... harmless) {
+    return ifRefused(
+        request,
+        problem ->
+            List.of(harmless).contains(Refusal.of(problem))
+                ? done()
+                : CompletableFuture.failedFuture(problem));
+  }
+
+  /** Continues with {@code next} if the server refuses the request for good. */
+  private static CompletableFuture<Void> ifRefused(
+      CompletableFuture<?> request, Function<ApiException, CompletableFuture<?>> next) {
+    return CompletableFuture.allOf(request)
+        .exceptionallyCompose(thrown ->
+            cause(thrown) instanceof ApiException problem
+                    && Refusal.of(problem) != Refusal.TEMPORARY
+                ? CompletableFuture.allOf(next.apply(problem))
+                : CompletableFuture.failedFuture(thrown));
+  }
+
+  private static @Nullable Throwable cause(Throwable thrown) {
+    return thrown instanceof CompletionException ? thrown.getCause() : thrown;
+  }
+
+  private static CompletableFuture<Void> done() {
+    return CompletableFuture.allOf();
+  }
+}
