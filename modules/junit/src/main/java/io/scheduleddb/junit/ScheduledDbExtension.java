@@ -56,11 +56,14 @@ public final class ScheduledDbExtension
   private static final Duration ADVANCE_TIMEOUT = Duration.ofMinutes(10);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+  private static final int DEFAULT_MAX_CALLS = 100_000;
+  private static final int MAX_CALLS = 1_000_000;
 
   private final @Nullable Instant start;
   private final List<String> flags;
   private final Map<String, String> secrets;
   private final PayloadCodec codec;
+  private final int maxCalls;
   private final TestNodeHolder node;
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
@@ -74,17 +77,20 @@ public final class ScheduledDbExtension
       @Nullable Instant start,
       List<String> flags,
       Map<String, String> secrets,
-      PayloadCodec codec) {
+      PayloadCodec codec,
+      int maxCalls) {
     this.secrets = secrets;
     this.start = start;
     this.flags = flags;
     this.codec = codec;
+    this.maxCalls = maxCalls;
     this.node = new TestNodeHolder(start, flags, codec);
   }
 
   /** Creates an extension whose clock starts at the time when the node starts. */
   public static ScheduledDbExtension start() {
-    return new ScheduledDbExtension(null, List.of(), Map.of(), PayloadCodec.plain());
+    return new ScheduledDbExtension(
+        null, List.of(), Map.of(), PayloadCodec.plain(), DEFAULT_MAX_CALLS);
   }
 
   /**
@@ -99,7 +105,8 @@ public final class ScheduledDbExtension
 
   /** Creates an extension whose clock starts at this instant in every test. */
   public static ScheduledDbExtension startingAt(Instant instant) {
-    return new ScheduledDbExtension(instant, List.of(), Map.of(), PayloadCodec.plain());
+    return new ScheduledDbExtension(
+        instant, List.of(), Map.of(), PayloadCodec.plain(), DEFAULT_MAX_CALLS);
   }
 
   /**
@@ -112,19 +119,33 @@ public final class ScheduledDbExtension
     String flag = name.replaceFirst("^--", "").toLowerCase(Locale.ROOT).replace('_', '-');
     List<String> all = new ArrayList<>(flags);
     all.add("--" + flag + "=" + value);
-    return new ScheduledDbExtension(start, List.copyOf(all), secrets, codec);
+    return new ScheduledDbExtension(start, List.copyOf(all), secrets, codec, maxCalls);
   }
 
   /** Returns a copy of this extension whose node has this secret in every test. */
   public ScheduledDbExtension withSecret(String name, String value) {
     Map<String, String> all = new HashMap<>(secrets);
     all.put(name, value);
-    return new ScheduledDbExtension(start, flags, Map.copyOf(all), codec);
+    return new ScheduledDbExtension(start, flags, Map.copyOf(all), codec, maxCalls);
   }
 
   /** Returns a copy of this extension whose {@link #client()} converts payloads with this codec. */
   public ScheduledDbExtension withPayloadCodec(PayloadCodec codec) {
-    return new ScheduledDbExtension(start, flags, secrets, codec);
+    return new ScheduledDbExtension(start, flags, secrets, codec, maxCalls);
+  }
+
+  /**
+   * Returns a copy of this extension in which an advance of the clock fails after this many calls
+   * and leases. The default is 100,000.
+   *
+   * @throws IllegalArgumentException if the limit is not between 1 and 1,000,000
+   */
+  public ScheduledDbExtension withMaxCalls(int limit) {
+    if (limit < 1 || limit > MAX_CALLS) {
+      throw new IllegalArgumentException(
+          "the limit on calls is " + limit + "; expected 1 to " + MAX_CALLS);
+    }
+    return new ScheduledDbExtension(start, flags, secrets, codec, limit);
   }
 
   @Override
@@ -256,7 +277,7 @@ public final class ScheduledDbExtension
   private List<ReceivedCall> move(ApiRequest request) {
     CallReceiver receiver = receiver();
     int before = receiver.calls().size();
-    client().send(request.timeLimit(ADVANCE_TIMEOUT));
+    client().send(request.field("max_calls", maxCalls).timeLimit(ADVANCE_TIMEOUT));
     List<ReceivedCall> calls = receiver.calls();
     return calls.subList(before, calls.size());
   }

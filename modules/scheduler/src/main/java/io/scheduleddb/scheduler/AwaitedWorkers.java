@@ -36,6 +36,7 @@ final class AwaitedWorkers {
   private @Nullable InstantSource realTime;
   private int requests;
   private long count;
+  private boolean hasEnded;
 
   private record Interest(String queue, List<String> handlers) {}
 
@@ -55,6 +56,13 @@ final class AwaitedWorkers {
   /// Returns the number of leases so far.
   synchronized long count() {
     return count;
+  }
+
+  /// Returns whether a report has ended a lease since the last call.
+  synchronized boolean takeEnded() {
+    boolean result = hasEnded;
+    hasEnded = false;
+    return result;
   }
 
   /// Returns whether a worker is working on a lease, or is about to take one. Call this on the
@@ -92,6 +100,7 @@ final class AwaitedWorkers {
   }
 
   private synchronized void ended(String token) {
+    hasEnded = true;
     Held held = byToken.remove(token);
     if (held != null) {
       polled(held.interest, List.of());

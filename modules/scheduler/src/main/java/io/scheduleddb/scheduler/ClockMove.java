@@ -50,9 +50,13 @@ final class ClockMove {
     return to;
   }
 
+  /// Counts a stop of the clock toward the limit.
+  void countStop() {
+    stops++;
+  }
+
   /// Returns the time at which the clock stops next, given that the next work is due at `due`.
   Instant stop(Instant due) {
-    stops++;
     return wanted.outage() || to.isBefore(due) ? to : due;
   }
 

@@ -343,6 +343,11 @@ public final class Scheduler {
       return purge.isBefore(dispatch) ? purge : dispatch;
     }
 
+    /// Makes the next step read the earliest lease deadline again, which may have moved or gone.
+    void refreshLeaseDeadline(Instant now) {
+      inbox.put(new Inbox.Message.LeaseDeadline(now, now));
+    }
+
     /// See [Dispatcher#next].
     Instant next() {
       return dispatcher.next();

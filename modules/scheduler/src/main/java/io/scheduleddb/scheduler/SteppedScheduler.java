@@ -62,6 +62,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private volatile Instant now;
   private volatile boolean closed;
   private @Nullable ClockMove move;
+  private boolean hasLeaseDeadline;
 
   /// The earliest stored attempt that starts after `now`, or null if there is none.
   private @Nullable DueJob nextAttempt;
@@ -160,14 +161,31 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
       if (!isMoving() || workers.isBusy(services().leases())) {
         return;
       }
+      boolean hadDeadline = hasLeaseDeadline;
+      hasLeaseDeadline = storeHasLeaseDeadline();
+      if (workers.takeEnded() || (hadDeadline && !hasLeaseDeadline)) {
+        // Otherwise the clock would stop many times on its way to a deadline that no longer exists.
+        scheduler.refreshLeaseDeadline(now);
+        continue;
+      }
       ClockMove activeMove = activeMove();
       if (activeMove == null) {
         return;
       }
-      Instant next = activeMove.stop(next());
+      Instant due = next();
+      // The stops at which the lease timer only watches a deadline are bounded by the leases.
+      if (!hasLeaseDeadline || (nextAttempt != null && !nextAttempt.entry().at().isAfter(due))) {
+        activeMove.countStop();
+      }
+      Instant next = activeMove.stop(due);
       now = next.isAfter(now) ? next : now;
       visible = next;
     }
+  }
+
+  private boolean storeHasLeaseDeadline() {
+    return !store.reader().leases().expiring(1).isEmpty()
+        || !store.reader().leases().ticketDeadlines(1).isEmpty();
   }
 
   /// Returns the move in progress, or null if there is none or it has just ended.

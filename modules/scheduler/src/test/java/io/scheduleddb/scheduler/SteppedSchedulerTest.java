@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Advancing the test clock.
@@ -350,6 +351,34 @@ class SteppedSchedulerTest {
     assertEquals(START.plus(HOUR), scheduler.instant());
     serve(() -> scheduler.services().leases().report(List.of(report)));
     assertEquals(new Moved(START.plus(DAY), 1), moved.getNow(null));
+  }
+
+  @Test
+  @Tag("extended")
+  void aFiveMinuteWorkerJobRunsForAMonthWithinTheDefaultLimit() {
+    scheduler.awaitWorkers(InstantSource.fixed(Instant.EPOCH));
+    apply(
+        LeaseFixture.with(
+            LeaseFixture.worker("run"),
+            LeaseFixture.WORK,
+            JobSamples.every("job", Duration.ofMinutes(5), START)));
+    assertEquals(List.of(), poll());
+    CompletableFuture<Moved> moved = scheduler.move(by(DAY.multipliedBy(31)));
+    scheduler.work();
+    while (!moved.isDone()) {
+      LeaseReport report = new LeaseReport(poll().getFirst().token(), LeaseFixture.COMPLETE);
+      serve(() -> scheduler.services().leases().report(List.of(report)));
+    }
+    assertEquals(31 * 24 * 12, moved.join().calls());
+  }
+
+  @Test
+  void waitingForALeaseToExpireDoesNotUseUpTheLimit() {
+    createWorkerJob("job", HOUR);
+    advance(HOUR);
+    assertEquals(1, poll().size());
+    move(new Move(null, DAY, false, 10));
+    assertEquals(2, poll().getFirst().attempt());
   }
 
   @Test

@@ -118,17 +118,27 @@ final class DevInstance implements AutoCloseable {
     return new NodeServices.Storage(size.total(), size.log(), 0, 1, false);
   }
 
-  @Override
-  public void close() {
+  /// Stops the scheduler, but leaves the store open for the requests that are still reading it.
+  void stop() {
+    if (closed) {
+      return;
+    }
     closed = true;
     scheduler.close();
     LockSupport.unpark(thread);
     try {
       thread.join();
-      store.close();
-      DataDirectory.delete(folder);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    stop();
+    try {
+      store.close();
+      DataDirectory.delete(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(folder + " can't be deleted", e);
     }

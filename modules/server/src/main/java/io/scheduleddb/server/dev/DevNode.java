@@ -27,6 +27,10 @@ final class DevNode implements TestClock, AutoCloseable {
   private int instanceCount;
   private volatile DevInstance instance;
 
+  /// The instance before the last reset. Workers keep polling during a reset, so its store stays
+  /// open until the next one.
+  private @Nullable DevInstance previous;
+
   /// Starts a node. It accepts requests as soon as this constructor returns.
   ///
   /// @param folder the data directory
@@ -81,16 +85,26 @@ final class DevNode implements TestClock, AutoCloseable {
   /// Replaces the whole instance, so that no state can be left over.
   @Override
   public synchronized Instant reset(@Nullable Instant now) {
-    instance.close();
+    instance.stop();
+    closePrevious();
+    previous = instance;
     instance = startInstance(now == null ? start : now);
     web.serve(instance.services());
     return now();
+  }
+
+  private void closePrevious() {
+    if (previous != null) {
+      previous.close();
+      previous = null;
+    }
   }
 
   @Override
   public void close() {
     web.stopping();
     synchronized (this) {
+      closePrevious();
       instance.close();
     }
     web.close();
