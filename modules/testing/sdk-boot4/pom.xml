@@ -131,6 +131,8 @@
               <includes>
                 <include>**/spring/*IT.java</include>
               </includes>
+              <!-- These tests use nothing that differs between the releases of Spring Boot. -->
+              <excludedGroups>one-boot-release</excludedGroups>
               <environmentVariables>
                 <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>

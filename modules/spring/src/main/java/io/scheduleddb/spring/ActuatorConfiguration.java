@@ -21,8 +21,11 @@ final class ActuatorConfiguration {
       ScheduledDbClient client,
       EmbeddedWorker worker,
       JobDeclarations declarations,
-      ObjectProvider<Outbox> outbox) {
-    return new StarterHealth(client, worker, declarations, outbox.getIfUnique());
+      HiddenMethods hidden,
+      ObjectProvider<Outbox> outbox,
+      ScheduledDbProperties properties) {
+    return new StarterHealth(
+        client, worker, declarations, hidden, outbox.getIfUnique(), properties.health().strict());
   }
 
   @Configuration(proxyBeanMethods = false)

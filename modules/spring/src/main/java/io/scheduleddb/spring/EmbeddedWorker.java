@@ -19,8 +19,6 @@ import org.springframework.context.SmartLifecycle;
  */
 final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle {
   private static final Log LOG = LogFactory.getLog(EmbeddedWorker.class);
-  private static final long FIRST_PAUSE_MS = 500;
-  private static final long LONGEST_PAUSE_MS = 30_000;
 
   private final ConfigurableListableBeanFactory beans;
   private final ScheduledDbClient client;
@@ -30,6 +28,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
   private final Map<String, WorkHandler> handlers = new TreeMap<>();
   private volatile @Nullable Worker worker;
   private volatile @Nullable Thread synchronizer;
+  private volatile String workerName = "";
 
   EmbeddedWorker(
       ConfigurableListableBeanFactory beans,
@@ -51,7 +50,11 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
         .getBeanProvider(ScheduledJobCustomizer.class)
         .orderedStream()
         .forEach(customizer -> methods.jobs().forEach(customizer::customize));
-    declarations.declare(properties.enabled() ? methods.jobs() : Map.of());
+    if (properties.enabled()) {
+      declarations.declare(
+          DeclaredJobs.of(methods.jobs(), methods.disabled(), client.payloadCodec()));
+      beans.getBean(HiddenMethods.class).watch(beans);
+    }
     handlers.putAll(methods.handlers());
     beans
         .getBeanProvider(HandlerDecorator.class)
@@ -60,15 +63,18 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
 
   @Override
   public void start() {
-    if (!properties.enabled()) {
+    if (!properties.enabled() || isRunning()) {
       return;
     }
     if (!handlers.isEmpty()) {
+      workerName = RunningInstances.newWorkerName(declarations.declared().version());
       Worker.Builder builder =
           client
               .worker(queue.name())
+              .name(workerName)
               .concurrency(properties.concurrency())
               .heartbeatInterval(properties.heartbeatInterval())
+              .stopTimeout(properties.stopTimeout())
               .shutdownTimeout(properties.shutdownTimeout());
       handlers.forEach(builder::handle);
       worker = builder.start();
@@ -76,30 +82,13 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
       LOG.info(
           "Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
     }
-    Thread thread = new Thread(this::synchronizeUntilDone, "scheduled-db-declarations");
+    Thread thread =
+        new Thread(
+            () -> declarations.synchronizeEvery(properties.syncInterval()),
+            "scheduled-db-declarations");
     thread.setDaemon(true);
     synchronizer = thread;
     thread.start();
-  }
-
-  private void synchronizeUntilDone() {
-    String logged = "";
-    for (long pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
-      try {
-        declarations.storeAll();
-        return;
-      } catch (RuntimeException e) {
-        if (!logged.equals(e.getClass().getName()) && !Thread.currentThread().isInterrupted()) {
-          logged = e.getClass().getName();
-          LOG.warn("Storing the scheduled jobs failed and will be retried: " + e.getMessage());
-        }
-      }
-      try {
-        Thread.sleep(pause);
-      } catch (InterruptedException stopped) {
-        return;
-      }
-    }
   }
 
   @Override
@@ -111,6 +100,9 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
     }
     if (running != null) {
       running.close();
+      if (!declarations.declared().enabled().isEmpty()) {
+        RunningInstances.announceStop(client, queue, workerName);
+      }
     }
     declarations.use(null);
     worker = null;

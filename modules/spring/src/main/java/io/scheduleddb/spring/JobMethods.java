@@ -7,7 +7,9 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -29,6 +31,7 @@ final class JobMethods {
   private final ApplicationQueue queue;
   private final Map<String, WorkHandler> handlers = new TreeMap<>();
   private final Map<String, NewJob> jobs = new TreeMap<>();
+  private final Set<String> disabled = new TreeSet<>();
 
   private JobMethods(ConfigurableListableBeanFactory beans, ApplicationQueue queue) {
     this.beans = beans;
@@ -63,6 +66,11 @@ final class JobMethods {
     return jobs;
   }
 
+  /** Returns the job IDs of the scheduled methods that are disabled. */
+  Set<String> disabled() {
+    return disabled;
+  }
+
   private void addBean(String bean, Class<?> type) {
     forEach(
         type,
@@ -75,15 +83,18 @@ final class JobMethods {
         type,
         ScheduledJob.class,
         (method, annotation) -> {
-          ScheduledJobAttributes attributes = new ScheduledJobAttributes(annotation, this::resolve);
+          ScheduledJobAttributes attributes =
+              new ScheduledJobAttributes(method, annotation, this::resolve);
           String id =
               attributes.id(queue.name() + "." + type.getSimpleName() + "." + method.getName());
           attributes
               .job()
-              .ifPresent(job -> {
-                add(id, handler(bean, type, method, /* allowsPayload= */ false));
-                jobs.put(id, job.id(id).queue(queue.name()).handler(id));
-              });
+              .ifPresentOrElse(
+                  job -> {
+                    add(id, handler(bean, type, method, /* allowsPayload= */ false));
+                    jobs.put(id, job.id(id).queue(queue.name()).handler(id));
+                  },
+                  () -> disabled.add(id));
         });
   }
 

@@ -7,10 +7,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -27,6 +30,9 @@ import org.springframework.util.ReflectionUtils;
  */
 final class MethodHandler implements WorkHandler {
   private static final Log LOG = LogFactory.getLog(MethodHandler.class);
+
+  /** How long a future is awaited after a stop. It may be one that nothing will ever complete. */
+  private static final long STOPPED_FUTURE_MINUTES = 10;
 
   private final Supplier<Object> bean;
   private final Method method;
@@ -77,8 +83,11 @@ final class MethodHandler implements WorkHandler {
     ReflectionUtils.makeAccessible(invocable);
     Object[] arguments =
         Arrays.stream(method.getGenericParameterTypes()).map(type -> argument(type, job)).toArray();
+    MethodAttempt attempt = new MethodAttempt(job, toString());
+    Runnable unbind = attempt.bind();
     try {
-      Object result = awaited(invocable.invoke(target, arguments));
+      Object result = awaited(invocable.invoke(target, arguments), attempt);
+      attempt.requireFinished();
       if (result != null) {
         keep(result, job);
       }
@@ -87,6 +96,8 @@ final class MethodHandler implements WorkHandler {
         throw error;
       }
       throw e.getCause() instanceof Exception cause ? cause : e;
+    } finally {
+      unbind.run();
     }
   }
 
@@ -110,7 +121,7 @@ final class MethodHandler implements WorkHandler {
     return payload;
   }
 
-  private static @Nullable Object awaited(@Nullable Object returned)
+  private static @Nullable Object awaited(@Nullable Object returned, MethodAttempt attempt)
       throws InterruptedException, ExecutionException {
     Object value =
         returned instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : returned;
@@ -120,8 +131,18 @@ final class MethodHandler implements WorkHandler {
     try {
       return future.get();
     } catch (InterruptedException e) {
-      future.cancel(true);
-      throw e;
+      // The attempt must last as long as its work. Otherwise a retry would overlap with it.
+      if (attempt.interruptAsyncThread()) {
+        return future.get();
+      }
+      try {
+        // Cancelling a plain CompletableFuture stops nothing, and only hides when its work ends.
+        boolean isPlain = future.getClass() == CompletableFuture.class;
+        return future.get(isPlain ? STOPPED_FUTURE_MINUTES : 0, TimeUnit.MINUTES);
+      } catch (TimeoutException stillRunning) {
+        future.cancel(true);
+        throw e;
+      }
     }
   }
 

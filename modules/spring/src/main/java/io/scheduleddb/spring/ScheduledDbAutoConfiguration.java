@@ -17,9 +17,19 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnProperty(name = "scheduled-db.enabled", havingValue = "true", matchIfMissing = true)
 @EnableConfigurationProperties(ScheduledDbProperties.class)
-@Import({OutboxConfiguration.class, ActuatorConfiguration.class})
+@Import({OutboxConfiguration.class, TransactionConfiguration.class, ActuatorConfiguration.class})
 public final class ScheduledDbAutoConfiguration {
   ScheduledDbAutoConfiguration() {}
+
+  @Bean
+  static AsyncMethods scheduledDbAsyncMethods() {
+    return new AsyncMethods();
+  }
+
+  @Bean
+  static HiddenMethods scheduledDbHiddenMethods() {
+    return new HiddenMethods();
+  }
 
   @Bean
   @ConditionalOnMissingBean

@@ -17,13 +17,25 @@ record ScheduledDbProperties(
     @DefaultValue("10s") Duration timeLimit,
     @Nullable String queue,
     @DefaultValue WorkerProperties worker,
-    @DefaultValue OutboxProperties outbox) {
+    @DefaultValue OutboxProperties outbox,
+    @DefaultValue HealthProperties health) {
 
   record WorkerProperties(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("10") int concurrency,
       @DefaultValue("5s") Duration heartbeatInterval,
-      @DefaultValue("20s") Duration shutdownTimeout) {}
+      @DefaultValue("20s") Duration shutdownTimeout,
+      @DefaultValue("5s") Duration stopTimeout,
+      @DefaultValue("10s") Duration syncInterval) {
+    WorkerProperties {
+      if (syncInterval.toMillis() < 100) {
+        throw new IllegalArgumentException(
+            "scheduled-db.worker.sync-interval is " + syncInterval + "; expected at least 100ms");
+      }
+    }
+  }
+
+  record HealthProperties(@DefaultValue("false") boolean strict) {}
 
   record OutboxProperties(
       @DefaultValue("false") boolean enabled,

@@ -41,6 +41,9 @@ public @interface ScheduledJob {
   /** The longest time that one attempt may take, up to 30 days. The default is one hour. */
   String workTimeout() default "";
 
-  /** The maximum number of attempts per execution. The default is the server's retry policy. */
+  /**
+   * The maximum number of attempts per execution. The default is the server's retry policy, or 1
+   * for a method that also has ShedLock's {@code @SchedulerLock}.
+   */
   String maxAttempts() default "";
 }

@@ -2,6 +2,7 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.RetryPolicy;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.boot.convert.DurationStyle;
-import org.springframework.scheduling.support.CronExpression;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.StringUtils;
 
 /** Validates the attributes of a {@link ScheduledJob} and converts them to a job. */
@@ -18,11 +19,15 @@ final class ScheduledJobAttributes {
   private static final String ANCHOR = "2024-01-01T00:00:00Z";
 
   private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration LONGEST_WORK = Duration.ofDays(30);
 
+  private final Method method;
   private final ScheduledJob annotation;
   private final UnaryOperator<String> placeholders;
 
-  ScheduledJobAttributes(ScheduledJob annotation, UnaryOperator<String> placeholders) {
+  ScheduledJobAttributes(
+      Method method, ScheduledJob annotation, UnaryOperator<String> placeholders) {
+    this.method = method;
     this.annotation = annotation;
     this.placeholders = placeholders;
   }
@@ -32,7 +37,7 @@ final class ScheduledJobAttributes {
     return ApplicationQueue.checked("id", id.isEmpty() ? defaultId : id);
   }
 
-  /** Returns the job, or empty if the method is disabled. */
+  /** Returns the job, or empty if the method is disabled or never due. */
   Optional<NewJob> job() {
     String cron = placeholders.apply(annotation.cron());
     String fixedRate = placeholders.apply(annotation.fixedRate());
@@ -48,7 +53,7 @@ final class ScheduledJobAttributes {
       return Optional.empty();
     }
     if (!cron.isEmpty()) {
-      return Optional.of(withLimits(cron(cron, zone)));
+      return CronSchedule.job(cron, zone(zone)).map(this::withLimits);
     }
     return Optional.of(
         withLimits(
@@ -57,18 +62,21 @@ final class ScheduledJobAttributes {
                 : NewJob.every(duration("fixedRate", fixedRate)).set("anchor", ANCHOR)));
   }
 
-  private static NewJob cron(String expression, String zone) {
-    // Parsing reports a mistake at startup, even while the cluster is unreachable.
-    CronExpression.parse(expression);
-    ZoneId zoneId =
-        zone.isEmpty() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
-    return NewJob.cron(expression, zoneId.normalized()).set("cron_dialect", "spring");
+  private static ZoneId zone(String name) {
+    return name.isEmpty()
+        ? ZoneId.systemDefault()
+        : StringUtils.parseTimeZoneString(name).toZoneId();
   }
 
   private NewJob withLimits(NewJob job) {
     String workTimeout = placeholders.apply(annotation.workTimeout());
     if (!workTimeout.isEmpty()) {
-      job.workTimeout(duration("workTimeout", workTimeout));
+      Duration timeout = duration("workTimeout", workTimeout);
+      if (timeout.compareTo(LONGEST_WORK) > 0) {
+        throw new IllegalArgumentException(
+            "workTimeout is \"" + workTimeout + "\"; expected at most 30 days");
+      }
+      job.workTimeout(timeout);
     }
     String maxAttempts = placeholders.apply(annotation.maxAttempts());
     if (!maxAttempts.isEmpty()) {
@@ -77,8 +85,16 @@ final class ScheduledJobAttributes {
             "maxAttempts is \"" + maxAttempts + "\"; expected a number from 1 to 100");
       }
       job.retry(new RetryPolicy().maxAttempts(Integer.parseInt(maxAttempts)));
+    } else if (hasSchedulerLock()) {
+      // ShedLock skips a retry while the failed attempt's lock lasts, which looks like a success.
+      job.retry(new RetryPolicy().maxAttempts(1));
     }
     return job;
+  }
+
+  private boolean hasSchedulerLock() {
+    return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream()
+        .anyMatch(each -> each.getType().getSimpleName().equals("SchedulerLock"));
   }
 
   private static Duration duration(String attribute, String text) {

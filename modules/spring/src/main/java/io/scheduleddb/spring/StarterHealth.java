@@ -1,5 +1,6 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.AbandonedHandler;
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.NoAnswerException;
 import io.scheduleddb.client.RequestOption;
@@ -15,14 +16,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the starter's health, independently of the health API of a Spring Boot release. */
+/**
+ * Checks the starter's health, independently of the health API of a Spring Boot release.
+ *
+ * <p>Most problems affect all instances at once, so {@code DOWN} would make a load balancer remove
+ * the whole application. They are therefore only details, unless the check is strict.
+ */
 final class StarterHealth {
-  private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
+  /** Well below the timeout of a probe, which is one second by default in Kubernetes. */
+  private static final Duration TIME_LIMIT = Duration.ofMillis(300);
+
+  private static final Duration STRICT_TIME_LIMIT = Duration.ofSeconds(1);
 
   private final ScheduledDbClient client;
   private final EmbeddedWorker worker;
   private final JobDeclarations declarations;
+  private final HiddenMethods hidden;
   private final @Nullable Outbox outbox;
+  private final boolean isStrict;
 
   record Report(String status, Map<String, Object> details) {}
 
@@ -30,41 +41,40 @@ final class StarterHealth {
       ScheduledDbClient client,
       EmbeddedWorker worker,
       JobDeclarations declarations,
-      @Nullable Outbox outbox) {
+      HiddenMethods hidden,
+      @Nullable Outbox outbox,
+      boolean isStrict) {
     this.client = client;
     this.worker = worker;
     this.declarations = declarations;
+    this.hidden = hidden;
     this.outbox = outbox;
+    this.isStrict = isStrict;
   }
 
   Report check() {
-    List<String> problems = new ArrayList<>();
+    List<String> problems = new ArrayList<>(hidden.problems());
     Map<String, Object> details = new LinkedHashMap<>();
     checkCluster(problems);
-    worker.worker().ifPresent(running -> details.put("runningHandlers", running.running()));
-    worker
-        .worker()
-        .flatMap(Worker::pollFailure)
-        .ifPresent(e -> problems.add("polling: " + e.getMessage()));
-    JobDeclarations.State state = declarations.state();
-    details.put("jobsSynchronized", state.isSynchronized());
-    state.problems().forEach((id, problem) -> problems.add("job " + id + ": " + problem));
-    if (!state.obsolete().isEmpty()) {
-      details.put("obsoleteJobs", state.obsolete());
-    }
+    worker.worker().ifPresent(running -> checkWorker(running, problems, details));
+    checkJobs(declarations.latest(), problems, details);
     if (outbox != null) {
       checkOutbox(outbox, problems, details);
     }
     if (!problems.isEmpty()) {
       details.put("problems", problems);
     }
-    return new Report(problems.isEmpty() ? "UP" : "DOWN", details);
+    // This concerns only this instance, and a restart repairs it.
+    boolean isExhausted = worker.worker().filter(Worker::isExhausted).isPresent();
+    return new Report(isExhausted || (isStrict && !problems.isEmpty()) ? "DOWN" : "UP", details);
   }
 
   /** Reads a job, which needs a leader and a valid API key, and works in any namespace. */
   private void checkCluster(List<String> problems) {
     try {
-      client.jobs().find("health-check", RequestOption.timeLimit(TIME_LIMIT));
+      client
+          .jobs()
+          .find("health-check", RequestOption.timeLimit(isStrict ? STRICT_TIME_LIMIT : TIME_LIMIT));
     } catch (NoAnswerException e) {
       problems.add("cluster: " + e.getMessage());
     } catch (ApiException e) {
@@ -72,6 +82,30 @@ final class StarterHealth {
       if (e.status() != 403) {
         problems.add("cluster: " + e.getMessage());
       }
+    }
+  }
+
+  private static void checkWorker(
+      Worker worker, List<String> problems, Map<String, Object> details) {
+    details.put("runningHandlers", worker.running());
+    List<AbandonedHandler> abandoned = worker.abandonedHandlers();
+    details.put("abandonedHandlers", abandoned.size());
+    abandoned.forEach(each ->
+        problems.add(
+            "job %s: the handler %s ignored its stop signal, and was abandoned at %s"
+                .formatted(each.jobId(), each.handler(), each.since())));
+    worker.pollFailure().ifPresent(e -> problems.add("polling: " + e.getMessage()));
+  }
+
+  private static void checkJobs(
+      SyncResult jobs, List<String> problems, Map<String, Object> details) {
+    details.put("jobsSynchronized", jobs.isSynchronized());
+    jobs.rejected().forEach((id, problem) -> problems.add("job " + id + ": " + problem));
+    if (!jobs.warnings().isEmpty()) {
+      details.put("jobWarnings", jobs.warnings());
+    }
+    if (!jobs.obsolete().isEmpty()) {
+      details.put("obsoleteJobs", jobs.obsolete());
     }
   }
 

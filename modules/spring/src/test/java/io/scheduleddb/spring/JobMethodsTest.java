@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.PayloadCodec;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +87,34 @@ class JobMethodsTest {
     }
   }
 
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface SchedulerLock {}
+
+  static class Locked {
+    @SchedulerLock
+    @ScheduledJob(id = "default", fixedRate = "1h")
+    void run() {}
+
+    @SchedulerLock
+    @ScheduledJob(id = "explicit", fixedRate = "1h", maxAttempts = "3")
+    void retry() {}
+  }
+
+  static class NeverDue {
+    @ScheduledJob(id = "never", cron = "0 0 5 31 2 ?")
+    void run() {}
+  }
+
+  static class TooLong {
+    @ScheduledJob(fixedRate = "1h", workTimeout = "31d")
+    void run() {}
+  }
+
+  static class NotInEveryMonth {
+    @ScheduledJob(cron = "0 0 0 31W * *")
+    void run() {}
+  }
+
   private static JobMethods find(Class<?> type) {
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     beans.registerBeanDefinition("bean", new RootBeanDefinition(type));
@@ -102,6 +132,21 @@ class JobMethodsTest {
              "id":"shop.Valid.poll","queue":"shop","handler":"shop.Valid.poll"}
             """),
         methods.jobs().get("shop.Valid.poll").toJson(PayloadCodec.plain()));
+  }
+
+  @Test
+  void aMethodUnderShedLockIsNotRetriedByDefault() {
+    Map.of("default", 1L, "explicit", 3L)
+        .forEach((id, attempts) ->
+            assertEquals(
+                Map.of("max_attempts", attempts),
+                find(Locked.class).jobs().get(id).toJson(PayloadCodec.plain()).value("retry")));
+  }
+
+  @Test
+  void anImpossibleDateDisablesTheMethod() {
+    assertEquals(Set.of("never"), find(NeverDue.class).disabled());
+    assertEquals(Map.of(), find(NeverDue.class).handlers());
   }
 
   @Test
@@ -123,14 +168,26 @@ class JobMethodsTest {
   void aMistakeFailsTheStartupAndNamesTheMethod() {
     Map<Class<?>, String> mistakes =
         Map.of(
-            TwoSchedules.class, "exactly one of cron, fixedRate and fixedDelay",
-            FiveFields.class, "6 fields",
-            UnknownZone.class, "Berlin",
-            TooFast.class, "fixedRate is \"60\"",
-            WithParameter.class, "no parameter other than a JobContext",
-            InBackground.class, "before it returns",
-            Reactive.class, "before it returns",
-            SameName.class, "also used by");
+            TwoSchedules.class,
+            "exactly one of cron, fixedRate and fixedDelay",
+            FiveFields.class,
+            "6 fields",
+            UnknownZone.class,
+            "Berlin",
+            TooFast.class,
+            "fixedRate is \"60\"",
+            TooLong.class,
+            "at most 30 days",
+            NotInEveryMonth.class,
+            "instead of 31W, expected L, LW",
+            WithParameter.class,
+            "no parameter other than a JobContext",
+            InBackground.class,
+            "before it returns",
+            Reactive.class,
+            "before it returns",
+            SameName.class,
+            "also used by");
     mistakes.forEach((type, expected) -> {
       String message =
           assertThrows(BeanInitializationException.class, () -> find(type), expected).getMessage();

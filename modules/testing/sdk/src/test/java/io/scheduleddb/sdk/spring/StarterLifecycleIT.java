@@ -11,6 +11,7 @@ import io.scheduleddb.client.Outcome;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.ChildProgram;
 import io.scheduleddb.spring.JobDeclarations;
+import io.scheduleddb.spring.JobHandler;
 import io.scheduleddb.spring.ScheduledDbAutoConfiguration;
 import io.scheduleddb.spring.ScheduledJob;
 import io.scheduleddb.testkit.cluster.Await;
@@ -22,8 +23,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 
 /// Starts, stops and redeploys instances of an application.
 @Timeout(120)
@@ -56,6 +61,24 @@ class StarterLifecycleIT {
     }
   }
 
+  /// Work on other threads that ignores interrupts.
+  @EnableAsync
+  static class Stubborn {
+    static final Semaphore FINISH = new Semaphore(0);
+
+    @Async
+    @JobHandler("async")
+    CompletableFuture<String> async() {
+      FINISH.acquireUninterruptibly();
+      return CompletableFuture.completedFuture("done");
+    }
+
+    @JobHandler("future")
+    CompletableFuture<Void> future() {
+      return CompletableFuture.runAsync(FINISH::acquireUninterruptibly, Thread::startVirtualThread);
+    }
+  }
+
   @AfterEach
   void stop() {
     instances.forEach(ConfigurableApplicationContext::close);
@@ -66,7 +89,7 @@ class StarterLifecycleIT {
     TestPropertyValues.of("scheduled-db.url=" + NODE.url(), "spring.application.name=shop")
         .and(properties)
         .applyTo(context);
-    context.register(Reports.class, ScheduledDbAutoConfiguration.class);
+    context.register(Reports.class, Stubborn.class, ScheduledDbAutoConfiguration.class);
     context.refresh();
     instances.add(context);
     return context;
@@ -127,9 +150,11 @@ class StarterLifecycleIT {
 
   @Test
   void startsAndStopsWhileTheClusterIsUnreachable() throws Exception {
-    String health =
-        HealthProbe.of(start("scheduled-db.url=http://127.0.0.1:" + NodePlace.freePort()));
-    assertTrue(health.startsWith("DOWN") && health.contains("jobsSynchronized=false"), health);
+    String url = "scheduled-db.url=http://127.0.0.1:" + NodePlace.freePort();
+    String health = HealthProbe.of(start(url));
+    assertTrue(health.startsWith("UP") && health.contains("problems=[cluster: "), health);
+    assertTrue(health.contains("jobsSynchronized=false"), health);
+    assertTrue(HealthProbe.of(start(url, "scheduled-db.health.strict=true")).startsWith("DOWN"));
   }
 
   @Test
@@ -147,6 +172,28 @@ class StarterLifecycleIT {
     assertEquals(
         Optional.of(Outcome.COMPLETED),
         NODE.client().jobs().executions("report").findFirst().orElseThrow().outcome());
+  }
+
+  @Test
+  void healthShowsAbandonedWorkUntilItEnds() throws Exception {
+    ConfigurableApplicationContext context = deploy("scheduled-db.worker.stop-timeout=100ms");
+    for (String name : List.of("async", "future")) {
+      NODE.client()
+          .jobs()
+          .create(
+              NewJob.in(Duration.ZERO)
+                  .id(name)
+                  .queue("shop")
+                  .handler(name)
+                  .workTimeout(Duration.ofSeconds(1)));
+    }
+    Await.LONG.untilValue(
+        "both are abandoned",
+        () -> HealthProbe.of(context),
+        it -> it.matches("UP.*abandonedHandlers=2.*job future: the handler future ignored.*"));
+    Stubborn.FINISH.release(2);
+    Await.LONG.untilValue(
+        "both have ended", () -> HealthProbe.of(context), it -> it.contains("abandonedHandlers=0"));
   }
 
   /// The class path lacks the optional libraries, like that of a project with only the starter.

@@ -87,7 +87,7 @@ class TransactionalJobsIT extends ShopTestBase {
     jobs.create(NewJob.after("missing").id("broken"));
     awaitSent();
     String health = HealthProbe.of(context);
-    assertTrue(health.startsWith("DOWN") && health.contains("for job broken: 400"), health);
+    assertTrue(health.startsWith("UP") && health.contains("for job broken: 400"), health);
     assertEquals(1, meters.get("scheduled.db.outbox.rejected").gauge().value());
     assertTrue(outbox.discard(outbox.rejected(1).getFirst().id()));
   }

@@ -1,0 +1,22 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.ScheduledDbClient;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Ties the transactions of annotated methods to their attempts, if the application has any. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(name = "org.springframework.transaction.PlatformTransactionManager")
+final class TransactionConfiguration {
+  @Bean
+  static TransactionGuard scheduledDbTransactionGuard() {
+    return new TransactionGuard();
+  }
+
+  @Bean
+  HandlerDecorator scheduledDbCheckpoints(ScheduledDbClient client) {
+    return (name, handler) ->
+        job -> handler.handle(new TransactionalJobContext(job, client.payloadCodec()));
+  }
+}

@@ -1,0 +1,125 @@
+package io.scheduleddb.spring;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Rolls back the transactions of a stopped {@link MethodAttempt}. Other threads are not affected.
+ *
+ * <p>A transactional method can end in two ways after a stop. If it throws, an added rollback rule
+ * applies, so its caller still gets the original exception, such as {@link InterruptedException}.
+ * If it returns, the commit fails, so its caller can't take the work for done. A transaction that
+ * the handler begins after the stop can commit, because that is how a handler cleans up.
+ */
+final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
+  @Override
+  public int getOrder() {
+    return LOWEST_PRECEDENCE;
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    // Spring Boot would add a listener bean only to the managers that it creates itself.
+    if (bean instanceof AbstractPlatformTransactionManager manager) {
+      List<TransactionExecutionListener> listeners =
+          new ArrayList<>(manager.getTransactionExecutionListeners());
+      listeners.add(new BeginListener());
+      manager.setTransactionExecutionListeners(listeners);
+    } else if (bean instanceof TransactionAspectSupport interceptor) {
+      TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
+      if (source != null) {
+        interceptor.setTransactionAttributeSource(new RollbackRules(source));
+      }
+    }
+    return bean;
+  }
+
+  private record RollbackRules(TransactionAttributeSource source)
+      implements TransactionAttributeSource {
+    @Override
+    public boolean isCandidateClass(Class<?> type) {
+      return source.isCandidateClass(type);
+    }
+
+    @Override
+    public @Nullable TransactionAttribute getTransactionAttribute(
+        Method method, @Nullable Class<?> type) {
+      TransactionAttribute declared = source.getTransactionAttribute(method, type);
+      return declared == null || MethodAttempt.current() == null
+          ? declared
+          : new RollbackOnStop(declared);
+    }
+  }
+
+  private static final class RollbackOnStop extends DelegatingTransactionAttribute {
+    private static final long serialVersionUID = 1L;
+
+    RollbackOnStop(TransactionAttribute declared) {
+      super(declared);
+    }
+
+    @Override
+    public boolean rollbackOn(Throwable failure) {
+      MethodAttempt attempt = MethodAttempt.current();
+      if (attempt == null || !attempt.isStopped()) {
+        return super.rollbackOn(failure);
+      }
+      attempt.markRolledBack();
+      return true;
+    }
+  }
+
+  private static final class BeginListener implements TransactionExecutionListener {
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+      MethodAttempt attempt = MethodAttempt.current();
+      if (attempt == null
+          || failure != null
+          || !transaction.isNewTransaction()
+          || transaction.isReadOnly()
+          || !TransactionSynchronizationManager.isSynchronizationActive()) {
+        return;
+      }
+      // The method's own transaction can begin after the stop if it had to wait for a connection.
+      boolean isOwn = attempt.isOf(transaction.getTransactionName());
+      if (isOwn || !attempt.isStopped()) {
+        TransactionSynchronizationManager.registerSynchronization(
+            new CommitCheck(attempt, transaction, isOwn));
+      }
+    }
+  }
+
+  private record CommitCheck(MethodAttempt attempt, TransactionExecution transaction, boolean isOwn)
+      implements TransactionSynchronization {
+    @Override
+    public void beforeCommit(boolean readOnly) {
+      attempt.requireMayCommit();
+      // JPA would run its statements within the commit, where a stop could no longer prevent it.
+      if (transaction instanceof TransactionStatus status && !status.isRollbackOnly()) {
+        status.flush();
+        attempt.requireMayCommit();
+      }
+    }
+
+    @Override
+    public void afterCommit() {
+      if (isOwn) {
+        attempt.markCommitted();
+      }
+    }
+  }
+}

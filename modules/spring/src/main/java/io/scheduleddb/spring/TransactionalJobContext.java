@@ -1,0 +1,167 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.PayloadCodec;
+import io.scheduleddb.client.Predecessor;
+import io.scheduleddb.client.StopReason;
+import java.lang.reflect.Type;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** The context that annotated methods get. Its checkpoints are part of the current transaction. */
+final class TransactionalJobContext implements JobContext {
+  private final JobContext job;
+  private final PayloadCodec codec;
+  private final TransactionalCheckpoints checkpoints;
+
+  TransactionalJobContext(JobContext job, PayloadCodec codec) {
+    this.job = job;
+    this.codec = codec;
+    this.checkpoints = new TransactionalCheckpoints(job);
+  }
+
+  @Override
+  public void saveCheckpoint(Object value) {
+    saveCheckpointJson(
+        value instanceof JsonObject ? value.toString() : convert(() -> codec.toJson(value)));
+  }
+
+  @Override
+  public void saveCheckpointJson(String json) {
+    checkpoints.save(json);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // A cast with the class would fail for a primitive type.
+  public <T> Optional<T> checkpoint(Class<T> type) {
+    String json = checkpoints.uncommitted().orElse(null);
+    if (json == null) {
+      return job.checkpoint(type);
+    }
+    return convert(() ->
+        Optional.ofNullable(
+            (T) (type == JsonObject.class ? JsonObject.parse(json) : codec.fromJson(json, type))));
+  }
+
+  @Override
+  public Optional<String> checkpointJson() {
+    return checkpoints.uncommitted().or(job::checkpointJson);
+  }
+
+  private static <T> T convert(Callable<T> conversion) {
+    try {
+      return conversion.call();
+    } catch (Exception e) {
+      throw new IllegalArgumentException("cannot convert the checkpoint: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public String jobId() {
+    return job.jobId();
+  }
+
+  @Override
+  public String handler() {
+    return job.handler();
+  }
+
+  @Override
+  public String webhookId() {
+    return job.webhookId();
+  }
+
+  @Override
+  public Instant scheduledAt() {
+    return job.scheduledAt();
+  }
+
+  @Override
+  public int attempt() {
+    return job.attempt();
+  }
+
+  @Override
+  public long fence() {
+    return job.fence();
+  }
+
+  @Override
+  public Optional<String> traceparent() {
+    return job.traceparent();
+  }
+
+  @Override
+  public List<Predecessor> predecessors() {
+    return job.predecessors();
+  }
+
+  @Override
+  public @Nullable Object payload() {
+    return job.payload();
+  }
+
+  @Override
+  public @Nullable Object payload(Type type) {
+    return job.payload(type);
+  }
+
+  @Override
+  public String payloadJson() {
+    return job.payloadJson();
+  }
+
+  @Override
+  public void progress(double fraction) {
+    job.progress(fraction);
+  }
+
+  @Override
+  public void progress(String message) {
+    job.progress(message);
+  }
+
+  @Override
+  public void result(Object value) {
+    job.result(value);
+  }
+
+  @Override
+  public void resultJson(String json) {
+    job.resultJson(json);
+  }
+
+  @Override
+  public Optional<StopReason> stopReason() {
+    return job.stopReason();
+  }
+
+  @Override
+  public void throwIfStopped() throws InterruptedException {
+    job.throwIfStopped();
+  }
+
+  @Override
+  public boolean isTimedOut() {
+    return job.isTimedOut();
+  }
+
+  @Override
+  public Runnable prepareCheckpoint(Object value) {
+    return job.prepareCheckpoint(value);
+  }
+
+  @Override
+  public Runnable prepareCheckpointJson(String json) {
+    return job.prepareCheckpointJson(json);
+  }
+
+  @Override
+  public String toString() {
+    return job.toString();
+  }
+}

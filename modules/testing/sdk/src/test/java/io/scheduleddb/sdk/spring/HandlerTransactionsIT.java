@@ -1,0 +1,37 @@
+package io.scheduleddb.sdk.spring;
+
+import io.scheduleddb.junit.ScheduledDbExtension;
+import io.scheduleddb.sdk.TestDatabase;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Stops and fails handlers in the middle of JPA transactions, on each database.
+@Timeout(120)
+class HandlerTransactionsIT {
+  @RegisterExtension static final ScheduledDbExtension NODE = ScheduledDbExtension.start();
+
+  @Nested
+  class OnPostgreSql extends TransactionScenarios {
+    OnPostgreSql() {
+      super(NODE, TestDatabase.POSTGRESQL);
+    }
+  }
+
+  @Nested
+  @Tag("one-boot-release")
+  class BehindPgBouncer extends TransactionScenarios {
+    BehindPgBouncer() {
+      super(NODE, TestDatabase.PGBOUNCER);
+    }
+  }
+
+  @Nested
+  @Tag("one-boot-release")
+  class OnMariaDb extends TransactionScenarios {
+    OnMariaDb() {
+      super(NODE, TestDatabase.MARIADB);
+    }
+  }
+}

@@ -1,0 +1,325 @@
+package io.scheduleddb.sdk.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.JobStatus;
+import io.scheduleddb.client.Jobs;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.junit.ScheduledDbExtension;
+import io.scheduleddb.sdk.TestDatabase;
+import io.scheduleddb.spring.JobDeclarations;
+import io.scheduleddb.spring.ScheduledDbJobs;
+import io.scheduleddb.testkit.cluster.Await;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// The scenarios of [HandlerTransactionsIT], which share one application for each database.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class TransactionScenarios {
+  private final ScheduledDbExtension node;
+  private final TestDatabase database;
+  private final AnnotationConfigApplicationContext context =
+      new AnnotationConfigApplicationContext();
+  private final Semaphore waiting = new Semaphore(0);
+  private LedgerApplication.Ledger ledger;
+  private JdbcTemplate jdbc;
+
+  TransactionScenarios(ScheduledDbExtension node, TestDatabase database) {
+    this.node = node;
+    this.database = database;
+  }
+
+  @BeforeAll
+  void start() throws Exception {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(database.jdbcUrl());
+    pool.setMinimumIdle(1);
+    TestPropertyValues.of(
+            "scheduled-db.url=" + node.url(),
+            "scheduled-db.worker.heartbeat-interval=100ms",
+            "scheduled-db.worker.shutdown-timeout=0s")
+        .applyTo(context);
+    context.registerBean(HikariDataSource.class, () -> pool);
+    context.register(LedgerApplication.class);
+    context.refresh();
+    ledger = context.getBean(LedgerApplication.Ledger.class);
+    jdbc = new JdbcTemplate(pool);
+    ledger.add("warm-up");
+  }
+
+  @AfterAll
+  void stop() {
+    context.close();
+  }
+
+  @BeforeEach
+  void clear() {
+    waiting.drainPermits();
+    jdbc.update("DELETE FROM ledger_entry");
+    context.getBean(JobDeclarations.class).synchronize();
+  }
+
+  private static NewJob job(String handler) {
+    return NewJob.in(Duration.ZERO).handler(handler);
+  }
+
+  private void submit(String id, NewJob job, WorkHandler work) {
+    ledger.define(id, work);
+    context.getBean(ScheduledDbJobs.class).create(job.id(id));
+  }
+
+  private void blockUntilInterrupted() throws InterruptedException {
+    waiting.release();
+    new CountDownLatch(1).await();
+  }
+
+  private void swallowTheInterrupt() {
+    assertThrows(InterruptedException.class, this::blockUntilInterrupted);
+  }
+
+  private List<String> entries() throws Exception {
+    Await.LONG.untilValue(
+        "the handlers have ended",
+        () -> HealthProbe.of(context),
+        it -> it.contains("runningHandlers=0"));
+    return jdbc.queryForList("SELECT id FROM ledger_entry ORDER BY id", String.class);
+  }
+
+  private void restartWorker() {
+    context.stop();
+    context.start();
+    context.getBean(JobDeclarations.class).synchronize();
+  }
+
+  private void awaitCompleted(String id) throws Exception {
+    Await.LONG.untilEquals(
+        "the status",
+        JobStatus.COMPLETED,
+        () -> {
+          node.advance(Duration.ofSeconds(30));
+          return node.client().jobs().get(id).status();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shutdown", "cancel", "delete", "timeout"})
+  void aStoppedHandlerRollsBackHoweverItEnds(String stop) throws Exception {
+    List<WorkHandler> endings =
+        List.of(
+            JobContext::throwIfStopped,
+            _ -> {},
+            _ -> Thread.currentThread().interrupt(),
+            _ -> {
+              throw new IOException("interrupted");
+            });
+    List<String> ids = new ArrayList<>();
+    for (String handler : List.of("transactional", "async")) {
+      for (WorkHandler ending : endings) {
+        ids.add(handler + ids.size());
+        NewJob once =
+            job(handler)
+                .atMostOnce()
+                .workTimeout(Duration.ofSeconds(stop.equals("timeout") ? 1 : 600));
+        submit(
+            ids.getLast(),
+            once,
+            job -> {
+              ledger.add(job.jobId());
+              swallowTheInterrupt();
+              ending.handle(job);
+            });
+      }
+    }
+    Jobs jobs = node.client().jobs();
+    if (stop.equals("timeout")) {
+      Await.LONG.until(
+          "all have failed",
+          () -> ids.stream().allMatch(id -> jobs.get(id).lastOutcome().isPresent()));
+    } else {
+      waiting.acquire(ids.size());
+      switch (stop) {
+        case "cancel" -> ids.forEach(jobs::cancel);
+        case "delete" -> ids.forEach(jobs::delete);
+        default -> restartWorker();
+      }
+    }
+    assertEquals(List.of(), entries());
+    assertEquals(0, jobs.list(new JobFilter().status(JobStatus.COMPLETED)).count());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"transactional", "async"})
+  void aStatementThatOutlastsTheLeaseIsNotCommitted(String handler) throws Exception {
+    CompletableFuture<JobContext> flushing = new CompletableFuture<>();
+    try (Connection other = context.getBean(DataSource.class).getConnection();
+        Statement statement = other.createStatement()) {
+      other.setAutoCommit(false);
+      statement.execute("INSERT INTO ledger_entry VALUES ('locked')");
+      submit(
+          "slow",
+          job(handler),
+          job -> {
+            ledger.add("locked");
+            flushing.complete(job);
+          });
+      JobContext job = flushing.get();
+      node.client().jobs().delete("slow");
+      Await.LONG.until("the lease is lost", () -> job.stopReason().isPresent());
+      other.rollback();
+    }
+    assertEquals(List.of(), entries());
+  }
+
+  @Test
+  void aHandlerThatCatchesTheInterruptCanCleanUpAndIsRetried() throws Exception {
+    submit(
+        "job",
+        job("plain"),
+        job -> {
+          try {
+            ledger.inNewTransaction(
+                job,
+                _ -> {
+                  ledger.add("work " + job.attempt());
+                  if (job.attempt() == 1) {
+                    blockUntilInterrupted();
+                  }
+                });
+          } catch (InterruptedException e) {
+            ledger.add("cleanup");
+          }
+        });
+    waiting.acquire();
+    restartWorker();
+    awaitCompleted("job");
+    assertEquals(List.of("cleanup", "work 2"), entries());
+  }
+
+  @Test
+  void aStopAfterTheCommitDoesNotRepeatTheWork() throws Exception {
+    submit(
+        "job",
+        job("transactional"),
+        job -> {
+          ledger.add("work " + job.attempt());
+          TransactionSynchronizationManager.registerSynchronization(
+              new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                  swallowTheInterrupt();
+                  Thread.currentThread().interrupt();
+                }
+              });
+        });
+    waiting.acquire();
+    restartWorker();
+    awaitCompleted("job");
+    assertEquals(List.of("work 1"), entries());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"transactional,false,0", "async,false,0", "plain,true,2", "transactional,true,2"})
+  void aRetryResumesAtTheLastCommittedCheckpoint(String handler, boolean commitsEach, int resumed)
+      throws Exception {
+    List<Integer> starts = new CopyOnWriteArrayList<>();
+    WorkHandler step =
+        job -> {
+          int next = position(job);
+          ledger.add("" + next);
+          job.saveCheckpoint(next + 1);
+          if (next == 2 && job.attempt() == 1) {
+            throw new JobFailedException("the third step fails once");
+          }
+        };
+    WorkHandler each = commitsEach ? job -> ledger.inNewTransaction(job, step) : step;
+    submit(
+        "job",
+        job(handler),
+        job -> {
+          starts.add(position(job));
+          while (position(job) < 4) {
+            each.handle(job);
+          }
+        });
+    awaitCompleted("job");
+    assertEquals(List.of(0, resumed), starts);
+    assertEquals(List.of("0", "1", "2", "3"), entries());
+  }
+
+  private static int position(JobContext job) {
+    return job.checkpoint(Integer.class).orElse(0);
+  }
+
+  @Test
+  void checkpointsFollowSavepointsInnerTransactionsAndFailedCommits() throws Exception {
+    TransactionTemplate nested =
+        new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
+    nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+    List<Integer> positions = new CopyOnWriteArrayList<>();
+    submit(
+        "job",
+        job("plain"),
+        job -> {
+          nested.executeWithoutResult(_ -> {
+            job.saveCheckpoint(1);
+            assertThrows(
+                IllegalArgumentException.class, () -> job.saveCheckpoint("x".repeat(5000)));
+            nested.executeWithoutResult(savepoint -> {
+              job.saveCheckpoint(2);
+              savepoint.setRollbackOnly();
+            });
+          });
+          positions.add(position(job));
+          ledger.inNewTransaction(
+              job,
+              _ -> {
+                ledger.add("unique");
+                job.saveCheckpoint(3);
+                ledger.inNewTransaction(job, _ -> job.saveCheckpoint(4));
+              });
+          positions.add(position(job));
+          WorkHandler duplicate =
+              _ -> {
+                ledger.add("unique");
+                job.saveCheckpoint(5);
+              };
+          assertThrows(
+              DataIntegrityViolationException.class, () -> ledger.inNewTransaction(job, duplicate));
+          positions.add(position(job));
+        });
+    awaitCompleted("job");
+    assertEquals(List.of(1, 4, 4), positions);
+  }
+}
