@@ -12,8 +12,8 @@ import java.lang.annotation.Target;
  * attempt, which is then retried.
  *
  * <p>Set exactly one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. The value {@code
- * "-"} disables the method. All attributes can contain property placeholders. Durations are written
- * as in Spring Boot's properties, such as {@code 30s} or {@code PT1H}; a plain number means
+ * "-"} disables the method. All strings can contain property placeholders. Durations are written as
+ * in Spring Boot's properties, such as {@code 30s} or {@code PT1H}; a plain number means
  * milliseconds.
  */
 @Documented
@@ -46,4 +46,10 @@ public @interface ScheduledJob {
    * for a method that also has ShedLock's {@code @SchedulerLock}.
    */
   String maxAttempts() default "";
+
+  /**
+   * Whether a method that a shutdown has stopped runs again even if {@link #maxAttempts} is 1. With
+   * more attempts, it always does. A 1.1 server rejects a job that sets this.
+   */
+  boolean retryAfterShutdown() default false;
 }

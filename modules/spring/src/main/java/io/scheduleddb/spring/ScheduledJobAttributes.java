@@ -1,12 +1,13 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.NewJob;
-import io.scheduleddb.client.RetryPolicy;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.boot.convert.DurationStyle;
@@ -78,18 +79,27 @@ final class ScheduledJobAttributes {
       }
       job.workTimeout(timeout);
     }
+    Map<String, Object> retry = retry();
+    return retry.isEmpty() ? job : job.set("retry", retry);
+  }
+
+  private Map<String, Object> retry() {
+    Map<String, Object> retry = new TreeMap<>();
+    if (annotation.retryAfterShutdown()) {
+      retry.put("after_shutdown", true);
+    }
     String maxAttempts = placeholders.apply(annotation.maxAttempts());
     if (!maxAttempts.isEmpty()) {
       if (!maxAttempts.matches("[1-9]\\d?|100")) {
         throw new IllegalArgumentException(
             "maxAttempts is \"" + maxAttempts + "\"; expected a number from 1 to 100");
       }
-      job.retry(new RetryPolicy().maxAttempts(Integer.parseInt(maxAttempts)));
+      retry.put("max_attempts", Integer.parseInt(maxAttempts));
     } else if (hasSchedulerLock()) {
       // ShedLock skips a retry while the failed attempt's lock lasts, which looks like a success.
-      job.retry(new RetryPolicy().maxAttempts(1));
+      retry.put("max_attempts", 1);
     }
-    return job;
+    return retry;
   }
 
   private boolean hasSchedulerLock() {

@@ -100,6 +100,11 @@ class JobMethodsTest {
     void retry() {}
   }
 
+  static class Restartable {
+    @ScheduledJob(id = "once", fixedRate = "1h", maxAttempts = "1", retryAfterShutdown = true)
+    void run() {}
+  }
+
   static class NeverDue {
     @ScheduledJob(id = "never", cron = "0 0 5 31 2 ?")
     void run() {}
@@ -141,6 +146,13 @@ class JobMethodsTest {
             assertEquals(
                 Map.of("max_attempts", attempts),
                 find(Locked.class).jobs().get(id).toJson(PayloadCodec.plain()).value("retry")));
+  }
+
+  @Test
+  void aSingleAttemptCanOptInToARetryAfterAShutdown() {
+    assertEquals(
+        Map.of("max_attempts", 1L, "after_shutdown", true),
+        find(Restartable.class).jobs().get("once").toJson(PayloadCodec.plain()).value("retry"));
   }
 
   @Test
