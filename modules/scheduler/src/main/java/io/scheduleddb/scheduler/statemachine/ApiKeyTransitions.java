@@ -21,11 +21,11 @@ public final class ApiKeyTransitions {
   static Reply create(CredentialCommand.CreateKey create, ApplyContext context) {
     ApiKeyStore.Writer keys = context.writer().apiKeys();
     if (keys.key(create.key().id()) != null) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.CONFLICT, "API key " + create.key().id() + " already exists");
     }
     if (!context.has(LogFeature.STORAGE_QUOTAS) && keys.count() >= MAX_PER_CLUSTER) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.CAPACITY,
           "the limit of " + MAX_PER_CLUSTER + " API keys is reached: delete unused ones");
     }
@@ -36,7 +36,7 @@ public final class ApiKeyTransitions {
   static Reply rotate(CredentialCommand.RotateKey rotate, ApplyContext context) {
     ApiKey key = context.writer().apiKeys().key(rotate.id());
     if (key == null) {
-      return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(rotate.id()));
+      return Refusals.refused(Problem.Kind.NOT_FOUND, missing(rotate.id()));
     }
     ApiKey rotated =
         context.has(LogFeature.ROTATION_KEEPS_ALL)
@@ -48,7 +48,7 @@ public final class ApiKeyTransitions {
 
   static Reply delete(CredentialCommand.DeleteKey delete, ApplyContext context) {
     if (context.writer().apiKeys().key(delete.id()) == null) {
-      return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.id()));
+      return Refusals.refused(Problem.Kind.NOT_FOUND, missing(delete.id()));
     }
     context.writer().apiKeys().remove(delete.id());
     return new Reply.Deleted();
@@ -65,7 +65,7 @@ public final class ApiKeyTransitions {
       SortedSet<String> remaining = new TreeSet<>(key.binding().namespaces());
       if (remaining.remove(deleted.value())) {
         var binding = new KeyBinding(key.binding().queues(), key.binding().labels(), remaining);
-        if (NamespaceTransitions.exists(binding.owner(), context)) {
+        if (NamespaceLimits.exists(binding.owner(), context)) {
           keys.put(key.with(binding));
         } else {
           keys.remove(key.id());

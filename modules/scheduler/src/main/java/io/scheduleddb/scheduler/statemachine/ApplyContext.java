@@ -78,6 +78,15 @@ record ApplyContext(
     return writer.queues().ticket(entry.job(), entry.due());
   }
 
+  /// Returns the first millisecond at or after `at` at which the job has no execution.
+  Instant freeDue(Job job, Instant at) {
+    Instant due = at;
+    while (entry(job, due) != null || writer.outcome(job.number(), due) != null) {
+      due = due.plusMillis(1);
+    }
+    return due;
+  }
+
   /// Records that capacity was freed, so that a waiting execution may be promoted.
   void free(QueuePlacement placement) {
     events.freed.add(placement);

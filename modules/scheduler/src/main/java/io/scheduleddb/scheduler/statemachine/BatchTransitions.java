@@ -74,7 +74,7 @@ final class BatchTransitions {
     }
     Map<Integer, JobSpec> specs = new TreeMap<>();
     for (int i = 0; i < jobs.size(); i++) {
-      if (JobTransitions.repeatedRequestReply(jobs.get(i), context) == null) {
+      if (NewJobs.repeatedRequestReply(jobs.get(i), context) == null) {
         specs.put(i, jobs.get(i).spec());
       }
     }
@@ -82,12 +82,12 @@ final class BatchTransitions {
   }
 
   private static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
-    Reply repeated = JobTransitions.repeatedRequestReply(create, context);
+    Reply repeated = NewJobs.repeatedRequestReply(create, context);
     if (repeated instanceof Reply.Stored stored) {
       return stored;
     }
     Invariant.check(repeated == null, "refusal of a batch that was already accepted", create);
-    return JobTransitions.store(create, context);
+    return NewJobs.store(create, context);
   }
 
   /// Returns a refusal if the new jobs together exceed a namespace's limit, or null.
@@ -95,13 +95,13 @@ final class BatchTransitions {
       List<JobCommand.CreateJob> jobs, ApplyContext context) {
     Map<NamespaceName, Integer> more = new TreeMap<>(Comparator.comparing(NamespaceName::value));
     jobs.stream()
-        .filter(job -> JobTransitions.repeatedRequestReply(job, context) == null)
+        .filter(job -> NewJobs.repeatedRequestReply(job, context) == null)
         .map(job -> job.spec().id())
         .distinct()
         .forEach(id -> more.merge(id.namespace(), 1, Integer::sum));
     for (Map.Entry<NamespaceName, Integer> each : more.entrySet()) {
       Reply.Refused rejectionReason =
-          NamespaceTransitions.rejectionReason(each.getKey(), each.getValue(), context);
+          NamespaceLimits.rejectionReason(each.getKey(), each.getValue(), context);
       if (rejectionReason != null) {
         return rejectionReason;
       }
@@ -116,7 +116,7 @@ final class BatchTransitions {
     for (int i = 0; i < jobs.size(); i++) {
       JobCommand.CreateJob job = jobs.get(i);
       JobId id = job.spec().id();
-      if (JobTransitions.repeatedRequestReply(job, context) instanceof Reply.Refused refused) {
+      if (NewJobs.repeatedRequestReply(job, context) instanceof Reply.Refused refused) {
         return refused.problem().of(i);
       }
       if (before.containsKey(id) && !Objects.equals(before.get(id), job.fingerprint())) {

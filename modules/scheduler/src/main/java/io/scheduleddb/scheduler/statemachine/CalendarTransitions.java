@@ -66,11 +66,11 @@ public final class CalendarTransitions {
   static Reply delete(CalendarCommand.DeleteCalendar delete, ApplyContext context) {
     CalendarStore.Writer calendars = context.writer().calendars();
     if (calendars.calendar(delete.name()) == null) {
-      return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
+      return Refusals.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
     }
     List<Long> users = calendars.users(delete.name(), 0, MAX_COUNTED);
     if (!users.isEmpty()) {
-      return JobTransitions.refused(Problem.Kind.CONFLICT, inUse(delete.name(), users, context));
+      return Refusals.refused(Problem.Kind.CONFLICT, inUse(delete.name(), users, context));
     }
     calendars.remove(delete.name());
     context.effects().add(new Inbox.Message.CalendarsChanged(delete.name()));
@@ -126,7 +126,7 @@ public final class CalendarTransitions {
             .findFirst()
             .orElse(null);
     if (missing != null) {
-      return JobTransitions.refused(Problem.Kind.CONFLICT, missing(missing));
+      return Refusals.refused(Problem.Kind.CONFLICT, missing(missing));
     }
     Reply reply = apply.get();
     if (context.writer().calendars().newest() > index) {

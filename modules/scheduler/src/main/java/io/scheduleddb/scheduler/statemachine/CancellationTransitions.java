@@ -18,7 +18,7 @@ final class CancellationTransitions {
   static Reply cancel(ManualRunCommand.CancelExecution cancel, ApplyContext context) {
     Job job = context.writer().job(cancel.id());
     if (job == null) {
-      return JobTransitions.notFound(cancel.id());
+      return Refusals.notFound(cancel.id());
     }
     SlotEntry entry = context.entry(job, cancel.due());
     if (entry == null) {
@@ -28,7 +28,7 @@ final class CancellationTransitions {
           : refused(Problem.Kind.CONFLICT, cancel, "has already finished as " + outcome.text());
     }
     if (entry.state() == LEASED) {
-      LeaseTransitions.cancel(entry, cancel.reason(), context);
+      Leases.cancel(entry, cancel.reason(), context);
       return new Reply.Done();
     }
     if (cancel.inFlight().contains(entry.due())) {
@@ -61,7 +61,7 @@ final class CancellationTransitions {
 
   private static Reply refused(
       Problem.Kind kind, ManualRunCommand.CancelExecution cancel, String why) {
-    return JobTransitions.refused(
+    return Refusals.refused(
         kind, "the execution of job \"%s\" at %s %s".formatted(cancel.id(), cancel.due(), why));
   }
 }

@@ -39,7 +39,7 @@ final class DebounceTransitions {
         return request.with(current);
       }
     }
-    return request.with(new Schedule.Once(TriggerTransitions.free(job, due, context), debounce));
+    return request.with(new Schedule.Once(context.freeDue(job, due), debounce));
   }
 
   /// Returns whether a debounced request must leave an entry alone, because its round has ended. A
@@ -72,7 +72,7 @@ final class DebounceTransitions {
     return entry.attempt() == 1
         && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
         && (ticket == null || !ticket.tried())
-        && !ReplacementTransitions.mayHaveStarted(entry, request, context);
+        && !GrantTransitions.mayBeInFlight(entry, request.inFlight(), context);
   }
 
   private static Schedule.Once postponed(
@@ -82,7 +82,7 @@ final class DebounceTransitions {
     // A shorter `max_delay` than before can put the limit in the past.
     Instant at = limit.isAfter(due) ? due : limit.isBefore(next.since()) ? next.since() : limit;
     return new Schedule.Once(
-        at.equals(current.due()) ? at : TriggerTransitions.free(job, at, context),
+        at.equals(current.due()) ? at : context.freeDue(job, at),
         new Schedule.Debounce(since, next.maxDelay()));
   }
 

@@ -7,7 +7,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +31,7 @@ final class DependencyTransitions {
       return;
     }
     Instant due = DependentRun.of(job, event.due());
-    DependentRun run = isDependent(job) ? store.run(job.number(), due) : null;
+    DependentRun run = DependentRuns.isDependent(job) ? store.run(job.number(), due) : null;
     boolean wasSkipped = run != null && run.state() == DependentRun.State.SKIPPED;
     if (wasSkipped && !event.concluded() && event.outcome() == Outcome.SKIPPED) {
       return; // DependentRunTransitions has signaled this outcome.
@@ -42,11 +41,13 @@ final class DependencyTransitions {
     if (open != null) {
       store.remove(open);
     }
-    if (open != null || (hasDependents(job, context) && (recurring || hasFinished(job, context)))) {
+    if (open != null
+        || (DependentRuns.hasDependents(job, context)
+            && (recurring || hasFinished(job, context)))) {
       boolean abandoned =
           recurring && event.outcome() == Outcome.CANCELLED && due.isAfter(context.now());
       String result = store.lastResponse(job.number(), event.due());
-      raise(
+      Signals.raise(
           job,
           due,
           open,
@@ -70,7 +71,7 @@ final class DependencyTransitions {
         number != null && context.dependencies().mayBeInUse() ? context.writer().job(number) : null;
     if (job != null && job.spec().schedule().recurring()) {
       signalStatus(refreshStatus(job, context), context);
-    } else if (job != null && isDependent(job)) {
+    } else if (job != null && DependentRuns.isDependent(job)) {
       new DependentRunTransitions(job, context).resume();
     }
   }
@@ -80,7 +81,7 @@ final class DependencyTransitions {
     if (!context.dependencies().mayBeInUse()) {
       return;
     }
-    List<DependentRun> runs = openRuns(job, context);
+    List<DependentRun> runs = DependentRuns.openRuns(job, context);
     if (runs.isEmpty() && job.nextDue() == null && !context.hasOpen(job.number())) {
       abandon(job, context);
     }
@@ -95,7 +96,7 @@ final class DependencyTransitions {
     Instant due = run.due();
     if (!job.spec().schedule().recurring()) {
       context.dependencies().remove(run);
-      due = TriggerTransitions.free(job, context.now(), context);
+      due = context.freeDue(job, context.now());
     }
     context.executions().pass(job.number(), due, Outcome.CANCELLED, reason);
   }
@@ -106,30 +107,30 @@ final class DependencyTransitions {
       return;
     }
     Map<Instant, @Nullable DependentRun> open = new TreeMap<>();
-    boolean hasDependents = hasDependents(job, context);
+    boolean hasDependents = DependentRuns.hasDependents(job, context);
     if (hasDependents) {
       context.entries(job).forEach(entry -> open.put(DependentRun.of(job, entry.due()), null));
     }
-    for (DependentRun run : openRuns(job, context)) {
+    for (DependentRun run : DependentRuns.openRuns(job, context)) {
       context.dependencies().remove(run);
       open.put(run.due(), run);
     }
-    if (!NamespaceTransitions.exists(job.id().namespace(), context)) {
+    if (!NamespaceLimits.exists(job.id().namespace(), context)) {
       return; // Its dependents are being deleted too, and must not run first.
     }
     if (open.isEmpty() && hasDependents && !job.status().isFinal()) {
       abandon(job, context);
     }
-    open.forEach(
-        (due, run) -> raise(job, due, run, cancellation(due.isAfter(context.now())), context));
+    open.forEach((due, run) ->
+        Signals.raise(job, due, run, cancellation(due.isAfter(context.now())), context));
   }
 
   /// Signals a cancellation to the dependents of a job that ends without an open execution.
   private static void abandon(Job job, ApplyContext context) {
-    if (hasDependents(job, context)) {
+    if (DependentRuns.hasDependents(job, context)) {
       boolean recurring = job.spec().schedule().recurring();
       Instant due = recurring ? reserve(job, context.now(), context) : DependentRun.ONCE;
-      raise(job, due, null, cancellation(recurring), context);
+      Signals.raise(job, due, null, cancellation(recurring), context);
     }
   }
 
@@ -141,60 +142,30 @@ final class DependencyTransitions {
   /// a recurring graph, that time identifies a run, so no other job of the graph may have used it.
   static Instant reserve(Job job, Instant at, ApplyContext context) {
     DependencyStore.Writer store = context.dependencies();
-    Instant due = TriggerTransitions.free(job, at, context);
+    Instant due = context.freeDue(job, at);
     if (!store.mayBeInUse()
         || !job.spec().schedule().recurring()
-        || !(isDependent(job) || hasDependents(job, context))) {
+        || !(DependentRuns.isDependent(job) || DependentRuns.hasDependents(job, context))) {
       return due;
     }
-    Job root = Objects.requireNonNullElse(context.writer().job(root(job, context)), job);
+    Job root =
+        Objects.requireNonNullElse(context.writer().job(DependentRuns.root(job, context)), job);
     Instant last = store.mark(root.number(), DependencyStore.Mark.LAST_TRIGGER);
     due = last == null || last.isBefore(due) ? due : last.plusMillis(1);
     // The next execution of a paused root has no entry, but its due time isn't free.
     while (due.equals(root.nextDue())
-        || !due.equals(TriggerTransitions.free(root, due, context))
-        || !due.equals(TriggerTransitions.free(job, due, context))) {
+        || !due.equals(context.freeDue(root, due))
+        || !due.equals(context.freeDue(job, due))) {
       due = due.plusMillis(1);
     }
     store.setMark(root.number(), DependencyStore.Mark.LAST_TRIGGER, due);
     return due;
   }
 
-  /// Ends the wait of a one-time job, because a trigger runs it instead.
-  static void triggered(Job job, ApplyContext context) {
-    DependentRun run = onlyRun(job, context);
-    if (run != null) {
-      context.dependencies().remove(run);
-    }
-  }
-
-  /// Returns whether a one-time job is waiting for its predecessors.
-  static boolean isWaiting(Job job, ApplyContext context) {
-    DependentRun run = onlyRun(job, context);
-    return run != null && run.state() == DependentRun.State.WAITING;
-  }
-
-  /// Returns whether an execution was skipped because of the job's predecessors.
-  static boolean wasSkipped(Job job, Instant due, ApplyContext context) {
-    DependentRun run =
-        isDependent(job)
-            ? context.dependencies().run(job.number(), DependentRun.of(job, due))
-            : null;
-    return run != null
-        && due.equals(run.skippedAt())
-        && context.writer().outcome(job.number(), due) == Outcome.SKIPPED;
-  }
-
-  private static @Nullable DependentRun onlyRun(Job job, ApplyContext context) {
-    return isDependent(job) && !job.spec().schedule().recurring()
-        ? context.dependencies().run(job.number(), DependentRun.ONCE)
-        : null;
-  }
-
   /// Completes a recurring dependent that can't run again, and revives one that can.
   static Job refreshStatus(Job job, ApplyContext context) {
     boolean completed = job.status() == JobStatus.COMPLETED;
-    if (!isDependent(job)
+    if (!DependentRuns.isDependent(job)
         || !job.spec().schedule().recurring()
         || !(completed || job.status() == JobStatus.PENDING)) {
       return job;
@@ -216,40 +187,11 @@ final class DependencyTransitions {
 
   private static void signalStatus(Job job, ApplyContext context) {
     if (context.dependencies().hasDependent(job.number(), !job.status().isFinal())) {
-      SignalTransitions.raise(job.number(), DependentRun.ONCE, job.number(), null, context);
+      Signals.raise(job.number(), DependentRun.ONCE, job.number(), null, context);
     }
-  }
-
-  /// @param run the job's open run that has ended, if it had one
-  static void raise(
-      Job job,
-      Instant due,
-      @Nullable DependentRun run,
-      OutcomeSignal.Ending ending,
-      ApplyContext context) {
-    SignalTransitions.raise(
-        run != null ? run.graph() : root(job, context), due, job.number(), ending, context);
-  }
-
-  static List<DependentRun> openRuns(Job job, ApplyContext context) {
-    return isDependent(job)
-        ? context.dependencies().openRuns(job.number(), Integer.MAX_VALUE)
-        : List.of();
   }
 
   static boolean hasFinished(Job job, ApplyContext context) {
     return job.status().isFinal() && !context.hasOpen(job.number());
-  }
-
-  private static long root(Job job, ApplyContext context) {
-    return Objects.requireNonNull(context.dependencies().node(job.number())).root();
-  }
-
-  private static boolean hasDependents(Job job, ApplyContext context) {
-    return !context.dependencies().dependents(job.number(), 0, 1).isEmpty();
-  }
-
-  private static boolean isDependent(Job job) {
-    return job.spec().schedule() instanceof Schedule.After;
   }
 }

@@ -197,7 +197,7 @@ final class DependentRunTransitions {
         run.skippedAt() != null
             ? Origin.REDELIVERED
             : after.recurring() && signaled.isRedeliveryOrBackfill() ? signaled : Origin.SCHEDULED;
-    if (origin.isRedeliveryOrBackfill() && RedeliveryTransitions.isFull(job, context)) {
+    if (origin.isRedeliveryOrBackfill() && RedeliveryPacing.isFull(job, context)) {
       skip(run, "the job has too many open redeliveries and backfills", false);
       return;
     }
@@ -227,7 +227,7 @@ final class DependentRunTransitions {
       context.executions().pass(job.number(), due, Outcome.UNKNOWN, RESTORED);
     } else if (origin.isRedeliveryOrBackfill() && (paused || after.delay().isZero())) {
       context.executions().open(job, due, cause, ExecutionState.Untimed.PARKED);
-      RedeliveryTransitions.fill(job, context);
+      RedeliveryPacing.fill(job, context);
     } else if (paused) {
       context.executions().pass(job.number(), due, Outcome.MISSED, Pause.REASON);
     } else {
@@ -254,7 +254,7 @@ final class DependentRunTransitions {
       }
       update(job.moved(JobStatus.FAILED, null, context.now()).because(reason));
     }
-    DependencyTransitions.raise(
+    Signals.raise(
         job,
         run.due(),
         run,
@@ -266,10 +266,8 @@ final class DependentRunTransitions {
   private Instant execution(DependentRun run, Instant at) {
     Instant earlier = after.recurring() ? run.due() : run.skippedAt();
     boolean reusable =
-        earlier != null
-            && (after.recurring()
-                || earlier.equals(TriggerTransitions.free(job, earlier, context)));
-    return earlier != null && reusable ? earlier : TriggerTransitions.free(job, at, context);
+        earlier != null && (after.recurring() || earlier.equals(context.freeDue(job, earlier)));
+    return earlier != null && reusable ? earlier : context.freeDue(job, at);
   }
 
   private DependentRun newRun(Instant due, long graph, long version) {

@@ -83,7 +83,7 @@ public final class EarlyPurgeTransitions {
     Instant through = context.writer().earlyPurge().purgedThrough(id);
     return through == null
         ? null
-        : JobTransitions.refused(
+        : Refusals.refused(
             Problem.Kind.CONFLICT,
             ("job \"%s\" completed at %s and was purged early to free space; to run it again,"
                     + " delete it first or use another id")

@@ -4,7 +4,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,12 +31,6 @@ final class ExecutionEvents {
       @Nullable String reason,
       boolean concluded) {}
 
-  private static final List<BiConsumer<Ended, ApplyContext>> SUBSCRIBERS =
-      List.of(
-          RedeliveryTransitions::ended,
-          NotificationTransitions::ended,
-          DependencyTransitions::ended);
-
   final Deque<Ended> ended = new ArrayDeque<>();
 
   /// The entries that were removed, with or without an outcome. Some may have been restored.
@@ -50,13 +43,24 @@ final class ExecutionEvents {
   final Set<String> offered = new HashSet<>();
 
   private Instant earliestDeadline = Instant.MAX;
+  private final List<BiConsumer<Ended, ApplyContext>> subscribers;
   private boolean publishing;
 
   /// The signals that were raised for dependent jobs.
   final Deque<OutcomeSignal> signals = new ArrayDeque<>();
 
   /// How much more work the log entry may do for dependent jobs.
-  int steps = SignalTransitions.STEPS_PER_ENTRY;
+  int steps;
+
+  ExecutionEvents(List<BiConsumer<Ended, ApplyContext>> subscribers, int steps) {
+    this.subscribers = subscribers;
+    this.steps = steps;
+  }
+
+  /// Returns the earliest time that was passed to [#expiresAt], or [Instant#MAX].
+  Instant earliestDeadline() {
+    return earliestDeadline;
+  }
 
   /// Notes that a lease, or the wait for one, ends at `deadline`.
   void expiresAt(Instant deadline) {
@@ -68,30 +72,11 @@ final class ExecutionEvents {
     if (!publishing) {
       publishing = true;
       for (Ended event = ended.poll(); event != null; event = ended.poll()) {
-        for (BiConsumer<Ended, ApplyContext> subscriber : SUBSCRIBERS) {
+        for (BiConsumer<Ended, ApplyContext> subscriber : subscribers) {
           subscriber.accept(event, context);
         }
       }
       publishing = false;
-    }
-  }
-
-  /// Called after each command. Publishes its remaining events and frees queue capacity.
-  void finish(ApplyContext context) {
-    do {
-      publish(context);
-      SignalTransitions.passRaised(context);
-      QueueTicketTransitions.removeEndedTickets(context);
-    } while (!ended.isEmpty());
-  }
-
-  /// Called after the last command of a log entry.
-  void finishEntry(ApplyContext context) {
-    if (!offered.isEmpty()) {
-      WorkerTransitions.announce(offered, context);
-    }
-    if (!earliestDeadline.equals(Instant.MAX)) {
-      context.effects().add(new Inbox.Message.LeaseDeadline(earliestDeadline, context.now()));
     }
   }
 }

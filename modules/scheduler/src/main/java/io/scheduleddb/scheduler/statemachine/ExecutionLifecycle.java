@@ -44,7 +44,7 @@ record ExecutionLifecycle(ApplyContext context) {
   /// Opens an execution that has no entry. Attempt numbers continue after `cause.before()`.
   void open(Job job, Instant due, Cause cause, ExecutionState state) {
     SlotEntry entry = store(job, due, cause.before() + 1, cause, state);
-    QueueTicketTransitions.opened(job, entry, context);
+    QueueTickets.opened(job, entry, context);
   }
 
   /// Moves an open execution to another state.
@@ -78,7 +78,7 @@ record ExecutionLifecycle(ApplyContext context) {
     SlotEntry entry = context.slots().entry(at, job.number(), due, attempt, cause);
     context.writer().put(entry);
     if (state instanceof Timed) {
-      QueueTicketTransitions.expect(job, entry, false, context);
+      QueueTickets.expect(job, entry, false, context);
       if (context.slots().start(entry.slot()).isBefore(context.now().plus(NEAR))) {
         context.effects().add(Inbox.Message.Added.of(entry, job));
       }

@@ -1,26 +1,17 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-
-import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.ExecutionState.Timed;
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand;
-import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the life cycle of an execution: its start, its attempts and its end.
+/// Ends executions, and advances their jobs.
 final class ExecutionTransitions {
   private ExecutionTransitions() {}
 
@@ -65,103 +56,10 @@ final class ExecutionTransitions {
         && job.executions() < job.spec().bounds().maxOccurrences();
   }
 
-  /// Records an attempt made under the current grant. A late report from an earlier holder is
-  /// stale, because the current holder repeats the attempt.
-  static Reply attempt(ExecutionCommand.RecordAttempt command, ApplyContext context) {
-    SlotEntry entry = command.entry();
-    if (!isCurrent(command.attempt(), entry, context) || !context.executions().remove(entry)) {
-      return LeaseTransitions.answered(command, context);
-    }
-    Job job = context.writer().job(entry.job());
-    if (job == null) {
-      return new Reply.Stale();
-    }
-    conclude(job, command, context);
-    return new Reply.Done();
-  }
-
-  /// Records an attempt whose entry has been removed, and applies its verdict.
-  static void conclude(Job job, ExecutionCommand.RecordAttempt command, ApplyContext context) {
-    SlotEntry entry = command.entry();
-    Attempt attempt = command.attempt();
-    if (command.verdict() instanceof Verdict.Leased(LeaseTerms terms)) {
-      LeaseTransitions.accepted(job, entry, attempt, terms, context);
-      return;
-    }
-    context
-        .writer()
-        .record(
-            entry.job(),
-            entry.due(),
-            context.has(LogFeature.RECEIVER_THROTTLING) ? attempt : attempt.withoutRetryAfter());
-    context.deliveries().ended(job.spec().target().url(), attempt);
-    if (context.has(LogFeature.STATISTICS)) {
-      context.writer().statistics().count(job.number(), context.now(), attempt);
-    }
-    String pause = pauseReason(job, command, context);
-    if (pause != null) {
-      OverlapTransitions.skipParked(job, context);
-      QueueTicketTransitions.skipWaiting(job, null, context);
-    }
-    switch (command.verdict()) {
-      case Verdict.Retry retry when job.status() != JobStatus.CANCELLED ->
-          retry(job, entry, retry, context);
-      case Verdict.Retry _ -> end(job, entry, Outcome.CANCELLED, job.reason(), context);
-      case Verdict.Leased _ -> throw new IllegalStateException("a lease has no result yet");
-      case Verdict.Final verdict -> end(job, entry, verdict.outcome(), verdict.reason(), context);
-    }
-    if (pause != null) {
-      pause(entry, pause, context);
-    }
-  }
-
-  /// Returns why this attempt pauses the job, or null if it doesn't.
-  private static @Nullable String pauseReason(
-      Job job, ExecutionCommand.RecordAttempt command, ApplyContext context) {
-    if (command.pauseJob()) {
-      return "the receiver answered 410 Gone";
-    }
-    String failed =
-        context.has(LogFeature.REWORDED_REASONS)
-            ? " or more executions in a row have failed"
-            : " or more occurrences in a row have failed";
-    return command.verdict() instanceof Verdict.Final(Outcome outcome, _)
-            && NotificationTransitions.isLastFailure(job, command.entry(), outcome, context)
-        ? job.spec().policies().pauseAfterFailures() + failed
-        : null;
-  }
-
-  private static void retry(Job job, SlotEntry entry, Verdict.Retry retry, ApplyContext context) {
-    // Start later than the previous entry, so that the two entries never have the same sort key.
-    Instant least = (entry.state() == LEASED ? context.now() : entry.at()).plusMillis(1);
-    Instant at = retry.at().isBefore(least) ? least : retry.at();
-    QueueTicketTransitions.suspendForRetry(entry, context);
-    context.executions().restore(job, entry, entry.attempt() + 1, new Timed(at));
-    OneTimeOverlapTransitions.startNext(job, context);
-    markInProgress(job, context);
-  }
-
   static void markInProgress(Job job, ApplyContext context) {
     if (!job.spec().schedule().recurring() && job.status() == JobStatus.PENDING) {
       context.writer().update(job, job.moved(JobStatus.IN_PROGRESS, job.nextDue(), context.now()));
     }
-  }
-
-  /// Returns whether an attempt started under the slot's current grant. Since format 18, an
-  /// attempt's fence is the log index at its start. An attempt that started under an earlier grant
-  /// therefore has a lower fence than the current grant.
-  private static boolean isCurrent(Attempt attempt, SlotEntry entry, ApplyContext context) {
-    if (!context.has(LogFeature.FENCE_PER_CALL)) {
-      return isUnder(attempt.fence(), entry, context);
-    }
-    Grant grant = context.writer().grant(entry.slot());
-    return grant != null && grant.fence() <= attempt.fence();
-  }
-
-  /// Returns whether `fence` identifies the current grant of the entry's slot.
-  static boolean isUnder(long fence, SlotEntry entry, ApplyContext context) {
-    Grant grant = context.writer().grant(entry.slot());
-    return grant != null && grant.fence() == fence;
   }
 
   /// Ends executions without an attempt, if that was decided under the current grant. A deposed
@@ -170,7 +68,8 @@ final class ExecutionTransitions {
     SlotEntry entry = skip.entry();
     Job job = context.writer().job(entry.job());
     // Commands from earlier versions carry no fence.
-    boolean grantIsCurrent = skip.fence() == 0 || isUnder(skip.fence(), entry, context);
+    boolean grantIsCurrent =
+        skip.fence() == 0 || GrantTransitions.isUnder(skip.fence(), entry, context);
     if (job == null || !grantIsCurrent || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
@@ -243,7 +142,7 @@ final class ExecutionTransitions {
         && !context.hasOpen(job.number())) {
       context.writer().update(job, job.moved(JobStatus.COMPLETED, null, context.now()));
     } else {
-      OverlapTransitions.startParked(job.number(), context);
+      ParkedExecutions.startParked(job.number(), context);
     }
   }
 
@@ -252,7 +151,7 @@ final class ExecutionTransitions {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
       return;
     }
-    boolean last = !context.hasOpen(job.number()) && !DependencyTransitions.isWaiting(job, context);
+    boolean last = !context.hasOpen(job.number()) && !DependentRuns.isWaiting(job, context);
     Job after = job.moved(last ? status(job, outcome) : job.status(), null, context.now());
     context.writer().update(job, last && reason != null ? after.because(reason) : after);
   }
@@ -269,36 +168,5 @@ final class ExecutionTransitions {
       case CANCELLED -> JobStatus.CANCELLED;
       case FAILED, SKIPPED, MISSED, UNKNOWN -> JobStatus.FAILED;
     };
-  }
-
-  /// Pauses the job of an execution that has just ended. Removes the entry of the job's next
-  /// execution, unless that may have started.
-  private static void pause(SlotEntry ended, String reason, ApplyContext context) {
-    long number = ended.job();
-    Job job = context.writer().job(number);
-    if (job == null || job.status().isFinal() || job.status() == JobStatus.PAUSED) {
-      return;
-    }
-    Instant next = job.nextDue();
-    SlotEntry entry = context.entry(job, next);
-    if (entry != null
-        && !entry.cause().origin().isRedeliveryOrBackfill()
-        // Keep an entry that is waiting for a retry. Such an entry belongs to the job's next
-        // execution only if the job is a one-time job that was replaced.
-        && (entry.attempt() == 1 || !context.has(LogFeature.PAUSE_KEEPS_PROGRESS))
-        && entry.at().isAfter(context.now())
-        // The report of a callback doesn't lock the job, so the leader may be starting the call.
-        && !(job.spec().target() instanceof Target.Http http
-            && http.lease() != null
-            && GrantTransitions.mayHaveBegun(entry, context))
-        && !GrantTransitions.mayHaveStarted(entry, context)) {
-      context.executions().remove(entry);
-    }
-    PauseTransitions.missUnblocked(job, null, context);
-    Job after = job.moved(JobStatus.PAUSED, next, context.now()).because(reason).with(null);
-    context.writer().update(job, after);
-    OneTimeOverlapTransitions.paused(after, context);
-    NotificationTransitions.paused(after, ended.due(), context);
-    context.effects().add(new Inbox.Message.PausedFor(after.id(), reason));
   }
 }

@@ -25,10 +25,10 @@ final class FixedDelayTransitions {
         || awaitsEnd(job, context)) {
       return job;
     }
-    Instant next = TriggerTransitions.free(job, context.now().plus(delay), context);
+    Instant next = context.freeDue(job, context.now().plus(delay));
     Bounds bounds = job.spec().bounds();
     if (bounds.start() != null && bounds.start().isAfter(next)) {
-      next = TriggerTransitions.free(job, bounds.start(), context);
+      next = context.freeDue(job, bounds.start());
     }
     if ((bounds.maxOccurrences() > 0 && job.executions() >= bounds.maxOccurrences())
         || (bounds.last() != null && next.isAfter(bounds.last()))) {

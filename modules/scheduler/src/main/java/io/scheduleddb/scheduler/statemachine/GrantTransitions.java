@@ -17,6 +17,7 @@ import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Grants, closes and relinquishes slots.
@@ -154,6 +155,11 @@ final class GrantTransitions {
     return deposed ? mayHaveBegun(entry, context) : grant.leavesUncertain(entry);
   }
 
+  /// Returns whether this leader or an earlier one may have started an entry's attempt.
+  static boolean mayBeInFlight(SlotEntry entry, List<Instant> inFlight, ApplyContext context) {
+    return inFlight.contains(entry.due()) || mayHaveStarted(entry, context);
+  }
+
   /// Returns whether an attempt may already be due according to some node's clock, regardless of
   /// who holds its slot.
   static boolean mayHaveBegun(SlotEntry entry, ApplyContext context) {
@@ -183,5 +189,11 @@ final class GrantTransitions {
     }
     context.writer().relinquishGrants(command.epoch());
     return new Reply.Done();
+  }
+
+  /// Returns whether `fence` identifies the current grant of the entry's slot.
+  static boolean isUnder(long fence, SlotEntry entry, ApplyContext context) {
+    Grant grant = context.writer().grant(entry.slot());
+    return grant != null && grant.fence() == fence;
   }
 }

@@ -114,13 +114,13 @@ final class GraphTransitions {
   /// Ends the open runs of a replaced job, except those that its new schedule continues.
   private static void endRuns(Job before, Job job, ApplyContext context) {
     boolean continues = job.spec().schedule() instanceof Schedule.After after && after.recurring();
-    for (DependentRun run : DependencyTransitions.openRuns(before, context)) {
+    for (DependentRun run : DependentRuns.openRuns(before, context)) {
       boolean isOpen = context.entry(job, run.due()) != null;
       if (run.due().equals(DependentRun.ONCE)) {
         context.dependencies().remove(run);
       } else if (!continues) {
         context.dependencies().remove(run);
-        SignalTransitions.raise(run.graph(), run.due(), job.number(), null, context);
+        Signals.raise(run.graph(), run.due(), job.number(), null, context);
         if (!isOpen) {
           context.executions().pass(job.number(), run.due(), Outcome.CANCELLED, REPLACED);
         }

@@ -47,6 +47,6 @@ final class JitterTransitions {
         && entry.cause().equals(SlotEntry.Cause.SCHEDULE)
         && (ticket == null || (ticket.stage() == QueueTicket.Stage.AHEAD && !ticket.tried()))
         && context.writer().leases().lease(entry.job(), entry.due()) == null
-        && !ReplacementTransitions.mayHaveStarted(entry, replace, context);
+        && !GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context);
   }
 }

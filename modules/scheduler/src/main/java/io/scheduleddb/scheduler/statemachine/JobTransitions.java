@@ -6,15 +6,12 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +22,7 @@ final class JobTransitions {
   private JobTransitions() {}
 
   static Reply create(JobCommand.CreateJob create, ApplyContext context) {
-    Reply repeated = repeatedRequestReply(create, context);
+    Reply repeated = NewJobs.repeatedRequestReply(create, context);
     if (repeated != null) {
       return repeated;
     }
@@ -35,76 +32,23 @@ final class JobTransitions {
         context,
         (spec, _) -> {
           Reply rejectionReason =
-              NamespaceTransitions.rejectionReason(spec.id().namespace(), 1, context);
-          return rejectionReason != null ? rejectionReason : store(create.with(spec), context);
+              NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context);
+          return rejectionReason != null
+              ? rejectionReason
+              : NewJobs.store(create.with(spec), context);
         });
-  }
-
-  /// Stores a new job.
-  static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
-    Instant now = context.now();
-    Instant first = create.spec().schedule().hasInstants() ? create.firstDue() : null;
-    Job job =
-        new Job(
-            context.writer().nextNumber(create.spec().id().namespace()),
-            create.spec(),
-            JobStatus.PENDING,
-            first,
-            first == null ? 0 : 1,
-            now,
-            now,
-            1,
-            null,
-            create.trace(),
-            null,
-            Streak.NONE);
-    context.writer().insert(job, create.fingerprint());
-    if (first != null) {
-      context.executions().schedule(job, first);
-    }
-    if (create.idempotencyKey() != null) {
-      IdempotencyTransitions.put(
-          create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
-    }
-    return new Reply.Stored(job, true);
-  }
-
-  /// Returns the reply if the request repeats or conflicts with an earlier one, or null if it is
-  /// new.
-  static @Nullable Reply repeatedRequestReply(JobCommand.CreateJob create, ApplyContext context) {
-    String key = create.idempotencyKey();
-    Reply repeated =
-        key == null
-            ? null
-            : IdempotencyTransitions.repeatedRequestReply(
-                key, create.fingerprint(), context, (job, _) -> new Reply.Stored(job, false));
-    if (repeated != null) {
-      return repeated;
-    }
-    Job job = context.writer().job(create.spec().id());
-    if (job == null) {
-      return EarlyPurgeTransitions.rejectionReason(create.spec().id(), context);
-    }
-    String stored = context.writer().fingerprint(job.number());
-    return stored != null && stored.equals(create.fingerprint())
-        ? new Reply.Stored(job, false)
-        : refused(
-            Problem.Kind.CONFLICT,
-            "job \""
-                + job.id()
-                + "\" already exists with different content; replace it, or use another ID");
   }
 
   static Reply cancel(JobCommand.CancelJob cancel, ApplyContext context) {
     Job job = context.writer().job(cancel.id());
     if (job == null) {
-      return notFound(cancel.id());
+      return Refusals.notFound(cancel.id());
     }
     if (job.status() == JobStatus.CANCELLED) {
       return new Reply.Cancelled(job, context.hasOpen(job.number()));
     }
     if (job.status().isFinal()) {
-      return refused(
+      return Refusals.refused(
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
@@ -153,7 +97,7 @@ final class JobTransitions {
       boolean isInFlight = inFlight.contains(entry.due()) && !waits && !isReady(job, entry);
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
-        LeaseTransitions.cancel(entry, reason, context);
+        Leases.cancel(entry, reason, context);
         context.changed(entry);
       } else {
         context.executions().drop(entry, Outcome.CANCELLED, reason);
@@ -170,7 +114,7 @@ final class JobTransitions {
     Job job = context.writer().job(delete.id());
     boolean purged = context.writer().earlyPurge().unmark(delete.id());
     if (job == null) {
-      return purged ? new Reply.Deleted() : notFound(delete.id());
+      return purged ? new Reply.Deleted() : Refusals.notFound(delete.id());
     }
     for (SlotEntry entry : context.entries(job)) {
       context.effects().add(new Inbox.Message.Removed(entry));
@@ -180,13 +124,5 @@ final class JobTransitions {
     CalendarTransitions.unmark(job, context);
     context.writer().delete(job);
     return new Reply.Deleted();
-  }
-
-  static Reply notFound(JobId id) {
-    return refused(Problem.Kind.NOT_FOUND, "there is no job \"" + id + "\"");
-  }
-
-  static Reply refused(Problem.Kind kind, String detail) {
-    return new Reply.Refused(Problem.of(kind, detail));
   }
 }

@@ -46,7 +46,7 @@ final class LeaseReportTransitions {
   }
 
   private static ReportResult apply(LeaseCommand.Report report, ApplyContext context) {
-    StoredLease lease = LeaseTransitions.open(report.lease(), context);
+    StoredLease lease = Leases.open(report.lease(), context);
     return lease == null ? applyWithoutLease(report, context) : apply(report, lease, context);
   }
 
@@ -92,11 +92,10 @@ final class LeaseReportTransitions {
   private static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
-    LeaseTransitions.free(lease, context);
+    Leases.free(lease, context);
     if (lease.phase().stop() != null) {
       context.executions().remove(entry);
-      ExecutionTransitions.end(
-          job, entry, Outcome.CANCELLED, LeaseTransitions.stopReason(lease), context);
+      ExecutionTransitions.end(job, entry, Outcome.CANCELLED, Leases.stopReason(lease), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
     Instant since = lease.timing().leasedAt().minus(lease.timing().waited());
@@ -142,7 +141,7 @@ final class LeaseReportTransitions {
           ? new ReportResult.Rejected(
               Problem.of(
                   Problem.Kind.UNAVAILABLE, "the call isn't recorded yet; send the report again"))
-          : apply(report, LeaseTransitions.openEarly(job, entry, context), context);
+          : apply(report, Leases.openEarly(job, entry, context), context);
     }
     return report.action() instanceof LeaseReport.Complete(var result)
         ? completeLate(job, entry, id, result, context)
@@ -169,7 +168,7 @@ final class LeaseReportTransitions {
             ? lateAttempt(id, result, context)
             : LeaseTransitions.attempt(own, result, null, null, null, context);
     context.executions().remove(retry);
-    ExecutionTransitions.conclude(
+    AttemptTransitions.conclude(
         job, new ExecutionCommand.RecordAttempt(retry, attempt, SUCCESS, false), context);
     return COMPLETED;
   }

@@ -26,18 +26,13 @@ final class NotificationOverflow {
 
   private NotificationOverflow() {}
 
-  static boolean hasJob(NamespaceName name, ApplyContext context) {
-    return context.has(LogFeature.STORAGE_QUOTAS)
-        && context.writer().job(Notification.overflowJob(name)) != null;
-  }
-
   /// Makes room for the jobs of a command; returns false if it must be refused.
   static boolean admit(NotificationCommand.SendNotifications send, ApplyContext context) {
     if (!context.has(LogFeature.STORAGE_QUOTAS) || send.jobs().isEmpty()) {
       return true;
     }
     NamespaceName owner = send.jobs().getFirst().spec().id().namespace();
-    return !NamespaceTransitions.exists(owner, context)
+    return !NamespaceLimits.exists(owner, context)
         || (send.overflow() ? removeFinished(owner, context) : fitsQuota(send, owner, context));
   }
 
@@ -46,7 +41,7 @@ final class NotificationOverflow {
   private static boolean fitsQuota(
       NotificationCommand.SendNotifications send, NamespaceName owner, ApplyContext context) {
     return StorageQuotas.newJobs(send.jobs(), context) == null
-        && NamespaceTransitions.rejectionReason(owner, send.jobs().size(), context) == null;
+        && NamespaceLimits.rejectionReason(owner, send.jobs().size(), context) == null;
   }
 
   private static boolean removeFinished(NamespaceName owner, ApplyContext context) {

@@ -171,16 +171,14 @@ final class NotificationTransitions {
       return new Reply.Stale();
     }
     if (!NotificationOverflow.admit(send, context)) {
-      return JobTransitions.refused(
-          Problem.Kind.LIMITED, "the namespace has no room for notifications");
+      return Refusals.refused(Problem.Kind.LIMITED, "the namespace has no room for notifications");
     }
     context.writer().notifications().remove(send.last());
     for (JobCommand.CreateJob job : send.jobs()) {
       // Don't overwrite a job that has this ID, and don't notify a deleted namespace.
       JobId id = job.spec().id();
-      if (context.writer().job(id) == null
-          && NamespaceTransitions.exists(id.namespace(), context)) {
-        JobTransitions.store(job, context);
+      if (context.writer().job(id) == null && NamespaceLimits.exists(id.namespace(), context)) {
+        NewJobs.store(job, context);
       }
     }
     return new Reply.Done();

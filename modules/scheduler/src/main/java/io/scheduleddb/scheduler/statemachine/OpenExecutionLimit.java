@@ -27,7 +27,7 @@ final class OpenExecutionLimit {
   }
 
   static Reply refusal(Job job) {
-    return JobTransitions.refused(
+    return Refusals.refused(
         Problem.Kind.CONFLICT,
         "job \"%s\" has reached the limit of %d open executions; retry when some have ended"
             .formatted(job.id(), OverlapRules.MAX_OPEN));

@@ -8,7 +8,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -27,7 +26,7 @@ final class OverlapTransitions {
     SlotEntry entry = defer.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
-        || !ExecutionTransitions.isUnder(defer.fence(), entry, context)
+        || !GrantTransitions.isUnder(defer.fence(), entry, context)
         || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
@@ -37,7 +36,8 @@ final class OverlapTransitions {
     }
     Job moved = ExecutionTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     OpenExecutions earlier = context.open(entry.job()).regular().before(entry.due());
-    if (earlier.isEmpty() || (context.has(LogFeature.ONE_TIME_OVERLAP) && !queues(job))) {
+    if (earlier.isEmpty()
+        || (context.has(LogFeature.ONE_TIME_OVERLAP) && !ParkedExecutions.queues(job))) {
       // The earlier execution has ended, or the policy has changed, so the dispatcher decides
       // again. The new entry is later than the old one, so that the two never have the same sort
       // key.
@@ -56,7 +56,7 @@ final class OverlapTransitions {
     SlotEntry entry = replace.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
-        || !ExecutionTransitions.isUnder(replace.fence(), entry, context)
+        || !GrantTransitions.isUnder(replace.fence(), entry, context)
         || !entry.equals(context.writer().entry(entry.job(), entry.due()))) {
       return new Reply.Stale();
     }
@@ -66,10 +66,10 @@ final class OverlapTransitions {
       // would leave the job without a next execution.
       boolean newest = open.due().equals(job.nextDue());
       if (open.state() == LEASED) {
-        LeaseTransitions.replace(open, context);
+        Leases.replace(open, context);
       } else if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
-        QueueTicketTransitions.inherit(open, entry, context);
+        QueueTickets.inherit(open, entry, context);
         context
             .executions()
             .drop(open, unknown ? Outcome.UNKNOWN : Outcome.CANCELLED, replace.reason());
@@ -85,47 +85,5 @@ final class OverlapTransitions {
             ? OneTimeOverlapRules.replaceable(job, entry, open)
             : open.regular().before(entry.due()).stream();
     return replaced.toList();
-  }
-
-  /// Starts the job's parked execution if no earlier one is open. Called when an execution ends.
-  static void startParked(long number, ApplyContext context) {
-    Job job = context.writer().job(number);
-    SlotEntry first = job == null || !queues(job) ? null : context.open(number).regular().first();
-    if (job != null && first != null && first.state() == PARKED) {
-      context.executions().start(job, first);
-    }
-  }
-
-  /// Starts the parked executions that the job's new policies no longer hold back.
-  static void unpark(Job job, ApplyContext context) {
-    if (OneTimeOverlapTransitions.applyTo(job, context)) {
-      OneTimeOverlapTransitions.startNext(job, context);
-    } else if (!queues(job)) {
-      for (SlotEntry open : context.entries(job)) {
-        if (waits(open)) {
-          context.executions().start(job, open);
-        }
-      }
-    }
-  }
-
-  /// Skips the parked executions of a job that is being paused.
-  static void skipParked(Job job, ApplyContext context) {
-    if (queues(job)) {
-      for (SlotEntry open : context.entries(job)) {
-        if (waits(open)) {
-          context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
-        }
-      }
-    }
-  }
-
-  /// Returns whether an entry is parked because of overlap, and not as a redelivery or backfill.
-  static boolean waits(SlotEntry entry) {
-    return entry.state() == PARKED && !entry.cause().origin().isRedeliveryOrBackfill();
-  }
-
-  private static boolean queues(Job job) {
-    return job.spec().policies().overlap() == Overlap.QUEUE && job.spec().schedule().recurring();
   }
 }

@@ -30,10 +30,10 @@ final class PauseTransitions {
   static Reply pause(PauseCommand.PauseJob pause, ApplyContext context) {
     Job job = context.writer().job(pause.id());
     if (job == null) {
-      return JobTransitions.notFound(pause.id());
+      return Refusals.notFound(pause.id());
     }
     if (job.status().isFinal()) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.CONFLICT, "job \"" + job.id() + "\" has already finished");
     }
     boolean wasRunning = job.status() != JobStatus.PAUSED;
@@ -41,8 +41,8 @@ final class PauseTransitions {
       return new Reply.Changed(job);
     }
     if (wasRunning) {
-      OverlapTransitions.skipParked(job, context);
-      RedeliveryTransitions.hold(job, pause.inFlight(), context);
+      ParkedExecutions.skipParked(job, context);
+      RedeliveryPacing.hold(job, pause.inFlight(), context);
       QueueTicketTransitions.skipWaiting(job, pause.inFlight(), context);
       QueueTicketTransitions.skipAdmitted(job, pause.inFlight(), context);
       missUnblocked(job, pause.inFlight(), context);
@@ -101,7 +101,7 @@ final class PauseTransitions {
   static Reply end(PauseCommand.EndPause end, ApplyContext context) {
     Job job = context.writer().job(end.id());
     if (job == null) {
-      return JobTransitions.notFound(end.id());
+      return Refusals.notFound(end.id());
     }
     Pause pause = job.pause();
     boolean other = end.until() != null && (pause == null || !end.until().equals(pause.until()));
@@ -129,7 +129,7 @@ final class PauseTransitions {
       context.executions().resume(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
-    RedeliveryTransitions.fill(after, context);
+    RedeliveryPacing.fill(after, context);
     // The job's calendars may have changed during the pause, which can move or remove its next
     // execution.
     CalendarTransitions.markIfUsesCalendars(after, context);
@@ -163,7 +163,7 @@ final class PauseTransitions {
   static Reply resume(PauseCommand.ResumeJob resume, ApplyContext context) {
     Job job = context.writer().job(resume.id());
     if (job == null) {
-      return JobTransitions.notFound(resume.id());
+      return Refusals.notFound(resume.id());
     }
     if (job.status() != JobStatus.PAUSED) {
       return new Reply.Changed(job);
@@ -181,7 +181,7 @@ final class PauseTransitions {
       context.executions().resume(after, next);
     }
     OneTimeOverlapTransitions.startNext(after, context);
-    RedeliveryTransitions.fill(after, context);
+    RedeliveryPacing.fill(after, context);
     return new Reply.Changed(after);
   }
 

@@ -38,44 +38,11 @@ import org.jspecify.annotations.Nullable;
 final class QueueTicketTransitions {
   private QueueTicketTransitions() {}
 
-  /// Stores a ticket when the entry for a first attempt is stored. Once that entry is due, the
-  /// ticket makes later executions with the same concurrency key wait for it.
-  ///
-  /// @param tried see [QueueTicket]; if true, a ticket is stored even without a key
-  static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
-    boolean first = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
-    boolean keepsMark =
-        job.spec().placement().waits() || context.has(LogFeature.TRIED_WITHOUT_QUEUE);
-    boolean counts = job.spec().placement().key() != null || (tried && keepsMark);
-    if (counts && first && context.ticket(entry) == null) {
-      context
-          .writer()
-          .queues()
-          .put(QueueTicket.ahead(entry, job.spec().placement(), entry.at(), tried));
-    }
-  }
-
-  /// Discards the ticket of an execution that the current command has withdrawn, if `entry` has the
-  /// same due time. [#removeEndedTickets] would take the ticket for the new execution's own, and
-  /// the queue could then admit that execution while its call is in flight.
-  static void opened(Job job, SlotEntry entry, ApplyContext context) {
-    boolean reusesDue =
-        context.has(LogFeature.FRESH_TICKETS)
-            && context.events().removed.stream()
-                .anyMatch(gone -> gone.job() == entry.job() && gone.due().equals(entry.due()));
-    QueueTicket stale = reusesDue ? context.ticket(entry) : null;
-    if (stale != null) {
-      context.writer().queues().remove(stale);
-      context.free(stale.placement());
-      expect(job, entry, stale.tried(), context);
-    }
-  }
-
   static Reply enqueue(QueueCommand.Enqueue enqueue, ApplyContext context) {
     SlotEntry entry = enqueue.entry();
     Job job = context.writer().job(entry.job());
     if (job == null
-        || !ExecutionTransitions.isUnder(enqueue.fence(), entry, context)
+        || !GrantTransitions.isUnder(enqueue.fence(), entry, context)
         || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
@@ -140,32 +107,6 @@ final class QueueTicketTransitions {
         asked,
         hasKey ? Stage.QUEUE : Stage.KEY,
         tried || (before != null && before.tried()));
-  }
-
-  /// Called between attempts. The execution keeps its concurrency key, so that later executions
-  /// with that key can't overtake it, but frees its share of the queue's concurrency.
-  static void suspendForRetry(SlotEntry entry, ApplyContext context) {
-    QueueTicket ticket = context.ticket(entry);
-    if (ticket != null) {
-      if (ticket.placement().key() == null) {
-        context.writer().queues().remove(ticket);
-      } else {
-        context.writer().queues().put(ticket.at(Stage.RETRY));
-      }
-      context.free(ticket.placement());
-    }
-  }
-
-  /// Passes the queue position of a replaced execution to its replacement. Otherwise, a job whose
-  /// executions keep replacing each other would never reach the front.
-  static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {
-    QueueTicket ticket = from.state() == QUEUED ? context.ticket(from) : null;
-    if (ticket != null) {
-      context
-          .writer()
-          .queues()
-          .put(QueueTicket.ahead(to, ticket.placement(), ticket.since(), false));
-    }
   }
 
   /// Skips the queued executions of a job that is being paused, unless they have started.
@@ -260,14 +201,15 @@ final class QueueTicketTransitions {
       Instant at = context.now().plusMillis(1);
       SlotEntry moved =
           context.slots().entry(at, open.job(), open.due(), open.attempt(), open.cause());
-      expect(after, moved, tried, context);
+      QueueTickets.expect(after, moved, tried, context);
       context.executions().start(after, open);
     } else {
       // The execution wasn't queued before, so its call may already be in flight.
       boolean begun =
           context.has(LogFeature.PAUSE_KEEPS_PROGRESS)
               && GrantTransitions.mayHaveBegun(open, context);
-      expect(after, open, tried || (begun && after.spec().placement().key() != null), context);
+      QueueTickets.expect(
+          after, open, tried || (begun && after.spec().placement().key() != null), context);
     }
   }
 
@@ -275,7 +217,7 @@ final class QueueTicketTransitions {
   static void leave(SlotEntry entry, ApplyContext context) {
     StoredLease lease = context.writer().leases().lease(entry.job(), entry.due());
     if (lease != null) {
-      LeaseTransitions.free(lease, context);
+      Leases.free(lease, context);
     }
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {

@@ -9,31 +9,15 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.service.RedeliveryService;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Applies redeliveries, which reopen finished executions, and backfills, which create executions
 /// for past scheduled times.
-///
-/// # Pacing
-///
-/// A job may have thousands of these executions, and the dispatcher keeps due entries in memory. So
-/// only a few start at a time: one, unless they may overlap. The others are parked, as in
-/// [OverlapTransitions]. Every transition that ends such an execution or resumes the job calls
-/// [#fill]. No redelivery or backfill starts while the job is paused.
 public final class RedeliveryTransitions {
-  /// The maximum number of open redeliveries and backfills per job. It is limited because
-  /// cancelling the job ends all of them in one transaction.
-  static final int MAX_OPEN = RedeliveryService.Backfill.MOST;
-
-  /// How many of a job's redeliveries and backfills run concurrently if overlap is allowed.
-  private static final int MAX_CONCURRENT = 100;
 
   private RedeliveryTransitions() {}
 
@@ -47,7 +31,7 @@ public final class RedeliveryTransitions {
     }
     Job job = context.writer().job(wanted.id());
     if (job == null) {
-      return JobTransitions.notFound(wanted.id());
+      return Refusals.notFound(wanted.id());
     }
     Problem rejectionReason = rejectionReason(job, due, context);
     if (rejectionReason != null) {
@@ -56,7 +40,7 @@ public final class RedeliveryTransitions {
     int before = context.writer().redeliveries().reopen(job.number(), due);
     Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
     Job after = open(job, due, cause, context);
-    fill(after, context);
+    RedeliveryPacing.fill(after, context);
     IdempotencyTransitions.note(wanted.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.REDELIVERED);
   }
@@ -71,10 +55,10 @@ public final class RedeliveryTransitions {
       if (job != null
           && same
           && rejectionReason(job, each.due(), context) == null
-          && !DependencyTransitions.wasSkipped(job, each.due(), context)) {
+          && !DependentRuns.wasSkipped(job, each.due(), context)) {
         int before = context.writer().redeliveries().reopen(each.job(), each.due());
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
-        fill(open(job, each.due(), cause, context), context);
+        RedeliveryPacing.fill(open(job, each.due(), cause, context), context);
         taken++;
       }
     }
@@ -97,27 +81,25 @@ public final class RedeliveryTransitions {
     if (due.isAfter(context.now())) {
       return Problem.of(Problem.Kind.CONFLICT, which + " isn't due yet");
     }
-    return !isFull(job, context)
+    return !RedeliveryPacing.isFull(job, context)
         ? null
         : Problem.of(
             Problem.Kind.UNAVAILABLE,
             "job \""
                 + job.id()
                 + "\" already has "
-                + MAX_OPEN
+                + RedeliveryPacing.MAX_OPEN
                 + " open redeliveries and backfills");
-  }
-
-  static boolean isFull(Job job, ApplyContext context) {
-    return context.writer().redeliveries().count(job.number(), MAX_OPEN) >= MAX_OPEN;
   }
 
   static Reply backfill(ManualRunCommand.BackfillJob wanted, ApplyContext context) {
     Job job = context.writer().job(wanted.id());
     if (job == null || job.status() == JobStatus.CANCELLED) {
-      return job == null ? JobTransitions.notFound(wanted.id()) : new Reply.Refused(cancelled(job));
+      return job == null ? Refusals.notFound(wanted.id()) : new Reply.Refused(cancelled(job));
     }
-    int room = MAX_OPEN - context.writer().redeliveries().count(job.number(), MAX_OPEN);
+    int room =
+        RedeliveryPacing.MAX_OPEN
+            - context.writer().redeliveries().count(job.number(), RedeliveryPacing.MAX_OPEN);
     Instant purgedThrough = context.writer().earlyPurge().purgedThrough(job.id());
     int taken = 0;
     for (Instant due : wanted.dues()) {
@@ -133,7 +115,7 @@ public final class RedeliveryTransitions {
         taken++;
       }
     }
-    fill(job, context);
+    RedeliveryPacing.fill(job, context);
     return new Reply.ExecutionsAdded(taken);
   }
 
@@ -165,47 +147,6 @@ public final class RedeliveryTransitions {
             : job.moved(JobStatus.PENDING, due, context.now()).because(null);
     context.writer().update(job, after);
     return after;
-  }
-
-  /// Starts the next waiting execution if the one that ended was a redelivery or backfill.
-  static void ended(ExecutionEvents.Ended event, ApplyContext context) {
-    boolean redeliveryOrBackfill =
-        event.concluded() && event.cause().origin().isRedeliveryOrBackfill();
-    Job job = redeliveryOrBackfill ? context.writer().job(event.job()) : null;
-    if (job != null) {
-      fill(job, context);
-    }
-  }
-
-  /// Starts waiting executions up to the concurrency limit.
-  static void fill(Job job, ApplyContext context) {
-    if (job.status() == JobStatus.PAUSED) {
-      return;
-    }
-    int started = context.writer().redeliveries().started(job.number()).size();
-    SlotEntry next = context.writer().redeliveries().waiting(job.number());
-    while (next != null && started < concurrency(job, next)) {
-      context.executions().start(job, next);
-      started++;
-      next = context.writer().redeliveries().waiting(job.number());
-    }
-  }
-
-  private static int concurrency(Job job, SlotEntry entry) {
-    Overlap wanted = entry.cause().overlap();
-    Overlap overlap = wanted == null ? job.spec().policies().overlap() : wanted;
-    return overlap == Overlap.ALLOW ? MAX_CONCURRENT : 1;
-  }
-
-  /// Parks the executions of a job that is being paused, unless they have been attempted.
-  static void hold(Job job, List<Instant> inFlight, ApplyContext context) {
-    for (SlotEntry entry : context.writer().redeliveries().started(job.number())) {
-      if (entry.isFirst()
-          && !inFlight.contains(entry.due())
-          && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.executions().move(job, entry, PARKED);
-      }
-    }
   }
 
   private static Problem cancelled(Job job) {

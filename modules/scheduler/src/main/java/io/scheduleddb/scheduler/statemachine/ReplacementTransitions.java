@@ -85,8 +85,8 @@ final class ReplacementTransitions {
         && EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
       return Objects.requireNonNull(EarlyPurgeTransitions.rejectionReason(spec.id(), context));
     }
-    Reply rejectionReason = NamespaceTransitions.rejectionReason(spec.id().namespace(), 1, context);
-    return rejectionReason != null ? rejectionReason : JobTransitions.store(replace.job(), context);
+    Reply rejectionReason = NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context);
+    return rejectionReason != null ? rejectionReason : NewJobs.store(replace.job(), context);
   }
 
   /// Keeps the job's spec if the replacement changes its request, so that the history can still
@@ -99,7 +99,9 @@ final class ReplacementTransitions {
             && spec.schedule().recurring() == job.spec().schedule().recurring();
     if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
       boolean inFlight =
-          context.entries(job).stream().anyMatch(entry -> mayHaveStarted(entry, replace, context));
+          context.entries(job).stream()
+              .anyMatch(
+                  entry -> GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context));
       context.writer().pastSpecs().keep(job, context.position().index(), context.now(), inFlight);
     }
   }
@@ -119,7 +121,7 @@ final class ReplacementTransitions {
     }
     context.entries(job).forEach(context::changed);
     QueueTicketTransitions.move(job, after, context);
-    OverlapTransitions.unpark(after, context);
+    ParkedExecutions.unpark(after, context);
     JitterTransitions.replaced(job, after, replace, context);
     return new Reply.Stored(after, false);
   }
@@ -196,7 +198,7 @@ final class ReplacementTransitions {
     CalendarTransitions.unmark(job, context);
     context.writer().replace(job, after, replace.job().fingerprint());
     QueueTicketTransitions.move(job, after, context);
-    OverlapTransitions.unpark(after, context);
+    ParkedExecutions.unpark(after, context);
     if (isRunning(job)) {
       settleOverdue(job, after, replace, context);
     } else if (job.status() == JobStatus.PAUSED && context.has(LogFeature.PAUSE_OUTCOMES)) {
@@ -231,16 +233,10 @@ final class ReplacementTransitions {
     return entry.attempt() > 1
         || entry.cause().origin() != Origin.SCHEDULED
         || !entry.due().isAfter(replace.from())
-        || mayHaveStarted(entry, replace, context)
+        || GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context)
         // A worker has released it. The proposer's clock may be behind its due time.
         || context.writer().leases().lease(entry.job(), entry.due()) != null
         || DebounceTransitions.isOfEarlierRound(entry, replace, context);
-  }
-
-  static boolean mayHaveStarted(
-      SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
-    return replace.inFlight().contains(entry.due())
-        || GrantTransitions.mayHaveStarted(entry, context);
   }
 
   /// Removes the entries that aren't kept; returns their number.
@@ -277,7 +273,7 @@ final class ReplacementTransitions {
     boolean next = entry.due().equals(job.nextDue()) && entry.cause().origin() == Origin.SCHEDULED;
     return (next || !context.has(LogFeature.REPLACEMENT_MISSES_ONLY_NEXT))
         && replace.missed().contains(entry.due())
-        && !mayHaveStarted(entry, replace, context);
+        && !GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context);
   }
 
   private static boolean isRunning(Job job) {

@@ -31,7 +31,7 @@ final class RetryTransitions {
     }
     Job job = context.writer().job(retry.id());
     if (job == null) {
-      return JobTransitions.notFound(retry.id());
+      return Refusals.notFound(retry.id());
     }
     List<SlotEntry> waiting =
         context.entries(job).stream()
@@ -39,13 +39,13 @@ final class RetryTransitions {
             .filter(entry -> !entry.isFirst() && !retry.inFlight().contains(entry.due()))
             .toList();
     if (job.status() == JobStatus.CANCELLED || waiting.isEmpty()) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry, context));
     }
     List<SlotEntry> movable = waiting.stream().filter(each -> isInBackoff(each, context)).toList();
     if (movable.stream().anyMatch(entry -> wouldBeLost(job, entry, context))) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.UNAVAILABLE,
           "a failover is in progress, and job \"%s\" is at_most_once; nothing was changed"
               .formatted(job.id()));

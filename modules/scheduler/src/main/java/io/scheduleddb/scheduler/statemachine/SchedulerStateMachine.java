@@ -157,7 +157,7 @@ public final class SchedulerStateMachine implements StateMachine {
     for (LogEntry entry : entries) {
       ApplyContext context =
           new ApplyContext(
-              writer, slots, entry, effects, telemetry, new ExecutionEvents(), deliveries);
+              writer, slots, entry, effects, telemetry, EventProcessing.beginEntry(), deliveries);
       if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
       }
@@ -170,12 +170,12 @@ public final class SchedulerStateMachine implements StateMachine {
         Reply reply = apply(command, context);
         entryReplies.add(compact(reply));
         DependencyTransitions.applied(reply, context);
-        context.events().finish(context);
+        EventProcessing.finishCommand(context);
         if (JobLocks.takes(command)) {
           effects.add(new Inbox.Message.Settled(command));
         }
       }
-      context.events().finishEntry(context);
+      EventProcessing.finishEntry(context);
       replies.add(entryReplies);
     }
     writer.applied(entries.getLast().position());
@@ -229,7 +229,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case SlotCommand.GrantSlot grant -> grant(grant, context);
       case SlotCommand.ClaimCall claim -> GrantTransitions.claim(claim, context);
       case SlotCommand.CloseSlot close -> GrantTransitions.close(close, context);
-      case SlotCommand.RelinquishGrants release -> GrantTransitions.relinquish(release, context);
+      case SlotCommand.RelinquishGrants grants -> GrantTransitions.relinquish(grants, context);
       case ExecutionCommand.AdvanceJob advance -> ExecutionTransitions.advance(advance, context);
       case CalendarCommand.RescheduleJob reschedule ->
           ReschedulingTransitions.reschedule(reschedule, context);
@@ -238,7 +238,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case CalendarCommand.FollowCalendar follow ->
           CalendarTransitions.recordProgress(follow, context);
 
-      case ExecutionCommand.RecordAttempt attempt -> ExecutionTransitions.attempt(attempt, context);
+      case ExecutionCommand.RecordAttempt attempt -> CallTransitions.attempt(attempt, context);
       case ExecutionCommand.SkipExecutions skip -> ExecutionTransitions.skip(skip, context);
       case ExecutionCommand.DeferExecution defer -> OverlapTransitions.defer(defer, context);
       case ExecutionCommand.ReplaceExecutions replace ->

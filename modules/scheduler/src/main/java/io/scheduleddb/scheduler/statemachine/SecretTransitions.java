@@ -21,14 +21,14 @@ public final class SecretTransitions {
     if (put.unchanged() != null
         && (before == null
             || !before.values().getFirst().text().equals(put.unchanged().current()))) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.PRECONDITION_FAILED,
           "secret \"" + put.name() + "\" was changed concurrently; retry the request");
     }
     if (before == null
         && !context.has(LogFeature.STORAGE_QUOTAS)
         && secrets.count() >= MAX_PER_CLUSTER) {
-      return JobTransitions.refused(
+      return Refusals.refused(
           Problem.Kind.CAPACITY, "the limit of " + MAX_PER_CLUSTER + " secrets is reached");
     }
     Secret after =
@@ -55,7 +55,7 @@ public final class SecretTransitions {
 
   static Reply delete(CredentialCommand.DeleteSecret delete, ApplyContext context) {
     if (context.writer().secrets().secret(delete.name()) == null) {
-      return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
+      return Refusals.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
     }
     context.writer().secrets().remove(delete.name());
     return new Reply.Deleted();

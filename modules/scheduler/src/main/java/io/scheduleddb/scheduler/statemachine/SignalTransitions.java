@@ -12,7 +12,6 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Passes [OutcomeSignal]s to dependent jobs, a bounded number in each log entry.
 ///
@@ -28,24 +27,6 @@ final class SignalTransitions {
   private static final int MIN_STEPS_PER_COMMAND = 4;
 
   private SignalTransitions() {}
-
-  /// Stores a signal.
-  ///
-  /// @param ending null to make the dependents check only the job's status and the run's progress
-  static void raise(
-      long graph,
-      Instant due,
-      long job,
-      OutcomeSignal.@Nullable Ending ending,
-      ApplyContext context) {
-    OutcomeSignal signal =
-        new OutcomeSignal(graph, due, job, context.position().index(), 0, ending);
-    OutcomeSignal stored = ending == null ? context.dependencies().current(signal) : null;
-    if (stored == null || stored.ending() == null) {
-      context.dependencies().put(signal);
-      context.events().signals.add(signal);
-    }
-  }
 
   /// Called before each command.
   static void begin(ApplyContext context) {

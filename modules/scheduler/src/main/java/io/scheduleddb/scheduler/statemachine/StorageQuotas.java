@@ -88,9 +88,8 @@ final class StorageQuotas {
       Usage.@Nullable Kind added,
       StoringCommand command,
       ApplyContext context) {
-    if (!NamespaceTransitions.exists(name, context)) {
-      return new Reply.Refused(
-          Problem.of(Problem.Kind.NOT_FOUND, NamespaceTransitions.missing(name)));
+    if (!NamespaceLimits.exists(name, context)) {
+      return new Reply.Refused(Problem.of(Problem.Kind.NOT_FOUND, NamespaceLimits.missing(name)));
     }
     if (!context.has(LogFeature.STORAGE_QUOTAS)) {
       return null;
@@ -121,7 +120,7 @@ final class StorageQuotas {
       NamespaceName name = job.spec().id().namespace();
       if (maxBytes(name, context) > 0
           && seen.add(job.spec().id())
-          && JobTransitions.repeatedRequestReply(job, context) == null) {
+          && NewJobs.repeatedRequestReply(job, context) == null) {
         bytes.merge(name, StoredSize.of(job.spec()), Long::sum);
       }
     }

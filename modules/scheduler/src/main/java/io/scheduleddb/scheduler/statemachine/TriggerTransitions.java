@@ -38,10 +38,10 @@ final class TriggerTransitions {
     }
     Job job = context.writer().job(trigger.id());
     if (job == null) {
-      return JobTransitions.notFound(trigger.id());
+      return Refusals.notFound(trigger.id());
     }
     if (job.status() == JobStatus.CANCELLED) {
-      return JobTransitions.refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is cancelled");
+      return Refusals.refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is cancelled");
     }
     return place(job, trigger, context);
   }
@@ -53,7 +53,7 @@ final class TriggerTransitions {
         && !mayBeSkipped(pending, trigger, context)) {
       if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
         if (trigger.payload() != null) {
-          return JobTransitions.refused(
+          return Refusals.refused(
               Problem.Kind.CONFLICT,
               "job \""
                   + job.id()
@@ -72,7 +72,7 @@ final class TriggerTransitions {
       return OpenExecutionLimit.refusal(job);
     }
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
-    DependencyTransitions.triggered(job, context);
+    DependentRuns.triggered(job, context);
     if (trigger.payload() != null) {
       context.dependencies().putPayload(job.number(), due, trigger.payload());
     }
@@ -102,7 +102,7 @@ final class TriggerTransitions {
   private static boolean endsWait(
       SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     return context.has(LogFeature.ONE_TIME_OVERLAP)
-        && OverlapTransitions.waits(pending)
+        && ParkedExecutions.waits(pending)
         && (trigger.overlap() == Overlap.ALLOW || trigger.overlap() == Overlap.REPLACE);
   }
 
@@ -131,7 +131,7 @@ final class TriggerTransitions {
   }
 
   private static Reply skip(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
-    Instant due = free(job, trigger.at(), context);
+    Instant due = context.freeDue(job, trigger.at());
     Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
     SlotEntry entry = context.slots().entry(due, job.number(), due, 1, cause);
     context.executions().end(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN, false);
@@ -163,14 +163,5 @@ final class TriggerTransitions {
         .filter(due -> due.isAfter(at))
         .max(Comparator.naturalOrder())
         .orElse(at);
-  }
-
-  /// Returns the first millisecond at or after `at` at which the job has no execution.
-  static Instant free(Job job, Instant at, ApplyContext context) {
-    Instant due = at;
-    while (context.entry(job, due) != null || context.writer().outcome(job.number(), due) != null) {
-      due = due.plusMillis(1);
-    }
-    return due;
   }
 }

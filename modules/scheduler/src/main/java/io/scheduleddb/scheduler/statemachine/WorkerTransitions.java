@@ -114,9 +114,9 @@ public final class WorkerTransitions {
         StoredLease.Timing.starting(
             context.now(), target.lease(), Duration.ZERO, ticket.waited(context.now()));
     StoredLease lease =
-        LeaseTransitions.create(job, entry, context.position().index(), holder, timing, context);
+        Leases.create(job, entry, context.position().index(), holder, timing, context);
     context.executions().handOver(job, entry);
-    LeaseTransitions.begin(job, lease, ticket, context);
+    Leases.begin(job, lease, ticket, context);
     return lease;
   }
 

@@ -1,0 +1,43 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.scheduler.coordination.Inbox;
+/// Connects [ExecutionEvents] to the transitions that react to them, so that a transition doesn't
+// depend on those that follow from it.
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+final class EventProcessing {
+  private static final List<BiConsumer<ExecutionEvents.Ended, ApplyContext>> SUBSCRIBERS =
+      List.of(
+          RedeliveryPacing::ended, NotificationTransitions::ended, DependencyTransitions::ended);
+
+  private EventProcessing() {}
+
+  /// Returns the events of a new log entry.
+  static ExecutionEvents beginEntry() {
+    return new ExecutionEvents(SUBSCRIBERS, SignalTransitions.STEPS_PER_ENTRY);
+  }
+
+  /// Publishes the remaining events of a command, and frees queue capacity.
+  static void finishCommand(ApplyContext context) {
+    do {
+      context.events().publish(context);
+      SignalTransitions.passRaised(context);
+      QueueTicketTransitions.removeEndedTickets(context);
+    } while (!context.events().ended.isEmpty());
+  }
+
+  /// Wakes the pollers and the lease timer after the last command of a log entry.
+  static void finishEntry(ApplyContext context) {
+    ExecutionEvents events = context.events();
+    if (!events.offered.isEmpty()) {
+      WorkerTransitions.announce(events.offered, context);
+    }
+    if (!events.earliestDeadline().equals(Instant.MAX)) {
+      context
+          .effects()
+          .add(new Inbox.Message.LeaseDeadline(events.earliestDeadline(), context.now()));
+    }
+  }
+}

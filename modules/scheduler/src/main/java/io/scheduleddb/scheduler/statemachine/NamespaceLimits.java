@@ -1,0 +1,88 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.NamespaceName;
+/// Decides whether a namespace accepts new jobs.
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+public final class NamespaceLimits {
+  private static final long MICROS = 1_000;
+
+  /// The suggested retry delay for a namespace that has reached `max_jobs`. Jobs can be created
+  /// again once others are deleted or purged.
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+
+  private NamespaceLimits() {}
+
+  /// Returns whether a namespace exists and isn't being deleted.
+  static boolean exists(NamespaceName name, ApplyContext context) {
+    Namespace namespace = context.writer().namespaces().namespace(name);
+    return namespace == null ? name.isDefault() : !namespace.deleting();
+  }
+
+  /// Returns a refusal if a namespace can't accept `more` new jobs, or null.
+  static Reply.@Nullable Refused rejectionReason(
+      NamespaceName name, int more, ApplyContext context) {
+    Namespace namespace = context.writer().namespaces().namespace(name);
+    if (!exists(name, context)) {
+      return refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
+    }
+    if (namespace == null) {
+      return null;
+    }
+    Quota quota = namespace.quota();
+    long jobs = quota.maxJobs() == 0 ? 0 : context.writer().namespaces().jobs(name);
+    if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs() && hasOverflowJob(name, context)) {
+      jobs--; // The overflow job is in addition to the quota.
+    }
+    if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
+      return refused(
+          Problem.limited(
+              "max_jobs of namespace \"%s\" is %d, and it has %d"
+                  .formatted(name, quota.maxJobs(), jobs),
+              RETRY_AFTER));
+    }
+    return quota.createRate() == null ? null : pace(name, quota.createRate(), more, context);
+  }
+
+  /// Enforces `create_rate`. A burst may use a full period's allowance. The whole batch is accepted
+  /// if the rate allows at least one more job. Every job in it counts against the rate, which
+  /// delays later requests.
+  private static Reply.@Nullable Refused pace(
+      NamespaceName name, Queue.Rate rate, int more, ApplyContext context) {
+    long now = Duration.between(Instant.EPOCH, context.now()).toNanos() / MICROS;
+    long gap = Math.max(1, rate.gap().toNanos() / MICROS);
+    long next = Math.max(now, context.writer().namespaces().nextCreate(name));
+    long wait = next + gap - now - rate.period().toNanos() / MICROS;
+    if (wait > 0) {
+      return refused(
+          Problem.limited(
+              "create_rate of namespace \"%s\" is %d in %s"
+                  .formatted(name, rate.starts(), rate.period()),
+              Duration.ofNanos(wait * MICROS)));
+    }
+    context.writer().namespaces().nextCreate(name, next + more * gap);
+    return null;
+  }
+
+  private static Reply.Refused refused(Problem problem) {
+    return new Reply.Refused(problem);
+  }
+
+  public static String missing(NamespaceName name) {
+    return "there is no namespace \"" + name + "\"";
+  }
+
+  static boolean hasOverflowJob(NamespaceName name, ApplyContext context) {
+    return context.has(LogFeature.STORAGE_QUOTAS)
+        && context.writer().job(Notification.overflowJob(name)) != null;
+  }
+}

@@ -1,0 +1,71 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+/// Stores new jobs, and recognizes repeated requests for them.
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Streak;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.JobStore.KeyUse;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+final class NewJobs {
+  private NewJobs() {}
+
+  /// Stores a new job.
+  static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
+    Instant now = context.now();
+    Instant first = create.spec().schedule().hasInstants() ? create.firstDue() : null;
+    Job job =
+        new Job(
+            context.writer().nextNumber(create.spec().id().namespace()),
+            create.spec(),
+            JobStatus.PENDING,
+            first,
+            first == null ? 0 : 1,
+            now,
+            now,
+            1,
+            null,
+            create.trace(),
+            null,
+            Streak.NONE);
+    context.writer().insert(job, create.fingerprint());
+    if (first != null) {
+      context.executions().schedule(job, first);
+    }
+    if (create.idempotencyKey() != null) {
+      IdempotencyTransitions.put(
+          create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
+    }
+    return new Reply.Stored(job, true);
+  }
+
+  /// Returns the reply if the request repeats or conflicts with an earlier one, or null if it is
+  /// new.
+  static @Nullable Reply repeatedRequestReply(JobCommand.CreateJob create, ApplyContext context) {
+    String key = create.idempotencyKey();
+    Reply repeated =
+        key == null
+            ? null
+            : IdempotencyTransitions.repeatedRequestReply(
+                key, create.fingerprint(), context, (job, _) -> new Reply.Stored(job, false));
+    if (repeated != null) {
+      return repeated;
+    }
+    Job job = context.writer().job(create.spec().id());
+    if (job == null) {
+      return EarlyPurgeTransitions.rejectionReason(create.spec().id(), context);
+    }
+    String stored = context.writer().fingerprint(job.number());
+    return stored != null && stored.equals(create.fingerprint())
+        ? new Reply.Stored(job, false)
+        : Refusals.refused(
+            Problem.Kind.CONFLICT,
+            "job \""
+                + job.id()
+                + "\" already exists with different content; replace it, or use another ID");
+  }
+}

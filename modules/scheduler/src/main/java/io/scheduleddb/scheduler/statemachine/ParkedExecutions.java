@@ -1,0 +1,55 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+/// Starts the executions that [OverlapTransitions] has parked.
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Overlap;
+
+final class ParkedExecutions {
+  private ParkedExecutions() {}
+
+  /// Starts the job's parked execution if no earlier one is open. Called when an execution ends.
+  static void startParked(long number, ApplyContext context) {
+    Job job = context.writer().job(number);
+    SlotEntry first = job == null || !queues(job) ? null : context.open(number).regular().first();
+    if (job != null && first != null && first.state() == PARKED) {
+      context.executions().start(job, first);
+    }
+  }
+
+  /// Starts the parked executions that the job's new policies no longer hold back.
+  static void unpark(Job job, ApplyContext context) {
+    if (OneTimeOverlapTransitions.applyTo(job, context)) {
+      OneTimeOverlapTransitions.startNext(job, context);
+    } else if (!queues(job)) {
+      for (SlotEntry open : context.entries(job)) {
+        if (waits(open)) {
+          context.executions().start(job, open);
+        }
+      }
+    }
+  }
+
+  /// Skips the parked executions of a job that is being paused.
+  static void skipParked(Job job, ApplyContext context) {
+    if (queues(job)) {
+      for (SlotEntry open : context.entries(job)) {
+        if (waits(open)) {
+          context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
+        }
+      }
+    }
+  }
+
+  /// Returns whether an entry is parked because of overlap, and not as a redelivery or backfill.
+  static boolean waits(SlotEntry entry) {
+    return entry.state() == PARKED && !entry.cause().origin().isRedeliveryOrBackfill();
+  }
+
+  static boolean queues(Job job) {
+    return job.spec().policies().overlap() == Overlap.QUEUE && job.spec().schedule().recurring();
+  }
+}

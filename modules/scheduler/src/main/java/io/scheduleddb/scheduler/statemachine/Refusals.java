@@ -1,0 +1,18 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+/// Builds the replies to rejected commands.
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Reply;
+
+final class Refusals {
+  private Refusals() {}
+
+  static Reply notFound(JobId id) {
+    return refused(Problem.Kind.NOT_FOUND, "there is no job \"" + id + "\"");
+  }
+
+  static Reply refused(Problem.Kind kind, String detail) {
+    return new Reply.Refused(Problem.of(kind, detail));
+  }
+}
