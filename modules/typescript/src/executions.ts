@@ -42,7 +42,7 @@ export class Executions extends Resource {
   }
 
   /** Runs a finished execution again. */
-  async redeliver(id: ExecutionId, body?: Api.ReasonRequest, options?: IdempotentOptions): Promise<Api.Placed> {
+  async redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed> {
     return this.act(`${routeOf(id)}/redeliver`, body, once(options));
   }
 }

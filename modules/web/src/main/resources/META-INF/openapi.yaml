@@ -408,7 +408,9 @@ paths:
         and its bounds are unchanged, the schedule continues and only the calls change; a finished job stays finished.
         Otherwise the new schedule applies from now on: executions that were already due are still delivered with the
         new definition, the pending execution is replaced, a finished job becomes pending again, and a paused job stays
-        paused. After the response, no call starts with the old definition, but calls in flight finish. Sending the
+        paused. A future time for a one-time job also moves a due execution that hasn't started; if an earlier
+        execution stays open, the response has a `Warning` header.
+        After the response, no call starts with the old definition, but calls in flight finish. Sending the
         stored content again changes nothing, but a `delay` counts from each request unless it repeats an
         `Idempotency-Key`. Read-only fields are ignored, so you can send back the response of a `GET`.
       parameters:
@@ -545,7 +547,7 @@ paths:
       tags: [jobs]
       operationId: pauseJob
       summary: Pause a job
-      description: No execution starts until the job is resumed. Pausing a paused job changes when and how it resumes.
+      description: No execution starts until the job is resumed, unless it is triggered during the pause. Pausing a paused job changes when and how it resumes.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody:
@@ -811,7 +813,12 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
-      requestBody: {$ref: '#/components/requestBodies/Reason'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RedeliveryRequest'}
+            example: {reason: repaired, resume: true}
       responses:
         '202':
           description: The execution
@@ -943,7 +950,12 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}
-      requestBody: {$ref: '#/components/requestBodies/Reason'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BulkRedeliveryRequest'}
+            example: {reason: repaired, resume: true}
       responses:
         '200':
           description: The result of a dry run
@@ -2719,12 +2731,7 @@ components:
             The IDs of the jobs that this job depends on, instead of a schedule. They must be in the
             same namespace, and exist already or be in the same atomic batch. After one-time jobs, the
             job runs once; after recurring jobs, it runs once for each of their scheduled times
-        after_outcome:
-          type: string
-          enum: [completed, failed, any]
-          description: |
-            When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one
-            has failed. `any`: all have ended. Otherwise the execution is `skipped`. Default: `completed`
+        after_outcome: {type: string, enum: [completed, failed, any, upstream_failed], description: 'When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one has failed. `upstream_failed`: one of them or any job before them has failed. `any`: all have ended. Otherwise the execution is `skipped`. Default: `completed`'}
         manual:
           type: boolean
           description: |
@@ -2783,6 +2790,7 @@ components:
             `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
             skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
             already have reached the receiver. Default: `skip`
+        triggered_runs: {type: string, enum: [wait, skip], description: 'Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets them `wait` for each other. The default is `wait`, or `skip` if `overlap_policy` is set'}
         jitter:
           type: string
           description: |
@@ -2856,6 +2864,7 @@ components:
           description: |
             The name by which workers fetch the job from its `queue`, which is required. It replaces
             `webhook_url` and the other settings of a call
+        worker_absence: {type: string, enum: [wait, misfire], description: 'What happens to scheduled executions while no worker offers the `handler`. `wait`, the default: they wait. `misfire`: `misfire_policy` applies, as after an outage. A busy worker isn''t absent'}
         completion:
           type: string
           enum: [response, callback]
@@ -3033,6 +3042,8 @@ components:
             classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
             `connection_error`, `dns_error`, `tls_error`, `unknown`, `lease_expired`, `work_failed`,
             408, 425, 429 and `5xx`
+        until_next_execution: {type: boolean, description: 'If `true`, retries stop at the job''s next scheduled time, and jitter shortens a backoff by at most half. The default policy always works like this'}
+        after_shutdown: {type: boolean, description: 'If `true`, an attempt that a worker stops for its shutdown is repeated even with `max_attempts: 1`. With more attempts, it always is'}
     RetryPolicy:
       type: object
       additionalProperties: true
@@ -3045,6 +3056,8 @@ components:
         jitter: {type: string, x-extensible-enum: [none, full], description: '`none` or `full`'}
         max_age: {type: string, example: PT30S}
         'on': {type: array, items: {type: string}, description: 'Omitted if the default applies'}
+        until_next_execution: {type: boolean, description: 'Omitted for the default policy'}
+        after_shutdown: {type: boolean}
     Job:
       type: object
       additionalProperties: true
@@ -3076,6 +3089,7 @@ components:
         misfire_policy: {type: string}
         misfire_max_age: {type: string, example: PT30S}
         overlap_policy: {type: string}
+        triggered_runs: {type: string}
         jitter: {type: string, example: PT30S}
         queue: {type: string}
         priority: {type: integer, format: int32}
@@ -3091,6 +3105,7 @@ components:
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         timeout: {type: string, example: PT30S, description: '`PT0S` if the job has a `handler`, because no call is made'}
         handler: {type: string}
+        worker_absence: {type: string, description: 'Omitted if the default applies'}
         completion: {type: string, description: 'Omitted if the default applies'}
         work_timeout: {type: string, example: PT30S}
         heartbeat_timeout: {type: string, example: PT30S}
@@ -3442,6 +3457,7 @@ components:
         to: {type: string, format: date-time, description: 'The end of the period (exclusive). Default: now'}
         overlap_policy: {type: string, enum: [queue, allow], description: 'Whether the executions run one at a time or concurrently. Default: the job''s policy'}
         include_completed: {type: boolean, description: Also repeat executions that have already completed}
+        include_dependents: {type: boolean, description: 'Also repeat the jobs that depend on it, even if they have completed'}
         reason: {type: string, maxLength: 500, description: Stored with the executions}
     Deliveries:
       type: object
@@ -3456,6 +3472,19 @@ components:
       additionalProperties: false
       properties:
         reason: {type: string, maxLength: 500}
+    RedeliveryRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        reason: {type: string, maxLength: 500}
+        resume: {type: boolean, description: 'Continue from the last checkpoint, if there is one, instead of starting over'}
+        include_dependents: {type: boolean, description: 'Also repeat the jobs that depend on it, even if they have completed'}
+    BulkRedeliveryRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        reason: {type: string, maxLength: 500}
+        resume: {type: boolean, description: 'Continue from the last checkpoint, if there is one, instead of starting over'}
     Placed:
       type: object
       additionalProperties: true
@@ -3510,6 +3539,8 @@ components:
         outcome: {$ref: '#/components/schemas/Outcome'}
         result: {description: 'The stored response body or result of its last attempt: a JSON value if it is valid JSON, and otherwise a string'}
         result_omitted: {type: boolean, description: Present instead of `result` once the results exceed 256 KiB in total}
+        error: {type: string, description: 'Why it or a job before it failed. Omitted for `after_outcome: completed`, and once the errors exceed 64 KiB in total'}
+        failed_job_id: {type: string, description: 'The job that `error` belongs to, if that is further upstream'}
     JobGraph:
       type: object
       additionalProperties: true
@@ -3526,7 +3557,7 @@ components:
         id: {type: string}
         name: {type: string}
         after: {type: array, items: {type: string}, description: 'Its predecessors, including those that were deleted or aren''t listed'}
-        after_outcome: {type: string, x-extensible-enum: [completed, failed, any], description: '`completed`, `failed` or `any`'}
+        after_outcome: {type: string, x-extensible-enum: [completed, failed, any, upstream_failed], description: '`completed`, `failed`, `any` or `upstream_failed`'}
         state:
           type: string
           x-extensible-enum: [idle, waiting, scheduled, running, retrying, completed, failed, timeout, cancelled, skipped, missed, unknown]
@@ -3694,6 +3725,7 @@ components:
         expires_at: {type: string, format: date-time}
         heartbeat_timeout: {type: string, description: 'Send a heartbeat after a third of this duration'}
         work_timeout: {type: string}
+        shutdown_returns: {type: integer, format: int32, description: 'How often a failure with `shutdown` can still return the execution to its queue without using up an attempt'}
         after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'The outcomes and results of the predecessors of a dependent job, as in `Envelope`'}
         traceparent: {type: string, description: 'The W3C trace context of the attempt, if it is traced'}
     LeasePage:
@@ -3742,7 +3774,8 @@ components:
       properties:
         error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
-        retry_after: {type: string, description: 'A duration of at most 30 days, with the effect of a `Retry-After` header'}
+        shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
+        retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
     ReleaseRequest:
@@ -3786,7 +3819,8 @@ components:
         result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
         error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
-        retry_after: {type: string, description: 'A duration of at most 30 days, with the effect of a `Retry-After` header'}
+        shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
+        retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         delay: {type: string, description: 'How long to wait before the execution is leased again, at most 30 days. The default is 0'}
     LeaseReportResults:
       type: object

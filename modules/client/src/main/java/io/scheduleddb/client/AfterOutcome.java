@@ -9,5 +9,8 @@ public enum AfterOutcome {
   FAILED,
 
   /** All predecessors ended, with any outcome. */
-  ANY
+  ANY,
+
+  /** A predecessor or any job before it failed. Requires a server newer than release 1.1. */
+  UPSTREAM_FAILED
 }

@@ -40,4 +40,14 @@ public final class Predecessor extends ApiObject {
   public boolean isResultOmitted() {
     return json().bool("result_omitted").orElse(false);
   }
+
+  /** Returns why the predecessor or a job before it failed, or empty if none did. */
+  public Optional<String> error() {
+    return json().string("error");
+  }
+
+  /** Returns the ID of the job that {@link #error()} belongs to, or empty if there is no error. */
+  public Optional<String> failedJobId() {
+    return error().map(error -> json().string("failed_job_id").orElse(jobId()));
+  }
 }

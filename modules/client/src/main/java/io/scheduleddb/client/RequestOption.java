@@ -54,4 +54,14 @@ public interface RequestOption {
   static RequestOption localRead() {
     return request -> request.parameter("consistency", "local");
   }
+
+  /** Makes a redelivery continue from the last checkpoint instead of starting over. */
+  static RequestOption resumeFromCheckpoint() {
+    return request -> request.field("resume", true);
+  }
+
+  /** Makes the redelivery of one execution also repeat the jobs that depend on it. */
+  static RequestOption includeDependents() {
+    return request -> request.field("include_dependents", true);
+  }
 }

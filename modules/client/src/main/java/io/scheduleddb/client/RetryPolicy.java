@@ -59,6 +59,18 @@ public final class RetryPolicy {
     return set("on", List.of(failures));
   }
 
+  /**
+   * Stops the retries of a recurring job at its next scheduled time, as the default policy does.
+   */
+  public RetryPolicy untilNextExecution() {
+    return set("until_next_execution", true);
+  }
+
+  /** Repeats an attempt that a worker's shutdown has stopped, even if only one is allowed. */
+  public RetryPolicy afterShutdown() {
+    return set("after_shutdown", true);
+  }
+
   /** Sets any other field of {@code retry}. */
   public RetryPolicy set(String name, @Nullable Object value) {
     fields.put(name, value);

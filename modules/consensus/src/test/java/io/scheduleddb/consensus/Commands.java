@@ -10,6 +10,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
@@ -133,18 +134,20 @@ public final class Commands {
       case 33 -> new PauseCommand.PassPause(id(), list(this::time, 99), time());
       case 20 ->
           new ManualRunCommand.RedeliverExecution(
-              id(), time(), maybe(this::text), maybe(this::key));
+              id(), time(), RedeliveryOptions.because(maybe(this::text)), maybe(this::key));
       case 21 ->
           new ManualRunCommand.RedeliverExecutions(
               list(() -> new HistoryCommand.Recorded(number(), time(), time()), 9),
-              maybe(this::text));
+              maybe(this::text),
+              false);
       case 22 ->
           new ManualRunCommand.BackfillJob(
               id(),
               list(this::time, 99),
               maybe(() -> any(Policies.Overlap.values())),
               random.nextBoolean(),
-              maybe(this::text));
+              maybe(this::text),
+              false);
       case 23 -> new CalendarCommand.PutCalendar(text(), calendar(), maybe(this::text));
       case 24 -> new CalendarCommand.DeleteCalendar(text());
       case 25 -> new CalendarCommand.FollowCalendar(text(), number(), maybe(this::number));
@@ -329,7 +332,9 @@ public final class Commands {
                 : new RetryOn(
                     list(
                         () -> random.nextBoolean() ? "timeout" : 300 + random.nextInt(300) + "",
-                        3))),
+                        3)),
+            false,
+            false),
         new JobMetadata(maybe(this::text), maybe(this::text), labels),
         maybe(() -> span().plusMillis(1)),
         new JobExclusions(list(this::text, 3), maybe(this::exclusions)),

@@ -1,7 +1,9 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.lease.LeaseId;
@@ -11,6 +13,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +48,26 @@ final class LeaseSamples {
     all.put("expire-lease", new LeaseCommand.ExpireLease(id, time, 3, decidedAt, retry));
     all.put("expire-lease-final", new LeaseCommand.ExpireLease(id, time, 3, decidedAt, end));
     all.put("extend-lease", new LeaseCommand.ExtendLease(id, time));
-    all.put("expire-waiting", new LeaseCommand.ExpireWaiting());
+    all.put("expire-waiting", new LeaseCommand.ExpireWaiting(List.of()));
+    all.put(
+        "expire-waiting-absent",
+        new LeaseCommand.ExpireWaiting(List.of(new LeaseCommand.QueueHandler("images", "crop"))));
+    all.put(
+        "report-shutdown",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                new LeaseCommand.Report(
+                    id, new LeaseReport.Fail("stopped", false, null, null, "2", true), retry))));
+    JobId job = new JobId("export");
+    all.put(
+        "redeliver-options",
+        new ManualRunCommand.RedeliverExecution(
+            job, time, new RedeliveryOptions(null, true, true), null));
+    all.put(
+        "redeliver-all-resume", new ManualRunCommand.RedeliverExecutions(List.of(), null, true));
+    all.put(
+        "backfill-dependents",
+        new ManualRunCommand.BackfillJob(job, List.of(time), null, true, null, true));
     Attempt accepted =
         new Attempt(
             3,

@@ -10,6 +10,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
@@ -552,23 +553,32 @@ public final class LogSamples {
         "trigger-job-least",
         new ManualRunCommand.TriggerJob(ID, TIME, null, null, null, List.of(), null));
     all.put(
-        "redeliver-occurrence", new ManualRunCommand.RedeliverExecution(ID, TIME, "mended", key));
+        "redeliver-occurrence",
+        new ManualRunCommand.RedeliverExecution(
+            ID, TIME, RedeliveryOptions.because("mended"), key));
     all.put(
         "redeliver-occurrence-least",
-        new ManualRunCommand.RedeliverExecution(ID, TIME, null, null));
+        new ManualRunCommand.RedeliverExecution(ID, TIME, RedeliveryOptions.because(null), null));
     HistoryCommand.Recorded recorded = new HistoryCommand.Recorded(42, TIME, TIME.plusSeconds(1));
     all.put(
         "redeliver-occurrences",
-        new ManualRunCommand.RedeliverExecutions(List.of(recorded, recorded), "mended"));
+        new ManualRunCommand.RedeliverExecutions(List.of(recorded, recorded), "mended", false));
     all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));
     all.put(
-        "redeliver-occurrences-least", new ManualRunCommand.RedeliverExecutions(List.of(), null));
+        "redeliver-occurrences-least",
+        new ManualRunCommand.RedeliverExecutions(List.of(), null, false));
     all.put(
         "backfill-job",
         new ManualRunCommand.BackfillJob(
-            ID, List.of(TIME, TIME.plusSeconds(1)), Policies.Overlap.ALLOW, true, "a new report"));
+            ID,
+            List.of(TIME, TIME.plusSeconds(1)),
+            Policies.Overlap.ALLOW,
+            true,
+            "a new report",
+            false));
     all.put(
-        "backfill-job-least", new ManualRunCommand.BackfillJob(ID, List.of(), null, false, null));
+        "backfill-job-least",
+        new ManualRunCommand.BackfillJob(ID, List.of(), null, false, null, false));
     all.put(
         "pause-job-until",
         new PauseCommand.PauseJob(

@@ -154,7 +154,7 @@ public final class BackupRestorer {
   }
 
   /// Visits the non-empty slots up to a time slightly after now. The margin is needed because
-  /// waiting entries that the restore releases start slightly after now.
+  /// waiting entries that the restore unblocks start slightly after now.
   private void forEachSlot(LongConsumer slot) {
     long last = options.slots().of(now.plus(QueuePromoter.AHEAD));
     List<SlotLoad> loads = store.reader().slots(Long.MIN_VALUE, last, PAGE);
@@ -182,9 +182,9 @@ public final class BackupRestorer {
   }
 
   /// Returns whether the old cluster may have started an entry since the backup. That includes
-  /// every entry that was waiting, because it may have been released since. It also includes
-  /// entries that this restore has just released, which start slightly after now instead of at
-  /// their scheduled time.
+  /// every entry that was waiting, because it may have been started since. It also includes entries
+  /// that this restore has just unblocked, which start slightly after now instead of at their
+  /// scheduled time.
   private boolean mayHaveStarted(SlotEntry entry, Job job) {
     boolean soon = !entry.at().isAfter(now.plus(QueuePromoter.AHEAD));
     boolean planned = entry.at().equals(job.spec().startOf(entry.due()));

@@ -42,9 +42,7 @@ final class EarliestStarts {
       Instant unblocked =
           ends.isEmpty()
               ? Instant.EPOCH
-              : after.outcome() == AfterOutcome.FAILED
-                  ? Collections.min(ends)
-                  : Collections.max(ends);
+              : after.outcome().isFailure() ? Collections.min(ends) : Collections.max(ends);
       start =
           (unblocked.isAfter(job.createdAt()) ? unblocked : job.createdAt()).plus(after.delay());
       known.put(job.number(), start);

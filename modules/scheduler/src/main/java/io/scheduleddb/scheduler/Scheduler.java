@@ -205,6 +205,7 @@ public final class Scheduler {
                     commandClient,
                     tokens,
                     stateMachine.workSignal(),
+                    fence.log(),
                     retryRules(dueTimes),
                     tracing,
                     clock)),

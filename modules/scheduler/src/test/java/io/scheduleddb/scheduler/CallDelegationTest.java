@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -126,7 +127,7 @@ class CallDelegationTest {
     JobCommand.CreateJob create = JobSamples.every("hangs", Duration.ofHours(2), past);
     apply(JobSamples.in(new QueuePlacement(null, 5, "key"), create));
     JobId id = create.spec().id();
-    apply(new ManualRunCommand.BackfillJob(id, List.of(past), null, false, null));
+    apply(new ManualRunCommand.BackfillJob(id, List.of(past), null, false, null, false));
     SimulatedNode helper = called();
     for (int i = 0; i < 2; i++) {
       apply(
@@ -213,7 +214,7 @@ class CallDelegationTest {
     JobDraft draft = JobSamples.draft("job", overdue).with(JobSchema.OVERLAP_POLICY, Overlap.QUEUE);
     cluster.nodes().getFirst().ask(services -> services.jobs().replace(draft, Precondition.none()));
     cluster.advance(Duration.ofSeconds(1));
-    apply(new ManualRunCommand.RedeliverExecution(id, DUE, null, null));
+    apply(new ManualRunCommand.RedeliverExecution(id, DUE, RedeliveryOptions.because(null), null));
     cluster.advance(Duration.ofSeconds(6));
     assertEquals(3, arrivals.size());
     Arrival lost = arrivals.getLast();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -54,7 +55,9 @@ class CancelTest {
       simulation.advance(Duration.ofSeconds(10));
       simulation.logBehavior = () -> new LogBehavior(true, true, Duration.ofSeconds(3));
       simulation.advance(Duration.ofSeconds(2));
-      simulation.post(new ManualRunCommand.RedeliverExecution(id, in(10), null, null));
+      simulation.post(
+          new ManualRunCommand.RedeliverExecution(
+              id, in(10), RedeliveryOptions.because(null), null));
       simulation.post(new JobCommand.CancelJob(id, null, List.of(), List.of()));
       simulation.advance(Duration.ofSeconds(30));
       assertEquals(Outcome.CANCELLED, simulation.history("r").getFirst().outcome());

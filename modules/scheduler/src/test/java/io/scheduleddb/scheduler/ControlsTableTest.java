@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -105,10 +106,13 @@ class ControlsTableTest {
     if (which.equals("failed")) {
       HistoryEntry.Filter failed =
           new HistoryEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
-      simulation.askServices(services -> services.redeliveries().redeliver(failed, null, 10, null));
-    } else {
       simulation.askServices(
-          services -> services.redeliveries().redeliver(JOB, time(which), null, null, ANY));
+          services -> services.redeliveries().redeliver(failed, null, 10, null, false));
+    } else {
+      simulation.askServices(services ->
+          services
+              .redeliveries()
+              .redeliver(JOB, time(which), RedeliveryOptions.because(null), null, ANY));
     }
   }
 

@@ -7,6 +7,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
@@ -160,7 +161,7 @@ class GateScenarios {
     apply(every(Policies.Overlap.SKIP), advance(10, in(20)));
     simulation.sleep(INTERVAL);
     complete(10, grant(10));
-    apply(new ManualRunCommand.BackfillJob(ID, List.of(in(0), in(10)), null, true, null));
+    apply(new ManualRunCommand.BackfillJob(ID, List.of(in(0), in(10)), null, true, null, false));
     applyLast(new JobCommand.CancelJob(ID, null, List.of(in(10))));
   }
 
@@ -217,7 +218,9 @@ class GateScenarios {
     apply(advance(10, in(20)));
     for (int i = 0; i < 101; i++) {
       complete(10, fence);
-      apply(new ManualRunCommand.RedeliverExecution(ID, in(10), null, null));
+      apply(
+          new ManualRunCommand.RedeliverExecution(
+              ID, in(10), RedeliveryOptions.because(null), null));
     }
   }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.JobCommand;
@@ -47,7 +48,9 @@ class LateReplacementTest {
   void anAcceptedRedeliveryIsStillMade() {
     simulation.advance(Duration.between(simulation.now(), in(90)));
     assertEquals(List.of(Outcome.FAILED), simulation.outcomes("job"));
-    simulation.apply(new ManualRunCommand.RedeliverExecution(new JobId("job"), in(60), null, null));
+    simulation.apply(
+        new ManualRunCommand.RedeliverExecution(
+            new JobId("job"), in(60), RedeliveryOptions.because(null), null));
     replace();
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job"));
   }

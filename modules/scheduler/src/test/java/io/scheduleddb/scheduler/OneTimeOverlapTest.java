@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -236,8 +237,10 @@ class OneTimeOverlapTest {
   }
 
   private void redeliver(int second) {
-    simulation.askServices(
-        services -> services.redeliveries().redeliver(ID, in(second), null, null, ANY));
+    simulation.askServices(services ->
+        services
+            .redeliveries()
+            .redeliver(ID, in(second), RedeliveryOptions.because(null), null, ANY));
   }
 
   @ParameterizedTest

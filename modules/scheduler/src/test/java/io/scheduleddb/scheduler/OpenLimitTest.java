@@ -134,7 +134,7 @@ class OpenLimitTest {
     addOpen(MAX_OPEN - 1, SlotEntry.Origin.SCHEDULED);
     assertInstanceOf(Reply.Stored.class, replace(JobSamples.once("a", in(6))));
     simulation.sleep(Duration.ofSeconds(7));
-    assertInstanceOf(Reply.Refused.class, replace(JobSamples.once("a", in(20))));
+    assertInstanceOf(Reply.Refused.class, replace(JobSamples.once("a", in(7))));
     assertInstanceOf(Reply.Stored.class, replace(JobSamples.every("a", INTERVAL, in(7))));
     addOpen(MAX_OPEN, SlotEntry.Origin.TRIGGERED);
     simulation.sleep(INTERVAL);

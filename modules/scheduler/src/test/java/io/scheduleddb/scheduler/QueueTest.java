@@ -464,8 +464,7 @@ class QueueTest {
     simulation.settle();
     simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(100);
-    assertEquals(
-        List.of(Outcome.COMPLETED, Outcome.MISSED, Outcome.COMPLETED), simulation.outcomes("r"));
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.MISSED), simulation.outcomes("r"));
     assertEquals(JobStatus.PAUSED, simulation.job("r").status());
     simulation.apply(new PauseCommand.EndPause(id, null, null, null));
     advanceTo(200);

@@ -121,7 +121,7 @@ class QuotaTest {
             List.of(),
             List.of()),
         new ManualRunCommand.BackfillJob(
-            new JobId("team/job"), List.of(in(-3_600)), null, false, null),
+            new JobId("team/job"), List.of(in(-3_600)), null, false, null, false),
         calendar("a much longer description"),
         new CredentialCommand.PutSecret("team/new", "sealed", in(0)),
         new CredentialCommand.PutSecret("team/old", "x".repeat(4_000), in(0)),

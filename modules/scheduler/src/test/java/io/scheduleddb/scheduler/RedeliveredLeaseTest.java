@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -74,7 +75,9 @@ class RedeliveredLeaseTest {
   }
 
   private void redeliver() {
-    simulation.apply(new ManualRunCommand.RedeliverExecution(first.job(), first.due(), null, null));
+    simulation.apply(
+        new ManualRunCommand.RedeliverExecution(
+            first.job(), first.due(), RedeliveryOptions.because(null), null));
     workers.advance(1);
   }
 }

@@ -11,6 +11,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -70,7 +71,10 @@ class RedeliveryTest {
 
   private Reply.Placed redeliver(String id, Instant due, @Nullable IdempotencyKey key) {
     return simulation.askServices(services ->
-        services.redeliveries().redeliver(new JobId(id), due, "mended", key, Precondition.none()));
+        services
+            .redeliveries()
+            .redeliver(
+                new JobId(id), due, RedeliveryOptions.because("mended"), key, Precondition.none()));
   }
 
   private Problem refused(String id, Instant due) {
@@ -79,7 +83,7 @@ class RedeliveryTest {
 
   private Redelivered redeliverAll(HistoryEntry.@Nullable Place after, int limit) {
     return simulation.askServices(
-        services -> services.redeliveries().redeliver(FAILED, after, limit, "mended"));
+        services -> services.redeliveries().redeliver(FAILED, after, limit, "mended", false));
   }
 
   private Execution execution(String id, Instant due) {

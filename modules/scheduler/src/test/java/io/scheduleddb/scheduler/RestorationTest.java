@@ -231,7 +231,7 @@ class RestorationTest {
     assertEquals(3, old.deliveries().size());
     slowly();
     List<Instant> dues = List.of(in(3), in(6), in(9));
-    old.apply(new ManualRunCommand.BackfillJob(new JobId("r"), dues, null, true, null));
+    old.apply(new ManualRunCommand.BackfillJob(new JobId("r"), dues, null, true, null, false));
     backUpAndLose();
     assertEquals(6, old.deliveries().size());
     return dues;

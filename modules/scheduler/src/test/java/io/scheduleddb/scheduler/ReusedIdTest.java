@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -80,8 +81,8 @@ class ReusedIdTest {
 
   @Test
   void aRedeliveryDoesNotAffectTheNewJob() {
-    assertMissesTheNewJob(
-        services -> services.redeliveries().redeliver(ID, in(-90), null, null, ANY));
+    assertMissesTheNewJob(services ->
+        services.redeliveries().redeliver(ID, in(-90), RedeliveryOptions.because(null), null, ANY));
   }
 
   @Test

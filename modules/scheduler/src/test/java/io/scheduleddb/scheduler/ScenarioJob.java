@@ -1,9 +1,11 @@
 package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -62,6 +64,7 @@ final class ScenarioJob {
   private final JobValues values = new JobValues();
   private Kind kind;
   private @Nullable String token;
+  private Problem.@Nullable Kind refusal;
 
   /// Defines a job that is due in five seconds, and every ten seconds from then on if it recurs.
   ScenarioJob(Simulation simulation, String name, Kind kind, boolean recurring) {
@@ -112,7 +115,9 @@ final class ScenarioJob {
     }
   }
 
-  void perform(Operation operation) {
+  /// Performs an operation, and returns why it was refused, or null.
+  Problem.@Nullable Kind perform(Operation operation) {
+    refusal = null;
     Instant now = simulation.now();
     switch (operation) {
       case PAUSE -> request(it -> it.pauses().pause(id, null, null, "paused", ANY));
@@ -138,7 +143,9 @@ final class ScenarioJob {
               .put();
       case RETRY_NOW -> request(it -> it.deliveries().retryNow(id, null, ANY));
       case REDELIVER ->
-          request(it -> it.redeliveries().redeliver(id, newestRecorded(), null, null, ANY));
+          request(it ->
+              it.redeliveries()
+                  .redeliver(id, newestRecorded(), RedeliveryOptions.because(null), null, ANY));
       case BACKFILL -> {
         var range = new RedeliveryService.Backfill(now.minusSeconds(25), now, null, true, null);
         request(it -> it.redeliveries().backfill(id, range, ANY));
@@ -146,6 +153,7 @@ final class ScenarioJob {
       case PAUSE_QUEUE -> request(it -> it.queues().pause(queue(), null));
       case RESUME_QUEUE -> request(it -> it.queues().resume(queue()));
     }
+    return refusal;
   }
 
   void trigger(Policies.@Nullable Overlap overlap) {
@@ -202,7 +210,8 @@ final class ScenarioJob {
         request.accept(services);
         return true;
       });
-    } catch (ProblemException _) {
+    } catch (ProblemException e) {
+      refusal = e.problem().kind();
       return false;
     }
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -87,7 +88,8 @@ class UncalledTest {
     simulation.ask(jobs -> jobs.trigger(id, null, "now", null, Precondition.none()));
     advanceTo(12);
     assertEquals(List.of(in(1), in(10)), dues("r"));
-    simulation.apply(new ManualRunCommand.RedeliverExecution(id, in(10), null, null));
+    simulation.apply(
+        new ManualRunCommand.RedeliverExecution(id, in(10), RedeliveryOptions.because(null), null));
     advanceTo(13);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("r"));
     Explanation why =

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
@@ -202,7 +203,7 @@ class WorkerLeaseTest {
   void aReplacementFromANodeWithASlowClockKeepsAReleasedExecution() {
     workers.create(JobSamples.once("a", in(5)));
     workers.advance(5);
-    workers.report(workers.take(), new LeaseReport.Release(Duration.ofSeconds(30), null));
+    workers.report(workers.take(), new LeaseReport.Release(Duration.ofSeconds(30), "1"));
     simulation.apply(
         new JobCommand.ReplaceJob(
             JobSamples.once("a", in(90)), in(4), List.of(), List.of(), List.of()));
@@ -387,7 +388,9 @@ class WorkerLeaseTest {
     GrantedLease first = workers.take();
     workers.report(first, COMPLETE);
     workers.advance(1);
-    simulation.apply(new ManualRunCommand.RedeliverExecution(first.job(), first.due(), null, null));
+    simulation.apply(
+        new ManualRunCommand.RedeliverExecution(
+            first.job(), first.due(), RedeliveryOptions.because(null), null));
     workers.advance(1);
     workers.report(workers.take(), RELEASE);
     simulation.apply(

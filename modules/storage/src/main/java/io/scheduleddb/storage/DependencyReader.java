@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -65,8 +66,8 @@ record DependencyReader(SqliteJobStore store) implements DependencyStore.Reader 
   }
 
   @Override
-  public @Nullable String payload(long job, Instant due) {
-    return this.<@Nullable String>ask(session -> ExecutionInputTable.payload(session, job, due));
+  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+    return this.<@Nullable String>ask(session -> ExecutionInputTable.note(session, job, due, note));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -186,13 +187,23 @@ final class DependencyWriter implements DependencyStore.Writer {
   }
 
   @Override
-  public @Nullable String payload(long job, Instant due) {
-    return ExecutionInputTable.payload(session, job, due);
+  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+    return inputs.note(job, due, note);
   }
 
   @Override
-  public void putPayload(long job, Instant due, String payload) {
-    inputs.putPayload(job, due, payload);
+  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+    inputs.putNote(job, due, note, text);
+  }
+
+  @Override
+  public @Nullable String firstNote(long job, Instant due, ExecutionNote prefix) {
+    return inputs.firstNote(job, due, prefix);
+  }
+
+  @Override
+  public List<Instant> resumable(long job) {
+    return inputs.resumable(job);
   }
 
   @Override

@@ -10,7 +10,7 @@ const TOAST_MS = 8_000;
  * @property {View} [text] the content below the title
  * @property {string} action the label of the confirm button
  * @property {{label: string, value?: string, multiline?: boolean, [attribute: string]: unknown}[]} [inputs] fields
- *   and their HTML attributes
+ *   and their HTML attributes. The value of a checkbox is empty unless it is checked
  * @property {(...values: string[]) => Promise<unknown>} [run] performs the action. If it throws, the dialog stays
  *   open and shows the error, so the user's input isn't lost. Without it, the dialog only informs
  *
@@ -87,7 +87,11 @@ function Dialog({ title, text, action, inputs = [], run, onClosed }) {
       <form onSubmit=${submit}>
         <h2 id="question">${title}</h2>
         ${text && html`<div>${text}</div>`}
-        ${inputs.map(({ label, multiline, ...attributes }, i) => html`
+        ${inputs.map(({ label, multiline, ...attributes }, i) => attributes.type === 'checkbox' ? html`
+          <label>
+            <input type="checkbox" checked=${values[i] !== ''}
+              onChange=${event => setValues(all => all.with(i, event.target.checked ? 'on' : ''))} /> ${label}
+          </label>` : html`
           <label class="field">${label}
             <${multiline ? 'textarea' : 'input'} ...${attributes} value=${values[i]}
               onInput=${event => setValues(all => all.with(i, event.target.value))} />

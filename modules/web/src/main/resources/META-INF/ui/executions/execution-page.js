@@ -12,8 +12,9 @@ import { dateTime, relative } from '../lib/format.js';
 import { executionPath, jobLink, jobPath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { AttemptDetails, AttemptTimeline } from './attempts.js';
-import { describeWait, redeliver } from './execution-table.js';
+import { describeWait } from './execution-table.js';
 import { loadLeases } from './leases.js';
+import { confirmRedelivery } from './redelivery.js';
 
 const REFRESH_SECONDS = 3;
 
@@ -69,12 +70,7 @@ function Actions({ execution, can, onChange }) {
     await post(`${jobPath(id)}/retry`).finally(onChange);
     toast('The retry was started.');
   };
-  const repeat = () => confirmAction({
-    title: 'Redeliver this execution?',
-    text: 'It is delivered again with the same webhook-id, using the job\'s current settings.',
-    action: 'Redeliver',
-    run: () => redeliver(execution).then(onChange),
-  });
+  const repeat = () => confirmRedelivery(execution, onChange);
   const cancel = () => confirmAction({
     title: 'Cancel this execution?',
     text: 'It makes no further attempts. A recurring job continues on its schedule.',

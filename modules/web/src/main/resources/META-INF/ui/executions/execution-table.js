@@ -2,13 +2,12 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { namespaceColumn, table } from '../components/data.js';
-import { toast } from '../components/dialogs.js';
 import { Empty } from '../components/page.js';
 import { Status } from '../components/status.js';
-import { post } from '../lib/api.js';
 import { dateTime, elapsed, humanize, relative } from '../lib/format.js';
-import { executionLink, executionPath } from '../lib/links.js';
-import { linkOf, pathOf } from '../lib/namespace.js';
+import { executionLink } from '../lib/links.js';
+import { linkOf } from '../lib/namespace.js';
+import { redeliverRow } from './redelivery.js';
 
 /** @typedef {Api.SettledExecution} ExecutionRow */
 
@@ -39,12 +38,6 @@ function details(execution) {
   const last = execution.attempts.at(-1);
   const lines = [last && resultOf(last), describeWait(execution) ?? execution.reason].filter(Boolean);
   return lines.length > 0 && html`<bdi>${lines[0]}</bdi>${lines[1] && html`<div class="sub">${lines[1]}</div>`}`;
-}
-
-/** @type {(execution: ExecutionRow) => Promise<void>} */
-export async function redeliver(execution) {
-  await post(pathOf(execution, `${executionPath(execution.job_id, execution.scheduled_at)}/redeliver`));
-  toast('The execution was queued for redelivery.');
 }
 
 /**
@@ -87,7 +80,7 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
       label: 'Actions',
       class: 'actions',
       cell: row => canRedeliver(row) && html`
-        <${ActionButton} class="plain" run=${() => redeliver(row).then(onChange)}>Redeliver<//>`,
+        <${ActionButton} class="plain" run=${() => redeliverRow(row, onChange)}>Redeliver<//>`,
     },
   ], row => `${row.namespace}/${row.webhook_id}`);
 }

@@ -43,7 +43,10 @@ export const SECTION_FIELDS = [
     'start_date', 'last_date', 'anchor', 'max_occurrences', 'jitter', 'exclude_calendars', 'dst_gap', 'dst_overlap',
     'exclude',
   ]],
-  ['Misfires and concurrency', ['misfire_policy', 'misfire_max_age', 'overlap_policy', 'priority', 'concurrency_key']],
+  ['Misfires and concurrency', [
+    'misfire_policy', 'misfire_max_age', 'worker_absence', 'overlap_policy', 'triggered_runs', 'priority',
+    'concurrency_key',
+  ]],
   ['Notifications', ['pause_after_failures', 'on_failure', 'on_success']],
 ];
 
@@ -61,6 +64,7 @@ const SCHEDULES_OF = {
   delay: ['delay', 'after'],
   max_delay: ['delay'],
   after_outcome: ['after'],
+  triggered_runs: ['after'],
   cron_dialect: ['cron_expression'],
   anchor: ['interval', 'rrule'],
   time_zone: ZONED,
@@ -86,7 +90,7 @@ export function isApplicable(name, { schedule, target, isCallback, hasStart }) {
   if (['queue', 'priority', 'concurrency_key'].includes(name)) {
     return target !== 'none';
   }
-  if (name === 'handler') {
+  if (name === 'handler' || name === 'worker_absence') {
     return target === 'handler';
   }
   // The server stores a rule's DTSTART as the anchor, so a new DTSTART replaces it.

@@ -6,7 +6,9 @@ import { SCHEDULES } from './job-layout.js';
 
 const MAX_CONFLICT_VALUE_CHARS = 200;
 /** The server fills these in, so their removal isn't worth a warning. */
-const IMPLICIT_FIELDS = ['webhook_method', 'webhook_body', 'anchor', 'cron_dialect', 'time_zone', 'dst_overlap'];
+const IMPLICIT_FIELDS = [
+  'webhook_method', 'webhook_body', 'anchor', 'cron_dialect', 'time_zone', 'dst_overlap', 'triggered_runs',
+];
 
 /**
  * @param {object} props
@@ -19,14 +21,19 @@ export function SideEffects({ original: { job: state, settings, schema }, draft,
   const { stored } = visibleFields(schema, draft);
   const expected = [...IMPLICIT_FIELDS, ...SCHEDULES.map(([name]) => name)];
   const removed = [...draft.base.keys()].filter(name => !stored.has(name) && !expected.includes(name));
-  const isWaiting = status === 'paused' ? !retrying : Date.parse(nextDue ?? '') > Date.now();
+  const keepsDueExecution = ['"allow"', '"queue"'].includes(job?.get('overlap_policy') ?? '');
+  const isAhead = Date.parse(nextDue ?? '') > Date.now();
+  const isWaiting = status === 'paused' ? !retrying : isAhead;
+  const mayMove = status === 'pending' && !keepsDueExecution;
   const isRescheduled = job && settings.has('timestamp') && job.get('timestamp') !== settings.get('timestamp');
   return html`
     ${removed.length > 0 && html`
       <div class="notice warn">These settings no longer apply and will be removed: ${removed.join(', ')}.</div>`}
     ${isRescheduled && !isWaiting && html`
       <div class="notice warn">
-        This job has already started or finished. Changing its schedule adds an execution with a new webhook-id.
+        ${mayMove
+          ? 'This job is already due. A future time moves its execution, unless that was triggered or has started.'
+          : 'This job has already started or finished. Changing its schedule adds an execution with a new webhook-id.'}
       </div>`}`;
 }
 

@@ -159,9 +159,10 @@ export async function redeliverAll(filter) {
   await confirmAction({
     title: `Redeliver ${amount(preview, 'execution')}?`,
     text: `Each is delivered again with its original webhook-id. ${preview.skipped > 0 ? skipped : ''}`,
+    inputs: [{ label: 'Resume from the last checkpoint where there is one', type: 'checkbox' }],
     action: 'Redeliver',
-    run: async () => {
-      const totals = await send(targets, {}, false);
+    run: async resume => {
+      const totals = await send(targets, resume ? { resume: true } : {}, false);
       report(totals, `${plural(totals.done, 'execution')} queued for redelivery.`);
     },
   });

@@ -48,11 +48,11 @@ async function backfill(job, onChange) {
   }
 }
 
-/** @param {{job: Api.Job, can: Rights, onChange: () => void}} props */
-export function JobActions({ job, can, onChange }) {
+/** @param {{job: Api.Job, hasOpen: boolean, can: Rights, onChange: () => void}} props */
+export function JobActions({ job, hasOpen, can, onChange }) {
   const name = job.name || job.id;
   const path = jobPath(job.id);
-  const active = !FINAL_STATUSES.includes(job.status);
+  const active = hasOpen || !FINAL_STATUSES.includes(job.status);
   /** @type {(action: string, result: string, body?: string) => Promise<void>} */
   const send = async (action, result, body) => {
     await post(`${path}/${action}`, body).finally(onChange);

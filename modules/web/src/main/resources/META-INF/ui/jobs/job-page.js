@@ -32,7 +32,10 @@ async function load(id) {
     loadUndeliveredOf(id),
   ]);
   const canLease = stored.settings.has('handler') || stored.settings.has('completion');
-  return { ...stored, next, undelivered, leases: canLease ? await loadLeases({ job: id }) : [] };
+  // A completed job can still be paused or cancelled during a backfill.
+  const open = `/executions${query({ job: id, status: 'open', limit: 1 })}`;
+  const hasOpen = stored.job.status === 'completed' && (await get(open)).executions.length > 0;
+  return { ...stored, hasOpen, next, undelivered, leases: canLease ? await loadLeases({ job: id }) : [] };
 }
 
 /** @param {PageProps} props */
@@ -78,7 +81,8 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
       <//>`;
   });
   const job = source.data?.job;
-  const actions = job && html`<${JobActions} job=${job} can=${can} onChange=${reload} />`;
+  const actions = job && html`
+    <${JobActions} job=${job} hasOpen=${source.data?.hasOpen} can=${can} onChange=${reload} />`;
   return html`<${Page} title=${job?.name || id} parent=${['Jobs', '#/jobs']} actions=${actions}>${content}<//>`;
 }
 

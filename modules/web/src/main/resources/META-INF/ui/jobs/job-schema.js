@@ -36,6 +36,8 @@ const PRESENTATION = {
   retry: { label: 'Retry policy' },
   'retry.on': { label: 'Retry on', placeholder: 'default 404 500-504' },
   'retry.jitter': { label: 'Backoff jitter' },
+  'retry.until_next_execution': { label: 'Stop at the next execution' },
+  'retry.after_shutdown': { label: 'Repeat after a worker\'s shutdown' },
   delivery: { label: 'Delivery guarantee' },
   description: { multiline: true },
 };

@@ -5,6 +5,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -30,7 +31,16 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
   public static final ProtoEnums<Completion> COMPLETION =
       new ProtoEnums<>(List.of(Completion.RESPONSE, Completion.CALLBACK));
   public static final ProtoEnums<AfterOutcome> AFTER_OUTCOME =
-      new ProtoEnums<>(List.of(AfterOutcome.COMPLETED, AfterOutcome.FAILED, AfterOutcome.ANY));
+      new ProtoEnums<>(
+          List.of(
+              AfterOutcome.COMPLETED,
+              AfterOutcome.FAILED,
+              AfterOutcome.ANY,
+              AfterOutcome.UPSTREAM_FAILED));
+  public static final ProtoEnums<Policies.TriggeredRuns> TRIGGERED_RUNS =
+      new ProtoEnums<>(List.of(Policies.TriggeredRuns.WAIT, Policies.TriggeredRuns.SKIP));
+  public static final ProtoEnums<Policies.WorkerAbsence> WORKER_ABSENCE =
+      new ProtoEnums<>(List.of(Policies.WorkerAbsence.WAIT, Policies.WorkerAbsence.MISFIRE));
   public static final ProtoEnums<Dialect> DIALECT =
       new ProtoEnums<>(List.of(Dialect.UNIX, Dialect.QUARTZ, Dialect.SPRING));
   public static final ProtoEnums<DstRules.Gap> DST_GAP =

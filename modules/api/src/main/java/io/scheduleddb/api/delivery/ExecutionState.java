@@ -20,7 +20,9 @@ public sealed interface ExecutionState {
     /// Waiting for another execution of its job to end, or for the job to be resumed.
     PARKED(2),
     /// A worker or the receiver of a callback holds a lease, and hasn't reported the result yet.
-    LEASED(3);
+    LEASED(3),
+    /// Set aside by a pause of its job. It doesn't block an execution that is triggered meanwhile.
+    HELD(4);
 
     private static final Untimed[] ALL = values();
 
@@ -51,7 +53,8 @@ public sealed interface ExecutionState {
     return switch (this) {
       case Timed _ -> true;
       case Untimed.QUEUED -> next != Untimed.QUEUED;
-      case Untimed.PARKED, Untimed.LEASED -> next instanceof Timed;
+      case Untimed.PARKED -> next instanceof Timed || next == Untimed.HELD;
+      case Untimed.LEASED, Untimed.HELD -> next instanceof Timed;
     };
   }
 }

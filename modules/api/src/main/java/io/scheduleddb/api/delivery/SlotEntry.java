@@ -53,8 +53,8 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     /// The cause of a regular scheduled execution.
     public static final Cause SCHEDULE = new Cause(Origin.SCHEDULED, null, 0, null);
 
-    /// The cause of a one-time job's scheduled execution after it has waited for another execution.
-    /// It is late only because of the overlap policy, so the misfire policy doesn't apply to it.
+    /// The cause of a scheduled execution that must not be dropped for waiting: it has waited for
+    /// another execution or a resume, or it belongs to the backlog of a dependent job.
     public static final Cause DEFERRED = new Cause(Origin.SCHEDULED, Overlap.QUEUE, 0, null);
 
     public Cause {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param graph the root that identifies the run, together with `due`
 /// @param depth see [GraphNode]
 /// @param version the [GraphNode#version] for which `tally` was counted
-/// @param skippedAt the scheduled time of the job's execution if that is or was skipped, or null
+/// @param skippedAt the scheduled time of the job's execution if that is or was skipped, or is
+///   being repeated, or null
 public record DependentRun(
     long job,
     Instant due,
@@ -52,9 +53,12 @@ public record DependentRun(
     }
 
     private static int failed(@Nullable Outcome outcome) {
-      return outcome == Outcome.FAILED || outcome == Outcome.TIMEOUT || outcome == Outcome.UNKNOWN
-          ? 1
-          : 0;
+      return outcome != null && isFailure(outcome) ? 1 : 0;
+    }
+
+    /// Returns whether an outcome starts a failure job.
+    public static boolean isFailure(Outcome outcome) {
+      return outcome == Outcome.FAILED || outcome == Outcome.TIMEOUT || outcome == Outcome.UNKNOWN;
     }
   }
 

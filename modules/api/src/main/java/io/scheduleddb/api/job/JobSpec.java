@@ -98,6 +98,22 @@ public record JobSpec(
     return jitter == null ? Duration.ZERO : JitterOffset.of(id, jitter);
   }
 
+  /// Returns a copy with different policies.
+  public JobSpec with(Policies other) {
+    return new JobSpec(
+        id,
+        schedule,
+        bounds,
+        other,
+        target,
+        retry,
+        metadata,
+        jitter,
+        exclude,
+        placement,
+        notifications);
+  }
+
   /// Returns a copy with a different target.
   public JobSpec with(Target other) {
     return new JobSpec(

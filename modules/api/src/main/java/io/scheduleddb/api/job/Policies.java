@@ -14,11 +14,54 @@ public record Policies(
     Overlap overlap,
     Guarantee delivery,
     @Nullable Duration misfireMaxAge,
-    int pauseAfterFailures) {
+    int pauseAfterFailures,
+    TriggeredRuns triggeredRuns,
+    WorkerAbsence workerAbsence) {
+  /// Creates policies under which triggered runs and executions without a worker wait.
+  public Policies(
+      Misfire misfire,
+      Overlap overlap,
+      Guarantee delivery,
+      @Nullable Duration misfireMaxAge,
+      int pauseAfterFailures) {
+    this(
+        misfire,
+        overlap,
+        delivery,
+        misfireMaxAge,
+        pauseAfterFailures,
+        TriggeredRuns.WAIT,
+        WorkerAbsence.WAIT);
+  }
 
   /// Creates policies with no age limit for misfires.
   public Policies(Misfire misfire, Overlap overlap, Guarantee delivery) {
     this(misfire, overlap, delivery, null, 0);
+  }
+
+  /// Returns a copy with another rule for triggered runs.
+  public Policies with(TriggeredRuns other) {
+    return new Policies(
+        misfire, overlap, delivery, misfireMaxAge, pauseAfterFailures, other, workerAbsence);
+  }
+
+  /// Returns whether the triggered runs of a dependent job wait, although others are skipped.
+  public boolean queuesTriggeredRuns() {
+    return overlap == Overlap.SKIP && triggeredRuns == TriggeredRuns.WAIT;
+  }
+
+  /// What [Overlap#SKIP] does to a dependent job's execution in a run that a trigger has started.
+  public enum TriggeredRuns {
+    WAIT,
+    SKIP
+  }
+
+  /// What happens to a scheduled execution while no worker offers its handler.
+  public enum WorkerAbsence {
+    /// It waits for a worker.
+    WAIT,
+    /// The misfire policy applies, as it does after an outage.
+    MISFIRE
   }
 
   /// How misfires are handled. An execution is a misfire if it is overdue by more than the

@@ -2,6 +2,8 @@ package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.Invariant;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Defines how failed attempts are retried. The backoff after attempt n is `initialBackoff *
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param maxAge the maximum time from the scheduled time to the start of a retry; null for no
 ///   limit
 /// @param on the failures to retry
+/// @param untilNext requests [#stopsAtNextExecution] for a policy that isn't the default
+/// @param afterShutdown whether a worker's shutdown repeats even the only attempt
 public record RetryPolicy(
     int maxAttempts,
     Duration initialBackoff,
@@ -20,7 +24,9 @@ public record RetryPolicy(
     Duration maxBackoff,
     boolean jitter,
     @Nullable Duration maxAge,
-    RetryOn on) {
+    RetryOn on,
+    boolean untilNext,
+    boolean afterShutdown) {
 
   /// The defaults for a client that sets only some retry fields: five attempts, a backoff that
   /// doubles from 1 s up to 5 min, and full jitter. A receiver outage of 20 s exhausts these
@@ -29,7 +35,7 @@ public record RetryPolicy(
       new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null);
 
   /// The policy for jobs that set no retry fields: 14 attempts over up to three days, with a
-  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#isDefault].
+  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#stopsAtNextExecution].
   public static final RetryPolicy DEFAULT =
       new RetryPolicy(14, Duration.ofSeconds(1), 3.0, Duration.ofDays(1), true, null);
 
@@ -41,7 +47,16 @@ public record RetryPolicy(
       Duration maxBackoff,
       boolean jitter,
       @Nullable Duration maxAge) {
-    this(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter, maxAge, RetryOn.DEFAULT);
+    this(
+        maxAttempts,
+        initialBackoff,
+        multiplier,
+        maxBackoff,
+        jitter,
+        maxAge,
+        RetryOn.DEFAULT,
+        false,
+        false);
   }
 
   public RetryPolicy {
@@ -53,12 +68,52 @@ public record RetryPolicy(
 
   /// Returns a copy that retries different failures.
   public RetryPolicy with(RetryOn on) {
-    return new RetryPolicy(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter, maxAge, on);
+    return new RetryPolicy(
+        maxAttempts,
+        initialBackoff,
+        multiplier,
+        maxBackoff,
+        jitter,
+        maxAge,
+        on,
+        untilNext,
+        afterShutdown);
   }
 
-  /// Returns whether this policy equals [#DEFAULT], ignoring `on`. That policy has two special
-  /// rules. Jitter shortens each backoff by at most half, so the attempts span at least a day and a
-  /// half. And a recurring job stops retrying when its next execution is due.
+  /// Returns a copy for which [#stopsAtNextExecution] holds.
+  public RetryPolicy untilNextExecution() {
+    return new RetryPolicy(
+        maxAttempts,
+        initialBackoff,
+        multiplier,
+        maxBackoff,
+        jitter,
+        maxAge,
+        on,
+        !isDefault(),
+        afterShutdown);
+  }
+
+  /// Returns whether a recurring job stops retrying when its next execution is due. Jitter then
+  /// shortens each backoff by at most half, so that the attempts last until that time.
+  public boolean stopsAtNextExecution() {
+    return untilNext || isDefault();
+  }
+
+  /// Returns the policy for when there is little time: this one, limited to the attempts and the
+  /// multiplier of [#SHORT].
+  public RetryPolicy shortened() {
+    Duration longest = Collections.max(List.of(initialBackoff, SHORT.maxBackoff));
+    return new RetryPolicy(
+        Math.min(maxAttempts, SHORT.maxAttempts),
+        initialBackoff,
+        Math.min(multiplier, SHORT.multiplier),
+        Collections.min(List.of(maxBackoff, longest)),
+        jitter,
+        maxAge);
+  }
+
+  /// Returns whether the number and timing of attempts are those of [#DEFAULT].
   public boolean isDefault() {
     // This runs before every call, so compare the fields instead of allocating a copy.
     return maxAttempts == DEFAULT.maxAttempts

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param checkpoint the JSON text that an earlier attempt saved last, if any
 /// @param after the JSON array that describes the job's predecessors, or null if it has none
 /// @param trace the span of this attempt, if it is traced
+/// @param shutdownReturns how many more attempts a shutdown may end without using one up
 public record GrantedLease(
     String token,
     JobId job,
@@ -27,7 +28,8 @@ public record GrantedLease(
     Instant expiresAt,
     LeaseTerms terms,
     @Nullable String after,
-    @Nullable TraceContext trace) {
+    @Nullable TraceContext trace,
+    int shutdownReturns) {
 
   @Override
   public String toString() {

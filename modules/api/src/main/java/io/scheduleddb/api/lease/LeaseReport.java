@@ -33,13 +33,25 @@ public record LeaseReport(String token, Action action) {
   ///
   /// @param isFinal whether further attempts are pointless
   /// @param retryAfter has the effect of a `Retry-After` header
+  /// @param isShutdown whether the worker stopped the handler in order to shut down
   public record Fail(
       @Nullable String error,
       boolean isFinal,
       @Nullable Duration retryAfter,
       @Nullable String result,
-      @Nullable String checkpoint)
-      implements Action {}
+      @Nullable String checkpoint,
+      boolean isShutdown)
+      implements Action {
+    /// Creates a failure of the work itself.
+    public Fail(
+        @Nullable String error,
+        boolean isFinal,
+        @Nullable Duration retryAfter,
+        @Nullable String result,
+        @Nullable String checkpoint) {
+      this(error, isFinal, retryAfter, result, checkpoint, false);
+    }
+  }
 
   /// A worker returns the execution to its queue, which doesn't count as an attempt.
   ///

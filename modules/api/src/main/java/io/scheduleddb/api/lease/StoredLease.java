@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// @param job the job's number; together with `due`, it identifies the execution
 /// @param fence the log index at which a worker got the lease, or the fence of a callback's call
 /// @param cancelReason the user's reason for cancelling the execution, or null
-
 public record StoredLease(
     long job,
     Instant due,
@@ -177,5 +176,28 @@ public record StoredLease(
   /// Returns a copy with `checkpoint`, unless that is null.
   public StoredLease saving(@Nullable String checkpoint) {
     return with(timing, progress.updated(null, null, checkpoint));
+  }
+
+  public StoredLease withoutCheckpoint() {
+    return with(timing, new Progress(progress.fraction, progress.message, null));
+  }
+
+  /// Returns an ended lease that only passes a checkpoint to the attempt after `attempt`.
+  public static StoredLease carrying(long job, Instant due, int attempt, String checkpoint) {
+    Timing timing =
+        Timing.starting(
+            due,
+            new LeaseTerms(LeaseTerms.DEFAULT_WORK_TIMEOUT, null),
+            Duration.ZERO,
+            Duration.ZERO);
+    return new StoredLease(
+        job,
+        due,
+        attempt,
+        0,
+        new Holder("", "", null, null, null, false),
+        timing,
+        new Progress(null, null, checkpoint),
+        Phase.FAILED);
   }
 }

@@ -58,8 +58,17 @@ public sealed interface LeaseCommand extends Command {
   /// Postpones the end of a lease whose holder may have been unable to reach the cluster.
   record ExtendLease(LeaseId lease, Instant until) implements LeaseCommand {}
 
-  /// Ends a batch of the executions that have waited for a worker beyond `misfire_max_age`.
-  record ExpireWaiting() implements LeaseCommand {}
+  /// Ends a batch of the executions that have waited too long for a worker.
+  ///
+  /// @param absent the handlers in the batch that have no worker, not even a busy one
+  record ExpireWaiting(List<QueueHandler> absent) implements LeaseCommand {
+    public ExpireWaiting {
+      absent = List.copyOf(absent);
+    }
+  }
+
+  /// A handler in the queue with this qualified name.
+  record QueueHandler(String queue, String handler) {}
 
   /// The wire format and the properties of each command.
   final class Types {
@@ -70,6 +79,10 @@ public sealed interface LeaseCommand extends Command {
                 .read(in -> new SetLeaseKey(in.text(1))),
             define(101, TakeLeases.class).write(Types::writeTake).read(Types::readTake),
             define(102, ReportLeases.class)
+                .since(it ->
+                    it.reports().stream().anyMatch(Types::isShutdown)
+                        ? LogFormat.VERSION_1_2
+                        : LogFormat.VERSION_1_1)
                 .write((out, it) -> out.messages(1, it.reports(), LeaseReportCodec::write))
                 .read(in -> new ReportLeases(in.messages(1, LeaseReportCodec::read))),
             define(103, ExpireLease.class)
@@ -93,7 +106,10 @@ public sealed interface LeaseCommand extends Command {
                   out.time(2, it.until());
                 })
                 .read(in -> new ExtendLease(in.message(1, LeaseReportCodec::readId), in.time(2))),
-            define(105, ExpireWaiting.class).write((_, _) -> {}).read(_ -> new ExpireWaiting()));
+            define(105, ExpireWaiting.class)
+                .since(it -> it.absent().isEmpty() ? LogFormat.VERSION_1_1 : LogFormat.VERSION_1_2)
+                .write((out, it) -> out.messages(1, it.absent(), Types::writeHandler))
+                .read(in -> new ExpireWaiting(in.messages(1, Types::readHandler))));
 
     private Types() {}
 
@@ -104,6 +120,20 @@ public sealed interface LeaseCommand extends Command {
           .takesNoLock()
           .exemptFromStorageLimits()
           .advancesNoJob();
+    }
+
+    private static boolean isShutdown(Report report) {
+      return report.action() instanceof LeaseReport.Fail fail && fail.isShutdown();
+    }
+
+    private static void writeHandler(ProtoWriter out, QueueHandler handler) {
+      out.text(1, handler.queue());
+      out.text(2, handler.handler());
+    }
+
+    private static QueueHandler readHandler(ProtoReader message) {
+      ProtoFields in = message.fields();
+      return new QueueHandler(in.text(1), in.text(2));
     }
 
     private static void writeTake(ProtoWriter out, TakeLeases take) {

@@ -48,6 +48,7 @@ final class LeaseReportCodec {
     out.maybeSpan(3, fail.retryAfter());
     out.maybeText(4, fail.result());
     out.maybeText(5, fail.checkpoint());
+    out.flag(6, fail.isShutdown());
   }
 
   private static void writeRelease(ProtoWriter out, LeaseReport.Release release) {
@@ -79,7 +80,8 @@ final class LeaseReportCodec {
           in.flag(2),
           in.maybe(3, ProtoReader::span),
           in.maybeText(4),
-          in.maybeText(5));
+          in.maybeText(5),
+          in.flag(6));
     }
     ProtoFields in = report.message(10, ProtoReader::fields);
     return new LeaseReport.Release(in.span(1), in.maybeText(2));

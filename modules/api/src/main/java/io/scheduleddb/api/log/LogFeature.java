@@ -3,6 +3,7 @@ package io.scheduleddb.api.log;
 import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
 
 /// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
 /// it, so that old and new nodes compute the same state during a rolling upgrade.
@@ -68,7 +69,11 @@ public enum LogFeature {
   /// An execution doesn't inherit the queue ticket of a withdrawn one with the same due time.
   FRESH_TICKETS(VERSION_1_1),
   /// A job's mark for rescheduling lasts as long as its schedule, even if its spec is replaced.
-  MARKS_FOLLOW_SCHEDULE(VERSION_1_1);
+  MARKS_FOLLOW_SCHEDULE(VERSION_1_1),
+  /// Operations follow the manual's table of phases, and executions can have notes.
+  EXECUTION_PHASES(VERSION_1_2),
+  /// The runs of a dependent job wait for each other, and a job that wasn't needed doesn't fail.
+  GRAPH_RUNS(VERSION_1_2);
 
   private final int since;
 

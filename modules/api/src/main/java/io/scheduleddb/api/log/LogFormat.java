@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
@@ -33,8 +34,11 @@ public final class LogFormat {
   /// The format of release 1.1.
   public static final int VERSION_1_1 = 18;
 
+  /// The format of release 1.2.
+  public static final int VERSION_1_2 = 19;
+
   /// The newest format that this version can read.
-  public static final int NEWEST = VERSION_1_1;
+  public static final int NEWEST = VERSION_1_2;
 
   private LogFormat() {}
 
@@ -58,14 +62,15 @@ public final class LogFormat {
   }
 
   static int of(JobSpec spec) {
-    if (!spec.notifications().isPlain() || spec.retry().on().namesLeaseError()) {
-      return VERSION_1_1;
-    }
+
     boolean plain =
         spec.id().namespace().isDefault()
             && spec.target() instanceof Target.Http http
             && !hasSecrets(http);
-    int target = plain ? FIRST : VERSION_1_0;
+    int target =
+        !spec.notifications().isPlain() || spec.retry().on().namesLeaseError()
+            ? VERSION_1_1
+            : plain ? FIRST : VERSION_1_0;
     int overlap =
         switch (spec.policies().overlap()) {
           case SKIP, ALLOW -> FIRST;
@@ -85,7 +90,9 @@ public final class LogFormat {
     return switch (schedule) {
       case Schedule.Once once -> once.debounce() == null ? FIRST : VERSION_1_1;
       case Schedule.Every _ -> FIRST;
-      case Schedule.FixedDelay _, Schedule.After _, Schedule.Manual _ -> VERSION_1_1;
+      case Schedule.FixedDelay _, Schedule.Manual _ -> VERSION_1_1;
+      case Schedule.After after ->
+          after.outcome() == AfterOutcome.UPSTREAM_FAILED ? VERSION_1_2 : VERSION_1_1;
       case Schedule.Cron cron ->
           cron.dialect() == Schedule.Dialect.UNIX ? of(cron.dst()) : VERSION_0_1;
       case Schedule.EveryPeriod every -> of(every.dst());

@@ -2,11 +2,13 @@ package io.scheduleddb.api.log;
 
 import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
 
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
 import java.time.Instant;
@@ -60,12 +62,13 @@ public sealed interface ManualRunCommand extends Command {
 
   /// Redelivers a finished execution.
   record RedeliverExecution(
-      JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)
+      JobId id, Instant due, RedeliveryOptions options, @Nullable IdempotencyKey key)
       implements ManualRunCommand, ClientCommand<Reply.Placed> {}
 
   /// Redelivers the given executions. An execution is left out if it or its job has changed since
   /// the list was read.
-  record RedeliverExecutions(List<HistoryCommand.Recorded> executions, @Nullable String reason)
+  record RedeliverExecutions(
+      List<HistoryCommand.Recorded> executions, @Nullable String reason, boolean resume)
       implements ManualRunCommand, ClientCommand<Reply.ExecutionsAdded> {
     public RedeliverExecutions {
       executions = List.copyOf(executions);
@@ -82,7 +85,8 @@ public sealed interface ManualRunCommand extends Command {
       List<Instant> dues,
       @Nullable Overlap overlap,
       boolean again,
-      @Nullable String reason)
+      @Nullable String reason,
+      boolean includesDependents)
       implements ManualRunCommand, ClientCommand<Reply.ExecutionsAdded>, StoringCommand {
     public BackfillJob {
       dues = List.copyOf(dues);
@@ -166,16 +170,21 @@ public sealed interface ManualRunCommand extends Command {
                 .write((out, it) -> {
                   out.text(1, it.id().value());
                   out.time(2, it.due());
-                  out.maybeText(3, it.reason());
+                  out.maybeText(3, it.options().reason());
                   out.maybeMessage(4, it.key(), JobCommand.Types::writeKey);
+                  out.flag(5, it.options().resume());
+                  out.flag(6, it.options().includesDependents());
                 })
                 .read(in ->
                     new RedeliverExecution(
                         new JobId(in.text(1)),
                         in.time(2),
-                        in.maybeText(3),
+                        new RedeliveryOptions(in.maybeText(3), in.flag(5), in.flag(6)),
                         in.maybeMessage(4, JobCommand.Types::readKey)))
-                .since(VERSION_0_1)
+                .since(it ->
+                    it.options().resume() || it.options().includesDependents()
+                        ? VERSION_1_2
+                        : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -184,10 +193,12 @@ public sealed interface ManualRunCommand extends Command {
                 .write((out, it) -> {
                   out.messages(1, it.executions(), Types::writeRecorded);
                   out.maybeText(2, it.reason());
+                  out.flag(3, it.resume());
                 })
                 .read(in ->
-                    new RedeliverExecutions(in.messages(1, Types::readRecorded), in.maybeText(2)))
-                .since(VERSION_0_1)
+                    new RedeliverExecutions(
+                        in.messages(1, Types::readRecorded), in.maybeText(2), in.flag(3)))
+                .since(it -> it.resume() ? VERSION_1_2 : VERSION_0_1)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -199,6 +210,7 @@ public sealed interface ManualRunCommand extends Command {
                   out.maybeConstant(3, it.overlap(), ProtoEnums.OVERLAP);
                   out.flag(4, it.again());
                   out.maybeText(5, it.reason());
+                  out.flag(6, it.includesDependents());
                 })
                 .read(in ->
                     new BackfillJob(
@@ -206,8 +218,9 @@ public sealed interface ManualRunCommand extends Command {
                         in.times(2),
                         in.maybeConstant(3, ProtoEnums.OVERLAP),
                         in.flag(4),
-                        in.maybeText(5)))
-                .since(VERSION_0_1)
+                        in.maybeText(5),
+                        in.flag(6)))
+                .since(it -> it.includesDependents() ? VERSION_1_2 : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .stores(_ -> 0)

@@ -54,7 +54,8 @@ public final class PinnedCommands {
         && envelope.condition() instanceof Envelope.Condition(_, Precondition.SameJob _);
   }
 
-  private static boolean isNotUpgraded(@Nullable Throwable failure) {
+  /// Returns whether a command was rejected because a member can't read its log format.
+  public static boolean isNotUpgraded(@Nullable Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof ProblemException refusal
         && refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;

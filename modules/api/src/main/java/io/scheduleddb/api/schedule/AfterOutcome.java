@@ -9,7 +9,14 @@ public enum AfterOutcome {
   /// At least one of them failed, timed out or ended as unknown.
   FAILED,
   /// All of them ended.
-  ANY;
+  ANY,
+  /// Like [#FAILED], for all jobs upstream: the predecessors, their predecessors, and so on.
+  UPSTREAM_FAILED;
+
+  /// Returns whether a job with this requirement is needed only after a failure.
+  public boolean isFailure() {
+    return this == FAILED || this == UPSTREAM_FAILED;
+  }
 
   /// Returns the name used in the API.
   public String text() {

@@ -84,6 +84,15 @@ public final class JobField<T> {
     return value != null && shown.test(spec, value) ? value : null;
   }
 
+  /// Returns whether the field has a value in `spec` other than the first constant of a choice,
+  /// which the encoding omits.
+  boolean isEncodedIn(JobSpec spec) {
+    T value = of(spec);
+    return value != null
+        && !(type instanceof FieldType.Choice<?> choice
+            && choice.numbers().constants().indexOf(value) == 0);
+  }
+
   /// Returns whether every stored job has a value.
   public boolean isRequired() {
     return place != null && place.required();

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -204,8 +205,9 @@ public final class JobSchema {
                   spec -> spec.schedule() instanceof Schedule.After after ? after.outcome() : null)
               .standard("completed"),
           """
-          When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one
-          has failed. `any`: all have ended. Otherwise the execution is `skipped`\
+          When a job with `after` runs. `completed`: all predecessors have completed. `failed`: \
+          one has failed. `upstream_failed`: one of them or any job before them has failed. `any`: \
+          all have ended. Otherwise the execution is `skipped`\
           """);
 
   public static final JobField<Boolean> MANUAL =
@@ -335,6 +337,20 @@ public final class JobSchema {
           `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
           skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
           already have reached the receiver\
+          """);
+
+  public static final JobField<Policies.TriggeredRuns> TRIGGERED_RUNS =
+      add(
+          row("triggered_runs", new FieldType.Choice<>(ProtoEnums.TRIGGERED_RUNS))
+              .from(spec -> spec.policies().triggeredRuns())
+              .shownWhen((spec, _) ->
+                  spec.schedule() instanceof Schedule.After after
+                      && !Boolean.FALSE.equals(after.repeats())
+                      && spec.policies().overlap() == Overlap.SKIP)
+              .optional(POLICIES, 6, 19),
+          """
+          Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets \
+          them `wait` for each other. The default is `wait`, or `skip` if `overlap_policy` is set\
           """);
 
   public static final JobField<Duration> JITTER =
@@ -495,6 +511,19 @@ public final class JobSchema {
           `webhook_url` and the other settings of a call\
           """);
 
+  public static final JobField<Policies.WorkerAbsence> WORKER_ABSENCE =
+      add(
+          row("worker_absence", new FieldType.Choice<>(ProtoEnums.WORKER_ABSENCE))
+              .from(spec -> spec.policies().workerAbsence())
+              .shownWhen((_, absence) -> absence != Policies.WorkerAbsence.WAIT)
+              .optional(POLICIES, 7, 19)
+              .reply("Omitted if the default applies"),
+          """
+          What happens to scheduled executions while no worker offers the `handler`. `wait`, the \
+          default: they wait. `misfire`: `misfire_policy` applies, as after an outage. A busy \
+          worker isn't absent\
+          """);
+
   public static final JobField<Target.Completion> COMPLETION =
       add(
           row("completion", new FieldType.Choice<>(ProtoEnums.COMPLETION))
@@ -600,6 +629,29 @@ public final class JobSchema {
           408, 425, 429 and `5xx`\
           """);
 
+  public static final JobField<Boolean> UNTIL_NEXT_EXECUTION =
+      add(
+          row("until_next_execution", new FieldType.Bool())
+              .in(RETRIES)
+              .from(spec -> spec.retry().untilNext() ? true : null)
+              .optional(RETRY, 8, 19)
+              .reply("Omitted for the default policy"),
+          """
+          If `true`, retries stop at the job's next scheduled time, and jitter shortens a backoff \
+          by at most half. The default policy always works like this\
+          """);
+
+  public static final JobField<Boolean> AFTER_SHUTDOWN =
+      add(
+          row("after_shutdown", new FieldType.Bool())
+              .in(RETRIES)
+              .from(spec -> spec.retry().afterShutdown() ? true : null)
+              .optional(RETRY, 9, 19),
+          """
+          If `true`, an attempt that a worker stops for its shutdown is repeated even with \
+          `max_attempts: 1`. With more attempts, it always is\
+          """);
+
   public static final JobField<Guarantee> DELIVERY =
       add(
           row("delivery", new FieldType.Choice<>(ProtoEnums.GUARANTEE))
@@ -659,6 +711,10 @@ public final class JobSchema {
   public static final List<JobField<?>> SCHEDULES =
       List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, FIXED_DELAY, RRULE, AFTER, MANUAL);
 
+  /// The retry fields that control the number and timing of attempts.
+  public static final List<JobField<?>> RETRY_TIMING =
+      List.of(MAX_ATTEMPTS, INITIAL_BACKOFF, MULTIPLIER, MAX_BACKOFF, RETRY_JITTER, MAX_AGE);
+
   /// Returns all fields in order. The fields of a group are adjacent.
   public static List<JobField<?>> fields() {
     return FIELDS;
@@ -672,7 +728,7 @@ public final class JobSchema {
       if (place != null
           && place.since() > newest
           && place.part().isIn(spec)
-          && field.of(spec) != null) {
+          && field.isEncodedIn(spec)) {
         newest = place.since();
       }
     }

@@ -87,7 +87,9 @@ public final class JobValues {
             required(JobSchema.OVERLAP_POLICY),
             required(JobSchema.DELIVERY),
             get(JobSchema.MISFIRE_MAX_AGE),
-            get(JobSchema.PAUSE_AFTER_FAILURES, 0L).intValue()),
+            get(JobSchema.PAUSE_AFTER_FAILURES, 0L).intValue(),
+            get(JobSchema.TRIGGERED_RUNS, Policies.TriggeredRuns.WAIT),
+            get(JobSchema.WORKER_ABSENCE, Policies.WorkerAbsence.WAIT)),
         target(),
         retry(),
         new JobMetadata(
@@ -168,16 +170,21 @@ public final class JobValues {
 
   private RetryPolicy retry() {
     Long attempts = get(JobSchema.MAX_ATTEMPTS);
-    return attempts == null
-        ? RetryPolicy.SHORT
-        : new RetryPolicy(
+    if (attempts == null) {
+      return RetryPolicy.SHORT;
+    }
+    RetryPolicy policy =
+        new RetryPolicy(
             attempts.intValue(),
             required(JobSchema.INITIAL_BACKOFF),
             required(JobSchema.MULTIPLIER),
             required(JobSchema.MAX_BACKOFF),
             required(JobSchema.RETRY_JITTER),
             get(JobSchema.MAX_AGE),
-            get(JobSchema.RETRY_ON, RetryOn.DEFAULT));
+            get(JobSchema.RETRY_ON, RetryOn.DEFAULT),
+            false,
+            get(JobSchema.AFTER_SHUTDOWN, false));
+    return get(JobSchema.UNTIL_NEXT_EXECUTION, false) ? policy.untilNextExecution() : policy;
   }
 
   private <T> T required(JobField<T> field) {

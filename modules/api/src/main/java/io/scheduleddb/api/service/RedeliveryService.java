@@ -2,6 +2,7 @@ package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -21,7 +22,7 @@ public interface RedeliveryService {
   Reply.Placed redeliver(
       JobId id,
       Instant due,
-      @Nullable String reason,
+      RedeliveryOptions options,
       @Nullable IdempotencyKey key,
       Precondition expected);
 
@@ -39,7 +40,8 @@ public interface RedeliveryService {
       HistoryEntry.Filter filter,
       HistoryEntry.@Nullable Place after,
       int limit,
-      @Nullable String reason);
+      @Nullable String reason,
+      boolean resume);
 
   /// Delivers a job's scheduled times in a past range, oldest first.
   Backfilled backfill(JobId id, Backfill backfill, Precondition expected);
@@ -62,9 +64,24 @@ public interface RedeliveryService {
   ///   concurrently, or null for the job's policy
   /// @param again whether to include times that were already delivered
   record Backfill(
-      Instant from, Instant to, @Nullable Overlap overlap, boolean again, @Nullable String reason) {
+      Instant from,
+      Instant to,
+      @Nullable Overlap overlap,
+      boolean again,
+      @Nullable String reason,
+      boolean includesDependents) {
     /// The maximum number of scheduled times per request.
     public static final int MOST = 10_000;
+
+    /// Creates a request that doesn't repeat the finished executions of dependent jobs.
+    public Backfill(
+        Instant from,
+        Instant to,
+        @Nullable Overlap overlap,
+        boolean again,
+        @Nullable String reason) {
+      this(from, to, overlap, again, reason, false);
+    }
   }
 
   /// The result of a backfill.

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.store;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -10,16 +11,18 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The dependencies between jobs, and the inputs of executions: the results of predecessors and the
-/// payloads of triggers. Inputs and [DependentRun]s are purged with the attempts of their
-/// execution, and inputs count toward the namespace's history.
+/// The dependencies between jobs, and the inputs of executions: the results of predecessors and
+/// [ExecutionNote]s. Inputs and [DependentRun]s are purged with the attempts of their execution,
+/// and inputs count toward the namespace's history.
 public interface DependencyStore {
   /// A time that is stored with a job.
   enum Mark {
     /// The latest scheduled time of a triggered execution among the jobs that have this root.
     LAST_TRIGGER,
     /// The time until which the cluster of a restored backup may have unblocked this job.
-    RESTORED
+    RESTORED,
+    /// When a scheduled run last unblocked this job.
+    LAST_UNBLOCK
   }
 
   interface Reader {
@@ -46,7 +49,12 @@ public interface DependencyStore {
     List<PredecessorResult> results(long job, Instant due);
 
     /// Returns the payload with which an execution was triggered, or null.
-    @Nullable String payload(long job, Instant due);
+    default @Nullable String payload(long job, Instant due) {
+      return note(job, due, ExecutionNote.PAYLOAD);
+    }
+
+    /// Returns the text of a note, or null if the execution lacks it.
+    @Nullable String note(long job, Instant due, ExecutionNote note);
 
     /// Returns the signal that was raised first, or null if there is none.
     @Nullable OutcomeSignal firstSignal();
@@ -87,7 +95,15 @@ public interface DependencyStore {
 
     void removeResult(long job, Instant due, String name);
 
-    void putPayload(long job, Instant due, String payload);
+    /// Stores a note, or removes it if `text` is null.
+    void putNote(long job, Instant due, ExecutionNote note, @Nullable String text);
+
+    /// Returns the text of the first note whose key begins with that of `prefix`, or null.
+    @Nullable String firstNote(long job, Instant due, ExecutionNote prefix);
+
+    /// Returns the scheduled times of a job's executions that have [ExecutionNote#CHECKPOINT], in
+    /// order.
+    List<Instant> resumable(long job);
 
     /// Returns the scheduled time of the job's execution that ended last, or null.
     @Nullable Instant lastEnded(long job);

@@ -45,6 +45,9 @@ public interface LeaseStore {
     /// Inserts or replaces the lease of an execution.
     void put(StoredLease lease);
 
+    /// Returns the latest leases of a job's executions, in order of scheduled time.
+    List<StoredLease> ofJob(long job);
+
     /// Removes the lease of an execution, if it has one.
     void remove(long job, Instant due);
 

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobSpec;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -64,9 +65,12 @@ public record OpenExecutions(Source source, long job, Filter filter) {
     return dueIn(due.toEpochMilli(), due.toEpochMilli());
   }
 
-  /// Leaves out redeliveries and backfills.
+  /// Selects the executions that overlap policies consider, which leaves out redeliveries,
+  /// backfills and held executions.
   public OpenExecutions regular() {
-    return with(new Filter(filter.due, filter.starts, filter.states, true));
+    Set<Untimed> states = EnumSet.complementOf(EnumSet.of(Untimed.HELD));
+    states.retainAll(filter.states);
+    return with(new Filter(filter.due, filter.starts, states, true));
   }
 
   /// Selects the executions in these states, instead of any states that were selected before.
@@ -77,6 +81,11 @@ public record OpenExecutions(Source source, long job, Filter filter) {
   /// Like [#in], and also selects the executions that have a start time.
   public OpenExecutions timedOr(Untimed... states) {
     return withStates(ALL_STARTS, states);
+  }
+
+  /// Like [#in], for the executions that have a start time.
+  public OpenExecutions timed() {
+    return timedOr();
   }
 
   /// Like [#in], for the executions that have a start time later than `time`.

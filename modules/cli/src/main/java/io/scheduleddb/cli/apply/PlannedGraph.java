@@ -65,6 +65,9 @@ final class PlannedGraph {
       if (JsonFields.text(preview, "overlap_policy").equals("skip")) {
         shown.remove("overlap_policy");
       }
+    } else if (JsonFields.text(preview, "overlap_policy").equals("skip")) {
+      String standard = JsonFields.text(job, "overlap_policy").isEmpty() ? "wait" : "skip";
+      shown.add("triggered_runs", job.getString("triggered_runs", standard));
     }
     return shown.build();
   }

@@ -120,7 +120,7 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   private JsonObject object(byte[] bytes) {
-    try (JsonParser parser = JsonDocuments.JSON.createParser(new ByteArrayInputStream(bytes))) {
+    try (JsonParser parser = JsonDocuments.PARSERS.createParser(new ByteArrayInputStream(bytes))) {
       if (JsonDocuments.value(parser, parser.next()) instanceof JsonObject object) {
         return object;
       }
@@ -160,7 +160,7 @@ public final class ServerConnection implements AutoCloseable {
     HttpResult.Response response = exchange("GET", url, Map.of(), null);
     String cursor = null;
     try (InputStream in = response.content().stream();
-        JsonParser parser = JsonDocuments.JSON.createParser(in)) {
+        JsonParser parser = JsonDocuments.PARSERS.createParser(in)) {
       parser.next();
       while (parser.next() == JsonParser.Event.KEY_NAME) {
         String name = parser.getString();

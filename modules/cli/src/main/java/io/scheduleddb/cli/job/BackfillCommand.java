@@ -48,6 +48,7 @@ final class BackfillCommand {
             "POLICY",
             "queue runs one execution at a time, allow runs them concurrently (default: the job's policy)")
         .flag("--include-completed", "also repeat executions that have completed")
+        .flag("--include-dependents", "also repeat dependent jobs that have completed")
         .option("--reason", "TEXT", "reason to record")
         .flag("--dry-run", "show what would run, without running it")
         .examples("scheduled-db jobs backfill nightly-report --from 2026-06-01 --to 2026-06-08")
@@ -97,6 +98,9 @@ final class BackfillCommand {
     JsonDocuments.add(body, "reason", invocation.option("--reason", ""));
     if (invocation.has("--include-completed")) {
       body.add("include_completed", true);
+    }
+    if (invocation.has("--include-dependents")) {
+      body.add("include_dependents", true);
     }
     return body.build();
   }

@@ -27,6 +27,7 @@ public final class FailureCommands {
         filtered(CommandBuilder.named("redeliver", "Redeliver failed executions."))
             .flag("--all", "redeliver all failed executions; required without a filter")
             .flag("--dry-run", "show how many executions would be redelivered")
+            .flag("--resume", "continue from the last checkpoint instead of starting over")
             .option("--reason", "TEXT", "reason to record")
             .examples("scheduled-db failures redeliver -l customer=42 --since 7d")
             .runsAgainstServer(FailureCommands::redeliver));
@@ -74,7 +75,10 @@ public final class FailureCommands {
     if (invocation.option("--reason") != null) {
       body.add("reason", invocation.option("--reason", ""));
     }
-    JsonObject reason = body.build();
+    if (invocation.has("--resume")) {
+      body.add("resume", true);
+    }
+    JsonObject options = body.build();
     boolean dryRun = invocation.has("--dry-run");
     long taken = 0;
     long left = 0;
@@ -84,7 +88,7 @@ public final class FailureCommands {
           url(invocation, "executions", "redeliver")
               .with("dry_run", dryRun ? true : null)
               .with("cursor", cursor.isEmpty() ? null : cursor);
-      JsonObject response = invocation.server().send("POST", url, reason).body();
+      JsonObject response = invocation.server().send("POST", url, options).body();
       taken += JsonFields.number(response, "taken");
       left += JsonFields.number(response, "left");
       cursor = JsonFields.text(response, "next_cursor");

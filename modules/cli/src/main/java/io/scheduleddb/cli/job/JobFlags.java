@@ -66,7 +66,7 @@ final class JobFlags {
         .option(
             "--after-outcome",
             "OUTCOME",
-            "required outcome of the --after jobs: completed (default), failed or any")
+            "required outcome of the --after jobs: completed (default), failed, upstream_failed or any")
         .flag("--manual", "run only when triggered")
         .option("--zone", "ZONE", "time zone of the schedule, such as Europe/Berlin")
         .option("--url", "URL", "URL to call")

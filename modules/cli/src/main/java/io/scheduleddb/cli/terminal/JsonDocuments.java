@@ -10,6 +10,7 @@ import jakarta.json.stream.JsonGenerator;
 import jakarta.json.stream.JsonGeneratorFactory;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParser.Event;
+import jakarta.json.stream.JsonParserFactory;
 import java.io.StringWriter;
 import java.util.Map;
 
@@ -18,6 +19,11 @@ import java.util.Map;
 public final class JsonDocuments {
   /// Cached, because every static method of `Json` looks the provider up again.
   public static final JsonProvider JSON = JsonProvider.provider();
+
+  /// Creates parsers without the provider's limit of 15 million characters, which a page of large
+  /// jobs exceeds.
+  public static final JsonParserFactory PARSERS =
+      JSON.createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
   private static final JsonGeneratorFactory PRETTY =
       JSON.createGeneratorFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true));

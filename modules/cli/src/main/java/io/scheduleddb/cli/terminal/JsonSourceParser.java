@@ -32,7 +32,7 @@ final class JsonSourceParser {
     if (text.isBlank()) {
       throw CliException.badData(file + " is not valid JSON: it is empty");
     }
-    try (JsonParser parser = JsonDocuments.JSON.createParser(new StringReader(text))) {
+    try (JsonParser parser = JsonDocuments.PARSERS.createParser(new StringReader(text))) {
       return new JsonSourceParser(parser, file, firstLine).document();
     }
   }

@@ -1,12 +1,15 @@
 package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.dependency.UpstreamFailure;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
@@ -15,6 +18,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +32,9 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
 
   /// The limit for the results in `after` together, in bytes.
   private static final int MAX_RESULT_BYTES = 256 << 10;
+
+  /// The same for the errors.
+  private static final int MAX_ERROR_BYTES = 64 << 10;
 
   /// An estimate of the size of one element of `after`.
   private static final int BYTES_PER_PREDECESSOR = 1 << 10;
@@ -54,9 +61,14 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
     if (!(spec.schedule() instanceof Schedule.After after)) {
       return payload == null ? NONE : new ExecutionInputs(payload, null);
     }
-    List<PredecessorResult> results =
-        reader.dependencies().results(job, after.recurring() ? due : DependentRun.ONCE);
-    return new ExecutionInputs(payload, json(after.predecessors(), results, showsResult));
+    Instant run = after.recurring() ? due : DependentRun.ONCE;
+    List<PredecessorResult> results = reader.dependencies().results(job, run);
+    Function<String, @Nullable String> failures =
+        name ->
+            after.outcome() == AfterOutcome.COMPLETED
+                ? null
+                : reader.dependencies().note(job, run, ExecutionNote.failureVia(name));
+    return new ExecutionInputs(payload, json(after.predecessors(), results, failures, showsResult));
   }
 
   /// Estimates how many bytes the inputs add to a call or lease, without reading the results.
@@ -76,11 +88,15 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
   }
 
   private static String json(
-      List<String> names, List<PredecessorResult> results, Predicate<String> showsResult) {
+      List<String> names,
+      List<PredecessorResult> results,
+      Function<String, @Nullable String> failures,
+      Predicate<String> showsResult) {
     Map<String, PredecessorResult> byName = new HashMap<>();
     results.forEach(result -> byName.put(result.name(), result));
     JsonBuffer out = new JsonBuffer().open('[');
     int roomBytes = MAX_RESULT_BYTES;
+    int errorRoomBytes = MAX_ERROR_BYTES;
     for (String name : names) {
       PredecessorResult predecessor = byName.get(name);
       if (predecessor == null) {
@@ -97,8 +113,23 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
         var _ =
             roomBytes < 0 ? out.name("result_omitted").bool(true) : out.name("result").raw(value);
       }
+      String failure = showsResult.test(name) ? failures.apply(name) : null;
+      if (failure != null && errorRoomBytes > 0) {
+        errorRoomBytes -= failure.getBytes(StandardCharsets.UTF_8).length;
+        write(UpstreamFailure.parse(failure), name, showsResult, out);
+      }
       out.close('}');
     }
     return out.close(']').toString();
+  }
+
+  private static void write(
+      UpstreamFailure failure, String predecessor, Predicate<String> showsResult, JsonBuffer out) {
+    if (showsResult.test(failure.job())) {
+      out.name("error").text(failure.error());
+      if (!failure.job().equals(predecessor)) {
+        out.name("failed_job_id").text(failure.job());
+      }
+    }
   }
 }

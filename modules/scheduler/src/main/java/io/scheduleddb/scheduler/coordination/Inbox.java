@@ -97,6 +97,12 @@ public final class Inbox {
     /// Workers can lease from a queue, as of the log time `at`. Every node wakes its pollers.
     record WorkReady(String queue, Instant at) implements ForTasks {}
 
+    /// A worker has polled, or has reported on a lease.
+    ///
+    /// @param handlers the handlers that it offers; null if it hasn't just polled
+    record WorkerActive(String queue, @Nullable String worker, @Nullable List<String> handlers)
+        implements ForTasks {}
+
     /// A lease has failed or expired. The leader logs this as it does for a call.
     record LeaseFailed(Job job, SlotEntry entry, Attempt attempt, Verdict verdict)
         implements Message {}

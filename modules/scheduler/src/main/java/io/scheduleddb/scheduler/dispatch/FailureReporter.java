@@ -96,7 +96,7 @@ public final class FailureReporter {
   /// Returns whether this is the last of the first few attempts, after which a job with the default
   /// retry policy continues with long delays.
   private static boolean isLastQuickAttempt(Job job, SlotEntry entry) {
-    return job.spec().retry().isDefault()
+    return job.spec().retry().stopsAtNextExecution()
         && entry.attempt() - entry.cause().before() == RetryPolicy.SHORT.maxAttempts();
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.explain;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
@@ -154,7 +155,7 @@ public final class ExecutionExplainer {
     }
     boolean deliveriesPaused =
         !calls.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
-    if (entry.state() == PARKED) {
+    if (entry.state() == PARKED || entry.state() == HELD) {
       boolean held = job.status() == JobStatus.PAUSED;
       reasons.add(
           held

@@ -164,7 +164,7 @@ public final class GraphReader {
       case ExecutionState.Untimed.LEASED -> open(entry, Phase.RUNNING, null);
       case ExecutionState.Untimed.QUEUED ->
           open(entry, Phase.WAITING, "it is waiting in its queue");
-      case ExecutionState.Untimed.PARKED ->
+      case ExecutionState.Untimed.PARKED, ExecutionState.Untimed.HELD ->
           open(
               entry,
               Phase.WAITING,

@@ -59,6 +59,7 @@ public final class LeaseTimer implements LeaderTask {
   private final CommandSender commandSender;
   private final DeliveryFence fence;
   private final LeaseRetryRules retries;
+  private final WorkerPresence presence;
 
   /// When the command for each overdue lease was sent.
   private final Map<Overdue, Instant> sent = new HashMap<>();
@@ -84,6 +85,7 @@ public final class LeaseTimer implements LeaderTask {
     this.commandSender = context.commandSender();
     this.fence = context.fence();
     this.retries = new LeaseRetryRules(retries);
+    this.presence = new WorkerPresence(reader);
   }
 
   @Override
@@ -97,7 +99,9 @@ public final class LeaseTimer implements LeaderTask {
 
   @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
-    if (message instanceof Inbox.Message.LeaseDeadline(Instant at, Instant loggedAt)) {
+    if (message instanceof Inbox.Message.WorkerActive active) {
+      presence.note(active, now);
+    } else if (message instanceof Inbox.Message.LeaseDeadline(Instant at, Instant loggedAt)) {
       next = at.isBefore(next) ? at : next;
       // The timer may have had no step while the entry waited for the log. Without an earlier
       // deadline, it didn't watch the fence either, so even a short delay may be the end of a long
@@ -191,8 +195,13 @@ public final class LeaseTimer implements LeaderTask {
     if (earliest.isAfter(now)) {
       return earliest;
     }
+    List<QueueTicket> overdue =
+        reader.leases().ticketDeadlines(BATCH_SIZE).stream()
+            .filter(ticket -> !now.isBefore(Objects.requireNonNull(ticket.deadline())))
+            .toList();
     // The command has no effect if the log's time is still before the deadline, so it is repeated.
-    commandSender.sendOnce(new LeaseCommand.ExpireWaiting());
+    commandSender.sendOnce(
+        new LeaseCommand.ExpireWaiting(presence.absent(overdue, availableSince, now)));
     return now.plus(APPLY_POLL);
   }
 }

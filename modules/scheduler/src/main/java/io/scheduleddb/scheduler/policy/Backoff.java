@@ -47,10 +47,10 @@ public final class Backoff {
     return Duration.ofMillis(Math.max(millis, Math.min(requestedDelay.toMillis(), max)));
   }
 
-  /// Applies jitter. A long-running policy ([RetryPolicy#isDefault]) keeps at least half of each
-  /// delay, so that a few short delays can't use up the attempts while the receiver is still down.
+  /// Applies jitter. [RetryPolicy#stopsAtNextExecution] keeps at least half of each delay, so that
+  /// a few short delays can't use up the attempts while the receiver is still down.
   private long jittered(RetryPolicy policy, long millis) {
-    long min = policy.isDefault() ? millis / 2 : 0;
+    long min = policy.stopsAtNextExecution() ? millis / 2 : 0;
     return policy.jitter() ? min + random.nextLong(millis - min + 1) : millis;
   }
 

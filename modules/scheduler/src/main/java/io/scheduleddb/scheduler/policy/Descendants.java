@@ -14,10 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The jobs that depend on a job that is being replaced, directly or indirectly. They are read only
-/// if the job moves deeper into the graph or to another schedule.
-final class Descendants {
-  /// The maximum number of edges that one replacement reads.
+/// The jobs that depend on a job, directly or indirectly. They are read on demand.
+public final class Descendants {
+  /// The maximum number of edges that one request reads.
   private static final int MAX_EDGES = 10_000;
 
   private final DependencyStore.Reader store;
@@ -26,12 +25,21 @@ final class Descendants {
   /// For each descendant, the edge through which it was reached.
   private final Map<Long, Dependency> reached = new LinkedHashMap<>();
 
+  private final List<Dependency> downstream = new ArrayList<>();
   private boolean isRead;
   private int edges;
 
-  Descendants(DependencyStore.Reader store, Job job) {
+  public Descendants(DependencyStore.Reader store, Job job) {
     this.store = store;
     this.job = job;
+  }
+
+  /// Returns the edges that lead away from the job or from one of its descendants.
+  ///
+  /// @throws ProblemException if there are too many
+  public List<Dependency> edges() {
+    read();
+    return List.copyOf(downstream);
   }
 
   /// Throws if one of the job's new predecessors depends on the job.
@@ -102,6 +110,7 @@ final class Descendants {
     isRead = true;
     while (!unread.isEmpty()) {
       for (Dependency edge : counted(dependents(unread.remove()))) {
+        downstream.add(edge);
         // Outside of a transaction, concurrent changes can make the job appear as its own
         // descendant.
         if (edge.job() != job.number() && reached.putIfAbsent(edge.job(), edge) == null) {
@@ -119,7 +128,7 @@ final class Descendants {
     edges += more.size();
     if (edges > MAX_EDGES) {
       throw conflict(
-          "can't be changed, because more than %d dependencies are downstream of the job"
+          "can't be moved or repeated with its dependents, because more than %d dependencies are downstream of the job"
               .formatted(MAX_EDGES));
     }
     return more;

@@ -123,6 +123,7 @@ public final class DispatchRules {
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     boolean isAdmitted = ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED;
     boolean uncertain = isUncertain(entry, job, grant);
+    Cancellation cancellation = Cancellation.of(job, entry, reader.dependencies());
     // A job without a URL makes no call, so its execution is normally safe to repeat.
     if (uncertain && (job.spec().target() instanceof Target.Http || mayBeCalledTwice(job))) {
       boolean hasKey = isAdmitted && job.spec().placement().key() != null;
@@ -137,12 +138,10 @@ public final class DispatchRules {
         return skip(job, entry, Outcome.UNKNOWN, "cancelled while a call may have been in flight");
       }
     }
-    if (job.status() == JobStatus.CANCELLED) {
-      return skip(job, entry, Outcome.CANCELLED, job.reason());
+    if (cancellation != null) {
+      return skip(job, entry, Outcome.CANCELLED, cancellation.reason());
     }
-    if (job.nextDue() != null
-        && OverlapRules.isReplaced(entry, job, now)
-        && newestMayReplace(job)) {
+    if (job.nextDue() != null && overlaps.isReplaced(entry, job, now) && newestMayReplace(job)) {
       return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
     String exclusion = uncertain ? null : exclusion(entry, job);

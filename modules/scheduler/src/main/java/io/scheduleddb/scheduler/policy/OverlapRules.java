@@ -4,7 +4,6 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -14,7 +13,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
-import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
@@ -32,11 +31,11 @@ import java.util.Optional;
 /// and run oldest first. Scheduled executions ignore them, so a backfill never causes a scheduled
 /// execution to be skipped.
 ///
-/// # Long-running retries
+/// # Long backoffs
 ///
-/// Under a long-running retry policy ([RetryPolicy#isDefault]), an execution that has used its
-/// first few attempts and is waiting for a retry doesn't block other executions. It ends when
-/// another execution is due, whether scheduled or triggered.
+/// Under [RetryPolicy#stopsAtNextExecution], an execution that has used its first few attempts and
+/// is waiting for a retry doesn't block other executions. It ends when another execution is due,
+/// whether scheduled or triggered.
 ///
 /// # Backlog
 ///
@@ -58,10 +57,6 @@ public final class OverlapRules {
   /// If an execution is evaluated more than this long after its due time, the scheduler is behind,
   /// and the execution counts as backlog instead of as an overlap.
   private static final Duration ON_TIME_TOLERANCE = Duration.ofSeconds(1);
-
-  /// The most queued or leased executions that one decision compares. Without overlap, there is
-  /// one.
-  private static final int MAX_COMPARED = 8;
 
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
@@ -87,7 +82,8 @@ public final class OverlapRules {
           ? new DispatchDecision.Wait()
           : new DispatchDecision.Deliver();
     }
-    if (job.spec().schedule() instanceof Schedule.After) {
+    if (job.spec().schedule() instanceof Schedule.After
+        || entry.cause().overlap() == Overlap.QUEUE) {
       if (calls.isInFlight(job.id(), entry.due())) {
         // This attempt repeats a call whose delegate was lost. Earlier executions that were
         // unparked in the meantime wait for that call, so waiting for them would be a deadlock.
@@ -116,16 +112,17 @@ public final class OverlapRules {
             Outcome.SKIPPED, TOO_MANY_OPEN, dueTimes.after(job, entry.due(), 0));
   }
 
-  /// Makes a dependent job wait while an execution with a later scheduled time is running. That
-  /// happens if the job was triggered, or if its predecessors ended out of order.
+  /// Makes an execution wait while one with a later scheduled time is running. That happens if
+  /// predecessors end out of order, or if the job is triggered while it waits for them or is
+  /// paused.
   private DispatchDecision afterLater(SlotEntry entry, Job job, Instant now) {
     OpenExecutions later = OpenExecutions.of(reader, entry.job()).regular().after(entry.due());
     if (calls.dues(job.id()).stream().anyMatch(due -> !later.at(due).isEmpty())) {
       return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
     }
-    return later.in(LEASED).isEmpty()
-        ? new DispatchDecision.Deliver()
-        : new DispatchDecision.Wait();
+    OpenExecutions running =
+        job.spec().target() instanceof Target.Worker ? later.in(QUEUED, LEASED) : later.in(LEASED);
+    return running.isEmpty() ? new DispatchDecision.Deliver() : new DispatchDecision.Wait();
   }
 
   private OpenExecutions earlier(SlotEntry entry) {
@@ -142,36 +139,18 @@ public final class OverlapRules {
       return now.isAfter(onTimeUntil);
     }
     return now.isAfter(entry.at().plus(tolerance))
-        || wasUnblockedAfter(earlier(entry), job, onTimeUntil.plus(after.delay()));
-  }
-
-  private boolean wasUnblockedAfter(OpenExecutions open, Job job, Instant time) {
-    // An entry goes from timed to queued to leased, so in this order no concurrent change hides it.
-    return open.startingAfter(time).stream().anyMatch(SlotEntry::isFirst)
-        || open.in(QUEUED, LEASED).stream()
-            .limit(MAX_COMPARED)
-            .anyMatch(each -> each.isFirst() && plannedStart(each, job).isAfter(time));
-  }
-
-  /// Returns the start time that an entry had before it was queued or leased. It is [Instant#MAX]
-  /// if the entry has been settled since it was read, so that the caller waits and decides again.
-  private Instant plannedStart(SlotEntry open, Job job) {
-    QueueTicket ticket =
-        reader.queues().standing(job.spec().placement(), open.job(), open.due()).ticket();
-    if (ticket != null) {
-      return ticket.since();
-    }
-    StoredLease lease = reader.leases().lease(open.job(), open.due());
-    return lease == null
-        ? Instant.MAX
-        : lease.timing().leasedAt().minus(lease.timing().waited()).minus(lease.timing().lateness());
+        || earlier(entry).startingAfter(onTimeUntil.plus(after.delay())).stream()
+            .anyMatch(SlotEntry::isFirst);
   }
 
   private DispatchDecision overlapping(SlotEntry entry, Job job, Overlap overlap, Instant now) {
     if (!reader.hasOpenExecutionBefore(job.number(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
-    if (job.spec().retry().isDefault() && areInLongBackoff(entry, job, now)) {
+    if (mustRun(entry, job)) {
+      return new DispatchDecision.Wait();
+    }
+    if (job.spec().retry().stopsAtNextExecution() && areInLongBackoff(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
     // A trigger that requests `queue` waits in memory instead of being parked, because its waiting
@@ -197,6 +176,16 @@ public final class OverlapRules {
     };
   }
 
+  /// Returns whether an execution waits for the earlier ones, instead of ending or ending them.
+  private static boolean mustRun(SlotEntry entry, Job job) {
+    SlotEntry.Cause cause = entry.cause();
+    return cause.equals(SlotEntry.Cause.DEFERRED)
+        || (cause.origin() == Origin.TRIGGERED
+            && cause.overlap() == null
+            && job.spec().schedule() instanceof Schedule.After
+            && job.spec().policies().queuesTriggeredRuns());
+  }
+
   /// Returns whether every earlier open execution is only waiting for a later retry, possibly hours
   /// away. During its first few quick attempts, an execution still counts as running.
   private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
@@ -204,7 +193,7 @@ public final class OverlapRules {
         .allMatch(open -> isInLongBackoff(open, now) && !calls.isInFlight(job.id(), open.due()));
   }
 
-  private static boolean isInLongBackoff(SlotEntry open, Instant now) {
+  private boolean isInLongBackoff(SlotEntry open, Instant now) {
     boolean soon = open.state() == QUEUED || !open.at().isAfter(now.plus(MisfireRules.GRACE));
     return !open.isFirst()
         && open.state() != PARKED
@@ -213,8 +202,9 @@ public final class OverlapRules {
   }
 
   /// Returns whether the execution has used up its first few attempts, which have short delays.
-  private static boolean hasUsedQuickAttempts(SlotEntry entry) {
-    return entry.attempt() - entry.cause().before() > RetryPolicy.SHORT.maxAttempts();
+  private boolean hasUsedQuickAttempts(SlotEntry entry) {
+    return ShutdownReturns.countedAttempt(reader.dependencies(), entry)
+        > RetryPolicy.SHORT.maxAttempts();
   }
 
   private String describeEarlier(SlotEntry entry, Job job) {
@@ -227,7 +217,7 @@ public final class OverlapRules {
 
   /// Returns whether the job's newest execution is due and replaces this earlier one, which then
   /// makes no further attempt.
-  static boolean isReplaced(SlotEntry entry, Job job, Instant now) {
+  boolean isReplaced(SlotEntry entry, Job job, Instant now) {
     Instant newest = job.nextDue();
     Instant nominal = now.minus(job.spec().offset());
     Overlap overlap = job.spec().policies().overlap();
@@ -235,7 +225,7 @@ public final class OverlapRules {
         overlap == Overlap.ALLOW
             || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
     boolean inLongBackoff =
-        job.spec().retry().isDefault() && !keepsRetrying && hasUsedQuickAttempts(entry);
+        job.spec().retry().stopsAtNextExecution() && !keepsRetrying && hasUsedQuickAttempts(entry);
     return !entry.cause().origin().isRedeliveryOrBackfill()
         && (overlap == Overlap.REPLACE || inLongBackoff)
         && job.status() != JobStatus.PAUSED

@@ -10,12 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules the retries of recurring jobs under a long-running policy ([RetryPolicy#isDefault]).
-/// Retries can continue for hours or days, but are timed to end before the next execution starts,
-/// so that the next execution isn't skipped.
-///
-/// The policy is recognized by its field values, so it needs no new log format. A leader of an
-/// older release treats it as an ordinary policy.
+/// Schedules the retries of recurring jobs under [RetryPolicy#stopsAtNextExecution]. Retries can
+/// continue for hours or days, but are timed to end before the next execution starts, so that the
+/// next execution isn't skipped.
 record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   /// The decision after a failed attempt.
   ///
@@ -27,7 +24,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   Next next(JobSpec spec, SlotEntry entry, int failures, Attempt.Result result) {
     Instant now = result.endedAt();
     if (entry.cause().origin().isRedeliveryOrBackfill() || followers.areWaiting(entry, now)) {
-      return quickRetry(entry, result);
+      return quickRetry(spec, entry, result);
     }
     Instant following;
     try {
@@ -35,7 +32,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
     } catch (SearchDeferredException e) {
       // The next due time isn't known without an expensive search, and the job hasn't advanced past
       // the present yet. Assume that the next execution may be due at any moment.
-      return quickRetry(entry, result);
+      return quickRetry(spec, entry, result);
     }
     Instant at = backoff.next(spec.retry(), failures, result);
     if (at == null || following == null) {
@@ -46,11 +43,11 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
     return new Next(chosen, "not retried, because the next execution starts at " + following);
   }
 
-  /// Applies the short default policy of five attempts, counting every attempt, even a throttled
-  /// one. This bounds how long other executions wait for this one.
-  private Next quickRetry(SlotEntry entry, Attempt.Result result) {
-    int made = entry.attempt() - entry.cause().before();
-    return new Next(backoff.next(RetryPolicy.SHORT, made, result), null);
+  /// Applies [RetryPolicy#shortened], counting every attempt, even a throttled one. This bounds how
+  /// long other executions wait for this one.
+  private Next quickRetry(JobSpec spec, SlotEntry entry, Attempt.Result result) {
+    int made = ShutdownReturns.countedAttempt(followers.reader().dependencies(), entry);
+    return new Next(backoff.next(spec.retry().shortened(), made, result), null);
   }
 
   /// Returns a start time that lets the attempt time out before the next execution starts: `at` if
@@ -73,7 +70,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   /// running then.
   private @Nullable Instant soon(
       Instant following, int failures, JobSpec spec, Attempt.Result result) {
-    Instant at = backoff.next(RetryPolicy.SHORT, failures, result);
+    Instant at = backoff.next(spec.retry().shortened(), failures, result);
     boolean mayOverlap = spec.policies().overlap() == Overlap.ALLOW;
     return at != null && (mayOverlap || at.isBefore(following)) ? at : null;
   }

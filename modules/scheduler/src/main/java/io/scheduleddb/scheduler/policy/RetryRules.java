@@ -56,13 +56,20 @@ public final class RetryRules {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
-    if (spec.retry().isDefault() && spec.schedule().recurring()) {
-      RecurringRetryRules.Next next = recurring.next(spec, entry, failures, result);
-      return next.at() == null ? end(error, next.reason()) : new Verdict.Retry(next.at());
+    RecurringRetryRules.Next next =
+        spec.retry().stopsAtNextExecution() && spec.schedule().recurring()
+            ? recurring.next(spec, entry, failures, result)
+            : new RecurringRetryRules.Next(backoff.next(spec.retry(), failures, result), null);
+    Instant at = next.at();
+    if (at == null) {
+      return end(error, next.reason());
     }
-    Instant at = backoff.next(spec.retry(), failures, result);
-    return at == null || isTooOld(at, spec.retry(), entry)
-        ? end(error, null)
+    return isTooOld(at, spec.retry(), entry)
+        ? end(
+            error,
+            result.retryAfter() == null
+                ? null
+                : "not retried, because the requested delay ends after retry.max_age")
         : new Verdict.Retry(at);
   }
 
@@ -85,7 +92,7 @@ public final class RetryRules {
   /// Returns whether an attempt at `at` exceeds the policy's maximum age. Backfills and
   /// redeliveries are exempt, because the age is measured from the scheduled time, which for them
   /// is already long past.
-  private static boolean isTooOld(Instant at, RetryPolicy policy, SlotEntry entry) {
+  public static boolean isTooOld(Instant at, RetryPolicy policy, SlotEntry entry) {
     return policy.maxAge() != null
         && !entry.cause().origin().isRedeliveryOrBackfill()
         && at.isAfter(entry.due().plus(policy.maxAge()));

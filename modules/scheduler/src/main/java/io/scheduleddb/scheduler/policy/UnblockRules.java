@@ -24,7 +24,8 @@ public final class UnblockRules {
           tally.ended() > tally.completed()
               ? Decision.SKIP
               : allEnded ? Decision.RUN : Decision.WAIT;
-      case FAILED -> tally.failed() > 0 ? Decision.RUN : allEnded ? Decision.SKIP : Decision.WAIT;
+      case FAILED, UPSTREAM_FAILED ->
+          tally.failed() > 0 ? Decision.RUN : allEnded ? Decision.SKIP : Decision.WAIT;
       case ANY -> allEnded ? Decision.RUN : Decision.WAIT;
     };
   }

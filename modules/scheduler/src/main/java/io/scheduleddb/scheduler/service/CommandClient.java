@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClientCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
-import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -84,7 +83,7 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
   /// command, because followers forward only those to the leader.
   CompletableFuture<Reply> propose(Command command) {
     Invariant.check(command.isFromClient(), "not a client command", command);
-    return PinnedCommands.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
+    return UpgradeFallback.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
   }
 
   /// Attaches the current request to the command, if the request is audited.

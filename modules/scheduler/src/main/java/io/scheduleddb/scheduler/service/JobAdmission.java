@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -95,8 +96,24 @@ public final class JobAdmission {
     defaults.complete(schedule.recurring() && !(schedule instanceof Schedule.After), all);
     JobSpec spec = all.spec(schedule);
     checkJitter(spec, now);
+    checkRetry(draft, spec);
     checkReceiver(spec);
     return spec;
+  }
+
+  /// Rejects the retry options that the rest of the job would override.
+  private static void checkRetry(JobDraft draft, JobSpec spec) {
+    if (!draft.get(JobSchema.UNTIL_NEXT_EXECUTION, true) && spec.retry().isDefault()) {
+      throw bad(
+          "/retry/until_next_execution",
+          "can't be false for the default policy; also change a field such as max_attempts");
+    }
+    if (!draft.get(JobSchema.AFTER_SHUTDOWN, true) && spec.retry().maxAttempts() > 1) {
+      throw bad("/retry/after_shutdown", "can be false only with max_attempts: 1");
+    }
+    if (spec.retry().afterShutdown() && spec.policies().delivery() == Guarantee.AT_MOST_ONCE) {
+      throw bad("/retry/after_shutdown", "can't be true with delivery: at_most_once");
+    }
   }
 
   private void checkReceiver(JobSpec spec) {

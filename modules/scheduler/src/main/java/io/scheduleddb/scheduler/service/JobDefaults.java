@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -10,7 +11,6 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import java.time.Duration;
-import java.util.List;
 
 /// Supplies the defaults for the delivery settings that a client omits.
 ///
@@ -19,22 +19,28 @@ record JobDefaults(SchedulerOptions.Defaults options) {
   /// The only payload that is accepted for a method without a request body.
   private static final String NULL = "null";
 
-  /// The retry fields that control the number and timing of attempts.
-  private static final List<JobField<?>> RETRY_TIMING_FIELDS =
-      JobSchema.fields().stream()
-          .filter(field -> field.group().equals(JobSchema.RETRIES) && field != JobSchema.RETRY_ON)
-          .toList();
-
   /// Fills in missing values, and rejects values that conflict.
   ///
   /// @param dropsMisfires whether a newer execution makes an overdue one unnecessary
   void complete(boolean dropsMisfires, JobValues all) {
     all.complete(
         JobSchema.MISFIRE_POLICY, () -> dropsMisfires ? Misfire.FIRE_LAST : Misfire.FIRE_ALL);
-    all.complete(JobSchema.OVERLAP_POLICY, () -> Overlap.SKIP);
+    completeOverlap(all);
     all.complete(JobSchema.DELIVERY, () -> Guarantee.AT_LEAST_ONCE);
     completeTarget(all);
     completeRetry(all);
+  }
+
+  private static void completeOverlap(JobValues all) {
+    Overlap requested = all.get(JobSchema.OVERLAP_POLICY);
+    all.complete(JobSchema.OVERLAP_POLICY, () -> Overlap.SKIP);
+    if (all.get(JobSchema.AFTER) == null || (requested != null && requested != Overlap.SKIP)) {
+      // The field has no effect here. It isn't rejected, because clients send it back from
+      // responses.
+      all.set(JobSchema.TRIGGERED_RUNS, null);
+    } else if (requested != null) {
+      all.complete(JobSchema.TRIGGERED_RUNS, () -> Policies.TriggeredRuns.SKIP);
+    }
   }
 
   private void completeTarget(JobValues all) {
@@ -54,7 +60,7 @@ record JobDefaults(SchedulerOptions.Defaults options) {
   }
 
   private static boolean setsRetryTiming(JobValues all) {
-    for (JobField<?> field : RETRY_TIMING_FIELDS) {
+    for (JobField<?> field : JobSchema.RETRY_TIMING) {
       if (all.get(field) != null) {
         return true;
       }

@@ -109,9 +109,16 @@ record LeaseReporter(
       case LeaseReport.Release(var delay, var checkpoint) ->
           new LeaseCommand.Report(
               id, new LeaseReport.Release(delay.truncatedTo(ChronoUnit.MILLIS), checkpoint), null);
-      case LeaseReport.Fail(var error, var isFinal, var retryAfter, var result, var checkpoint) -> {
+      case LeaseReport.Fail(
+              var error,
+              var isFinal,
+              var retryAfter,
+              var result,
+              var checkpoint,
+              var isShutdown) -> {
         Duration after = retryAfter == null ? null : retryAfter.truncatedTo(ChronoUnit.MILLIS);
-        LeaseReport.Fail fail = new LeaseReport.Fail(error, isFinal, after, result, checkpoint);
+        LeaseReport.Fail fail =
+            new LeaseReport.Fail(error, isFinal, after, result, checkpoint, isShutdown);
         Job job = commandClient.reader().job(id.job());
         SlotEntry entry = entry(id);
         Verdict verdict =
@@ -157,9 +164,10 @@ record LeaseReporter(
                   && own.result().errorType() == null
                   // The call of a callback can succeed by itself, and is then recorded later.
                   && (!id.isOfWorker() || endedWith(own, id));
-          case LeaseReport.Fail _ ->
+          case LeaseReport.Fail fail ->
               own != null
-                  && own.result().errorType() == ErrorType.WORK_FAILED
+                  && (own.result().errorType() == ErrorType.WORK_FAILED
+                      || (fail.isShutdown() && own.result().errorType() == ErrorType.CANCELLED))
                   && (entry != null || endedWith(own, id));
           case LeaseReport.Release _ ->
               latest != null && !superseded && latest.phase() == Phase.RELEASED;

@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ final class PendingRetries {
     if (entry == null) {
       return null;
     }
-    int made = entry.attempt() - entry.cause().before() - 1;
+    int made = ShutdownReturns.countedAttempt(reader.dependencies(), entry) - 1;
     int limit = Math.max(job.spec().retry().maxAttempts(), made + 1);
     return new PendingRetry(backoffEnd(job, entry, reader), made, limit);
   }

@@ -27,6 +27,7 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
       case ExecutionState.Timed _ -> due(entry, id);
       case ExecutionState.Untimed.LEASED -> new ExecutionProgress.Running();
       case ExecutionState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
+      case ExecutionState.Untimed.HELD -> new Waiting(Obstacle.JOB_PAUSED);
       case ExecutionState.Untimed.PARKED ->
           new Waiting(
               status == JobStatus.PAUSED ? Obstacle.JOB_PAUSED : Obstacle.EARLIER_EXECUTION);

@@ -490,4 +490,9 @@ public final class ReplicatedJobService implements JobService {
   public @Nullable PendingRetry pendingRetry(Job job) {
     return PendingRetries.of(job, reader);
   }
+
+  @Override
+  public @Nullable Instant earlierExecution(Job job) {
+    return EarlierExecutions.oldest(job, reader);
+  }
 }

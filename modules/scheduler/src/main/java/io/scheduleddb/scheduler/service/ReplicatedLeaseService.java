@@ -15,17 +15,20 @@ import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import io.scheduleddb.scheduler.policy.RetryRules;
+import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.WorkerTransitions;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,6 +44,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final JobStore.Reader reader;
   private final LeaseTokens tokens;
   private final WorkSignal signal;
+  private final AppliedLog log;
   private final LeaseReporter reporter;
   private final Tracing tracing;
   private final InstantSource clock;
@@ -50,6 +54,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       CommandClient commandClient,
       LeaseTokens tokens,
       WorkSignal signal,
+      AppliedLog log,
       RetryRules retries,
       Tracing tracing,
       InstantSource clock) {
@@ -58,6 +63,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     this.reader = commandClient.reader();
     this.tokens = tokens;
     this.signal = signal;
+    this.log = log;
     this.reporter = new LeaseReporter(commandClient, tokens, new LeaseRetryRules(retries), clock);
     this.tracing = tracing;
     this.clock = clock;
@@ -124,7 +130,10 @@ public final class ReplicatedLeaseService implements LeaseService {
         lease.timing().expiresAt(),
         lease.timing().terms(),
         inputs.after(),
-        tracing.leased(job, lease));
+        tracing.leased(job, lease),
+        log.has(LogFeature.EXECUTION_PHASES)
+            ? ShutdownReturns.left(reader.dependencies(), job.spec(), lease)
+            : 0);
   }
 
   @Override

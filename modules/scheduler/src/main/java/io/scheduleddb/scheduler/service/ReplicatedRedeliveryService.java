@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -17,6 +18,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
@@ -42,11 +44,11 @@ public record ReplicatedRedeliveryService(
   public Reply.Placed redeliver(
       JobId id,
       Instant due,
-      @Nullable String reason,
+      RedeliveryOptions options,
       @Nullable IdempotencyKey key,
       Precondition expected) {
     ManualRunCommand.RedeliverExecution redeliver =
-        new ManualRunCommand.RedeliverExecution(id, due, reason, key);
+        new ManualRunCommand.RedeliverExecution(id, due, options, key);
     commandClient.catchUp(Consistency.LINEARIZABLE);
     // Submit the command even if the job is gone, because this may be a repeated request whose
     // idempotency key the state machine knows.
@@ -97,7 +99,8 @@ public record ReplicatedRedeliveryService(
       HistoryEntry.Filter filter,
       HistoryEntry.@Nullable Place after,
       int limit,
-      @Nullable String reason) {
+      @Nullable String reason,
+      boolean resume) {
     // Pass a size limit of 0, because the executions' attempts aren't needed here.
     HistoryEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<HistoryCommand.Recorded> all =
@@ -107,7 +110,8 @@ public record ReplicatedRedeliveryService(
     if (all.isEmpty()) {
       return new Redelivered(0, 0, found.next());
     }
-    int taken = commandClient.submit(new ManualRunCommand.RedeliverExecutions(all, reason)).count();
+    int taken =
+        commandClient.submit(new ManualRunCommand.RedeliverExecutions(all, reason, resume)).count();
     return new Redelivered(taken, all.size() - taken, found.next());
   }
 
@@ -120,16 +124,22 @@ public record ReplicatedRedeliveryService(
   @Override
   public Backfilled backfill(JobId id, Backfill backfill, Precondition expected) {
     Span span = span(id, backfill);
+    int edges =
+        backfill.includesDependents()
+            ? new Descendants(commandClient.reader().dependencies(), span.job).edges().size()
+            : 0;
+    int perCommand = Math.max(1, DueTimes.MAX_AT_ONCE / (edges + 1));
     int taken = 0;
-    for (int from = 0; from < span.times.size(); from += DueTimes.MAX_AT_ONCE) {
-      int to = Math.min(span.times.size(), from + DueTimes.MAX_AT_ONCE);
+    for (int from = 0; from < span.times.size(); from += perCommand) {
+      int to = Math.min(span.times.size(), from + perCommand);
       ManualRunCommand.BackfillJob part =
           new ManualRunCommand.BackfillJob(
               id,
               span.times.subList(from, to),
               backfill.overlap(),
               backfill.again(),
-              backfill.reason());
+              backfill.reason(),
+              backfill.includesDependents());
       // Check the client's precondition only for the first command, which may itself change the
       // job's revision.
       Precondition condition = from == 0 ? expected : Precondition.none();

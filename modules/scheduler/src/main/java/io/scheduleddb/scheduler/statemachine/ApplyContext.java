@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -76,6 +77,22 @@ record ApplyContext(
 
   @Nullable QueueTicket ticket(SlotEntry entry) {
     return writer.queues().ticket(entry.job(), entry.due());
+  }
+
+  @Nullable String note(SlotEntry entry, ExecutionNote note) {
+    return dependencies().note(entry.job(), entry.due(), note);
+  }
+
+  void putNote(SlotEntry entry, ExecutionNote note, @Nullable String text) {
+    putNote(entry.job(), entry.due(), note, text);
+  }
+
+  /// Stores a note, or removes it if `text` is null. Older formats have no notes, so the rules that
+  /// read one need no gate of their own.
+  void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+    if (has(LogFeature.EXECUTION_PHASES)) {
+      dependencies().putNote(job, due, note, text);
+    }
   }
 
   /// Returns the first millisecond at or after `at` at which the job has no execution.

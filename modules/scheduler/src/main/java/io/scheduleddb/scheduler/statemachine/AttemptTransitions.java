@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-/// Applies the verdict on an attempt, which is a call or a lease.
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
@@ -10,14 +9,15 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.Cancellation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
+/// Applies the verdict on an attempt, which is a call or a lease.
 final class AttemptTransitions {
   private AttemptTransitions() {}
 
@@ -39,23 +39,63 @@ final class AttemptTransitions {
     if (context.has(LogFeature.STATISTICS)) {
       context.writer().statistics().count(job.number(), context.now(), attempt);
     }
+    if (attempt.result().errorType() != null) {
+      Checkpoints.attemptEnded(entry, context);
+    }
     String pause = pauseReason(job, command, context);
-    if (pause != null) {
-      ParkedExecutions.skipParked(job, context);
-      QueueTicketTransitions.skipWaiting(job, null, context);
+    if (pause == null) {
+      apply(job, entry, command.verdict(), context);
+    } else {
+      applyAndPause(job, entry, command.verdict(), pause, context);
     }
-    switch (command.verdict()) {
-      case Verdict.Retry retry when job.status() != JobStatus.CANCELLED ->
+  }
+
+  private static void apply(Job job, SlotEntry entry, Verdict verdict, ApplyContext context) {
+    switch (verdict) {
+      case Verdict.Retry retry -> {
+        Cancellation cancellation = Cancellation.of(job, entry, context.dependencies());
+        if (cancellation == null) {
           retry(job, entry, retry, context);
-      case Verdict.Retry _ ->
-          ExecutionTransitions.end(job, entry, Outcome.CANCELLED, job.reason(), context);
+        } else {
+          ExecutionTransitions.end(job, entry, Outcome.CANCELLED, cancellation.reason(), context);
+        }
+      }
+      case Verdict.Final(var outcome, var reason) ->
+          ExecutionTransitions.end(job, entry, outcome, reason, context);
       case Verdict.Leased _ -> throw new IllegalStateException("a lease has no result yet");
-      case Verdict.Final verdict ->
-          ExecutionTransitions.end(job, entry, verdict.outcome(), verdict.reason(), context);
     }
-    if (pause != null) {
-      pause(entry, pause, context);
+  }
+
+  /// Applies a verdict that pauses the job. The job's other executions are suspended twice: the end
+  /// of this one would start those that wait for it, and it can open new ones.
+  private static void applyAndPause(
+      Job before, SlotEntry ended, Verdict verdict, String reason, ApplyContext context) {
+    boolean isLegacy = !context.has(LogFeature.EXECUTION_PHASES);
+    if (isLegacy) {
+      LegacyPauses.beforeFailure(before, context);
+    } else if (canPause(before)) {
+      PausedExecutions.suspend(before, null, context);
     }
+    apply(before, ended, verdict, context);
+    Job job = context.writer().job(ended.job());
+    if (job == null || !canPause(job)) {
+      return;
+    }
+    Job after =
+        job.moved(JobStatus.PAUSED, job.nextDue(), context.now()).because(reason).with(null);
+    context.writer().update(job, after);
+    if (isLegacy) {
+      LegacyPauses.afterFailure(job, context);
+      LegacyPauses.paused(after, context);
+    } else {
+      PausedExecutions.suspend(after, null, context);
+    }
+    NotificationTransitions.paused(after, ended.due(), context);
+    context.effects().add(new Inbox.Message.PausedFor(after.id(), reason));
+  }
+
+  private static boolean canPause(Job job) {
+    return !job.status().isFinal() && job.status() != JobStatus.PAUSED;
   }
 
   /// Returns why this attempt pauses the job, or null if it doesn't.
@@ -82,36 +122,5 @@ final class AttemptTransitions {
     context.executions().restore(job, entry, entry.attempt() + 1, new Timed(at));
     OneTimeOverlapTransitions.startNext(job, context);
     ExecutionTransitions.markInProgress(job, context);
-  }
-
-  /// Pauses the job of an execution that has just ended. Removes the entry of the job's next
-  /// execution, unless that may have started.
-  private static void pause(SlotEntry ended, String reason, ApplyContext context) {
-    long number = ended.job();
-    Job job = context.writer().job(number);
-    if (job == null || job.status().isFinal() || job.status() == JobStatus.PAUSED) {
-      return;
-    }
-    Instant next = job.nextDue();
-    SlotEntry entry = context.entry(job, next);
-    if (entry != null
-        && !entry.cause().origin().isRedeliveryOrBackfill()
-        // Keep an entry that is waiting for a retry. Such an entry belongs to the job's next
-        // execution only if the job is a one-time job that was replaced.
-        && (entry.attempt() == 1 || !context.has(LogFeature.PAUSE_KEEPS_PROGRESS))
-        && entry.at().isAfter(context.now())
-        // The report of a callback doesn't lock the job, so the leader may be starting the call.
-        && !(job.spec().target() instanceof Target.Http http
-            && http.lease() != null
-            && GrantTransitions.mayHaveBegun(entry, context))
-        && !GrantTransitions.mayHaveStarted(entry, context)) {
-      context.executions().remove(entry);
-    }
-    PauseTransitions.missUnblocked(job, null, context);
-    Job after = job.moved(JobStatus.PAUSED, next, context.now()).because(reason).with(null);
-    context.writer().update(job, after);
-    OneTimeOverlapTransitions.paused(after, context);
-    NotificationTransitions.paused(after, ended.due(), context);
-    context.effects().add(new Inbox.Message.PausedFor(after.id(), reason));
   }
 }

@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
-/// Records the results of calls.
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -15,6 +14,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 
+/// Records the results of calls.
 final class CallTransitions {
   private CallTransitions() {}
 

@@ -1,20 +1,34 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// Cancels a single execution. The job keeps its schedule; a one-time job ends with its last
-/// execution.
+/// Cancels open executions. One whose attempt may be running stays open until that attempt ends,
+/// and stores the cancellation, so that no later change to the job can undo it.
 final class CancellationTransitions {
   private CancellationTransitions() {}
 
+  /// Cancels one execution. The job keeps its schedule; a one-time job ends with its last
+  /// execution.
   static Reply cancel(ManualRunCommand.CancelExecution cancel, ApplyContext context) {
     Job job = context.writer().job(cancel.id());
     if (job == null) {
@@ -27,24 +41,63 @@ final class CancellationTransitions {
           ? refused(Problem.Kind.NOT_FOUND, cancel, "doesn't exist")
           : refused(Problem.Kind.CONFLICT, cancel, "has already finished as " + outcome.text());
     }
-    if (entry.state() == LEASED) {
-      Leases.cancel(entry, cancel.reason(), context);
-      return new Reply.Done();
+    return switch (ExecutionPhase.of(job, entry, cancel.inFlight(), context)) {
+      case Leased _ -> {
+        Leases.cancel(entry, cancel.reason(), context);
+        yield new Reply.Done();
+      }
+      case Calling _ -> {
+        context.putNote(entry, ExecutionNote.CANCELLED, cancel.reason());
+        context.effects().add(new Inbox.Message.AbortCall(entry, cancel.reason()));
+        yield new Reply.Done();
+      }
+      case PossiblyCalling _ when !isUpcoming(job, entry, context) ->
+          refused(
+              Problem.Kind.UNAVAILABLE,
+              cancel,
+              "may have been started by the previous leader; nothing was changed");
+      case Scheduled _, Waiting _, Released _, PossiblyCalling _, PossiblyCalled _, InBackoff _ ->
+          end(job, entry, cancel, context);
+    };
+  }
+
+  /// Cancels all open executions of a job, and returns whether any stay open.
+  static boolean cancelAll(
+      Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
+    boolean open = false;
+    for (SlotEntry entry : context.entries(job)) {
+      boolean stays =
+          switch (ExecutionPhase.of(job, entry, inFlight, context)) {
+            case Calling _ -> !LegacyPhases.isListedAfterItsCall(job, entry, context);
+            case PossiblyCalling _, Leased _ -> true;
+            case Scheduled _, Waiting _, Released _, PossiblyCalled _, InBackoff _ -> false;
+          };
+      if (stays) {
+        open = true;
+        context.putNote(entry, ExecutionNote.CANCELLED, Objects.requireNonNullElse(reason, ""));
+        Leases.cancel(entry, reason, context);
+        context.changed(entry);
+      } else {
+        context.executions().drop(entry, Outcome.CANCELLED, reason);
+      }
     }
-    if (cancel.inFlight().contains(entry.due())) {
-      context.effects().add(new Inbox.Message.AbortCall(entry, cancel.reason()));
-      return new Reply.Done();
-    }
+    return open;
+  }
+
+  /// Returns whether nothing is left to pause or cancel. A finished job can have open executions,
+  /// such as those of a backfill.
+  static boolean isOver(Job job, ApplyContext context) {
+    return job.status().isFinal()
+        && !(context.hasOpen(job.number()) && context.has(LogFeature.EXECUTION_PHASES));
+  }
+
+  private static Reply end(
+      Job job, SlotEntry entry, ManualRunCommand.CancelExecution cancel, ApplyContext context) {
     if (isUpcoming(job, entry, context)) {
       return refused(
           Problem.Kind.CONFLICT, cancel, "hasn't started; pause, change or cancel the job instead");
     }
-    if (GrantTransitions.mayHaveStarted(entry, context)) {
-      return refused(
-          Problem.Kind.UNAVAILABLE,
-          cancel,
-          "may have been started by the previous leader; nothing was changed");
-    }
+
     context.executions().remove(entry);
     ExecutionTransitions.end(job, entry, Outcome.CANCELLED, cancel.reason(), context);
     return new Reply.Done();

@@ -1,13 +1,25 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.delivery.QueueTicket;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 
 /// Decides when a debounced job is due after another request.
@@ -42,14 +54,43 @@ final class DebounceTransitions {
     return request.with(new Schedule.Once(context.freeDue(job, due), debounce));
   }
 
+  /// Cancels the retries that a request with `max_delay` supersedes. They would delay its execution
+  /// beyond that limit, and then deliver its payload a second time.
+  ///
+  /// @param job the job after the request
+  static void supersedeRetries(Job job, JobCommand.ReplaceJob request, ApplyContext context) {
+    if (!(request.job().spec().schedule()
+            instanceof Schedule.Once(_, Schedule.Debounce(var since, var maxDelay)))
+        || maxDelay == null
+        || !since.equals(request.from())
+        || !context.has(LogFeature.EXECUTION_PHASES)) {
+      return;
+    }
+    for (SlotEntry entry :
+        context.open(job.number()).timedOr(QUEUED, HELD).stream()
+            .filter(each ->
+                each.cause().origin() == SlotEntry.Origin.SCHEDULED
+                    && !each.due().equals(job.nextDue()))
+            .toList()) {
+      boolean isRetry =
+          switch (ExecutionPhase.of(job, entry, request.inFlight(), context)) {
+            case InBackoff _ -> true;
+            case Released _ -> !entry.isFirst();
+            case Scheduled _, Waiting _, PossiblyCalling _, PossiblyCalled _, Calling _, Leased _ ->
+                false;
+          };
+      if (isRetry) {
+        context.executions().drop(entry, Outcome.CANCELLED, "superseded by a later request");
+      }
+    }
+    OneTimeOverlapTransitions.startNext(job, context);
+  }
+
   /// Returns whether a debounced request must leave an entry alone, because its round has ended. A
   /// failover can end a round before its execution is due, and `max_delay` still applies to it.
-  static boolean isOfEarlierRound(
-      SlotEntry entry, JobCommand.ReplaceJob request, ApplyContext context) {
-    Job job = context.writer().job(entry.job());
+  static boolean isOfEarlierRound(Job job, SlotEntry entry, JobCommand.ReplaceJob request) {
     return request.job().spec().schedule() instanceof Schedule.Once once
         && once.debounce() != null
-        && job != null
         && !entry.due().equals(job.nextDue());
   }
 
@@ -59,20 +100,15 @@ final class DebounceTransitions {
     if (job.status().isFinal() || !due.equals(job.nextDue())) {
       return false;
     }
-    // A worker that released the execution with a checkpoint has done part of its work.
-    StoredLease released = context.writer().leases().lease(job.number(), due);
-    if (released != null && released.progress().checkpoint() != null) {
-      return false;
-    }
     SlotEntry entry = context.entry(job, due);
     if (entry == null) {
-      return job.status() == JobStatus.PAUSED;
+      // In older formats, a pause also withdrew an execution that was released with a checkpoint.
+      StoredLease released = context.writer().leases().lease(job.number(), due);
+      return job.status() == JobStatus.PAUSED
+          && (released == null || released.progress().checkpoint() == null);
     }
-    QueueTicket ticket = context.ticket(entry);
-    return entry.attempt() == 1
-        && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
-        && (ticket == null || !ticket.tried())
-        && !GrantTransitions.mayBeInFlight(entry, request.inFlight(), context);
+    return entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+        && ExecutionPhase.of(job, entry, request.inFlight(), context).isUnstarted();
   }
 
   private static Schedule.Once postponed(

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -14,6 +15,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
@@ -61,14 +63,33 @@ final class DependentRunTransitions {
   void resume() {
     DependentRun run = store.run(job.number(), DependentRun.ONCE);
     if (run != null && run.state() == State.WAITING) {
-      carryOut(UnblockRules.decide(after, run.tally()), run, Origin.SCHEDULED, null);
+      carryOut(UnblockRules.decide(after, tally(run)), run, Origin.SCHEDULED, null);
     }
+  }
+
+  /// Makes the job wait for a run that is being repeated. A recurring job reopens its execution,
+  /// and a one-time job gets another.
+  void waitAgain(Instant due) {
+    DependentRun run = newRun(due, node.root(), UNCOUNTED);
+    if (after.recurring()) {
+      var _ = context.executions().reopen(job.number(), due, false);
+      run = run.skipped(due).waiting(node.root(), node.depth());
+    }
+    store.put(run);
+    if (job.status().isFinal()) {
+      update(job.moved(JobStatus.PENDING, null, context.now()).because(null));
+    }
+  }
+
+  /// Notes that the job's execution is open again, so that its dependents keep waiting for it.
+  void runAgain(Instant due) {
+    store.put(newRun(due, node.root(), UNCOUNTED).unblocked());
   }
 
   /// Decides on a run in which no other predecessor will end.
   void settle(DependentRun waiting) {
     DependentRun run = counted(waiting);
-    carryOut(UnblockRules.decideWithoutOthers(after, run.tally()), run, Origin.SCHEDULED, null);
+    carryOut(UnblockRules.decideWithoutOthers(after, tally(run)), run, Origin.SCHEDULED, null);
   }
 
   /// Applies the outcome of the predecessor `name`.
@@ -77,11 +98,10 @@ final class DependentRunTransitions {
     PredecessorResult result = new PredecessorResult(name, ending.outcome(), ending.result());
     DependentRun run = undecidedRun(signal, ending.origin());
     if (run == null) {
-      keepForRedelivery(due, result);
+      keepForRedelivery(signal.job(), due, result);
       return;
     }
-    String reason =
-        new PredecessorResults(job, due, context).reason(name, signal.job(), ending.outcome());
+    String reason = results(due).reason(name, signal.job(), ending.outcome());
     if (ending.abandoned()) {
       if (run.state() == State.WAITING) {
         skip(run, reason, true);
@@ -90,15 +110,20 @@ final class DependentRunTransitions {
     }
     PredecessorResult before = store.result(job.number(), due, name);
     Outcome was = before == null ? null : before.outcome();
-    store.put(job.number(), due, result);
+    boolean hadFailure = run.state() == State.SKIPPED && results(due).hasUpstreamFailure();
+    results(due).put(signal.job(), result);
     run =
         run.version() == node.version()
             ? run.counted(run.version(), run.tally().with(was, ending.outcome()))
             : counted(run);
-    Decision decision = UnblockRules.decide(after, run.tally());
+    Decision decision = UnblockRules.decide(after, tally(run));
     if (run.state() == State.SKIPPED) {
       if (!reopens(decision, run.tally(), was, ending.outcome())) {
         store.put(run);
+        if (!hadFailure && results(due).hasUpstreamFailure()) {
+          // The job was skipped before the failure, of which its dependents must still learn.
+          signalSkip(run, false);
+        }
         return;
       }
       run = reopen(run, signal.graph());
@@ -134,9 +159,9 @@ final class DependentRunTransitions {
   }
 
   /// Updates a result for a finished execution. The attempts of an open one all get the same.
-  private void keepForRedelivery(Instant due, PredecessorResult result) {
+  private void keepForRedelivery(long predecessor, Instant due, PredecessorResult result) {
     if (after.recurring() ? outcome(due) != null : !context.hasOpen(job.number())) {
-      store.put(job.number(), due, result);
+      results(due).put(predecessor, result);
     }
   }
 
@@ -174,6 +199,8 @@ final class DependentRunTransitions {
       store.put(run);
     } else if (decision == Decision.RUN) {
       unblock(run, origin);
+    } else if (after.outcome() == AfterOutcome.UPSTREAM_FAILED) {
+      skip(run, "no upstream job failed", false);
     } else if (after.outcome() == AfterOutcome.FAILED) {
       List<String> names = after.predecessors();
       skip(
@@ -183,12 +210,7 @@ final class DependentRunTransitions {
               : "no predecessor failed",
           false);
     } else {
-      skip(
-          run,
-          obstacle != null
-              ? obstacle
-              : new PredecessorResults(job, run.due(), context).whyNotCompleted(),
-          false);
+      skip(run, obstacle != null ? obstacle : results(run.due()).whyNotCompleted(), false);
     }
   }
 
@@ -222,7 +244,9 @@ final class DependentRunTransitions {
     }
     boolean paused = job.status() == JobStatus.PAUSED;
     Cause cause =
-        origin.isRedeliveryOrBackfill() ? new Cause(origin, null, 0, null) : Cause.SCHEDULE;
+        origin.isRedeliveryOrBackfill()
+            ? new Cause(origin, null, lastAttempt(due), null)
+            : RunBacklog.unblocked(job, run, signaled, context);
     if (uncertain) {
       context.executions().pass(job.number(), due, Outcome.UNKNOWN, RESTORED);
     } else if (origin.isRedeliveryOrBackfill() && (paused || after.delay().isZero())) {
@@ -252,8 +276,15 @@ final class DependentRunTransitions {
       if (context.hasOpen(job.number())) {
         return; // The job ends with the execution of its earlier schedule.
       }
-      update(job.moved(JobStatus.FAILED, null, context.now()).because(reason));
+      boolean unneeded = context.has(LogFeature.GRAPH_RUNS) && results(run.due()).wasUnneeded();
+      update(
+          job.moved(unneeded ? JobStatus.COMPLETED : JobStatus.FAILED, null, context.now())
+              .because(reason));
     }
+    signalSkip(run, abandoned);
+  }
+
+  private void signalSkip(DependentRun run, boolean abandoned) {
     Signals.raise(
         job,
         run.due(),
@@ -282,8 +313,26 @@ final class DependentRunTransitions {
         DependentRun.Tally.NONE);
   }
 
+  /// Returns the tally on which to decide. Under `upstream_failed`, any known failure counts.
+  private DependentRun.Tally tally(DependentRun run) {
+    DependentRun.Tally tally = run.tally();
+    return after.outcome() == AfterOutcome.UPSTREAM_FAILED
+            && results(run.due()).hasUpstreamFailure()
+        ? new DependentRun.Tally(tally.ended(), tally.completed(), tally.failed() + 1)
+        : tally;
+  }
+
+  private int lastAttempt(Instant due) {
+    List<Attempt> attempts = context.writer().attempts(job.number(), due);
+    return attempts.isEmpty() ? 0 : attempts.getLast().number();
+  }
+
+  private PredecessorResults results(Instant due) {
+    return new PredecessorResults(job, due, context);
+  }
+
   private DependentRun counted(DependentRun run) {
-    return run.counted(node.version(), new PredecessorResults(job, run.due(), context).collect());
+    return run.counted(node.version(), results(run.due()).collect());
   }
 
   private @Nullable Outcome outcome(Instant due) {

@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.dependency.DependentRun;
-/// Looks up a job's place in its graph, and its [DependentRun]s.
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.schedule.Schedule;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// Looks up a job's place in its graph, and its [DependentRun]s.
 final class DependentRuns {
   private DependentRuns() {}
 

@@ -1,12 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.scheduler.coordination.Inbox;
-/// Connects [ExecutionEvents] to the transitions that react to them, so that a transition doesn't
-// depend on those that follow from it.
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;
 
+/// Connects [ExecutionEvents] to the transitions that react to them, so that a transition doesn't
+/// depend on those that follow from it.
 final class EventProcessing {
   private static final List<BiConsumer<ExecutionEvents.Ended, ApplyContext>> SUBSCRIBERS =
       List.of(
@@ -31,6 +31,7 @@ final class EventProcessing {
   /// Wakes the pollers and the lease timer after the last command of a log entry.
   static void finishEntry(ApplyContext context) {
     ExecutionEvents events = context.events();
+    context.effects().addAll(events.activeWorkers);
     if (!events.offered.isEmpty()) {
       WorkerTransitions.announce(events.offered, context);
     }

@@ -4,10 +4,12 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -41,6 +43,9 @@ final class ExecutionEvents {
 
   /// The queues in which the log entry may have made a lease possible.
   final Set<String> offered = new HashSet<>();
+
+  /// The workers that have sent the commands of the log entry.
+  final Set<Inbox.Message.WorkerActive> activeWorkers = new LinkedHashSet<>();
 
   private Instant earliestDeadline = Instant.MAX;
   private final List<BiConsumer<Ended, ApplyContext>> subscribers;

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -45,6 +46,34 @@ record ExecutionLifecycle(ApplyContext context) {
   void open(Job job, Instant due, Cause cause, ExecutionState state) {
     SlotEntry entry = store(job, due, cause.before() + 1, cause, state);
     QueueTickets.opened(job, entry, context);
+  }
+
+  /// Removes the outcome of a finished execution, and returns the number of its last attempt.
+  ///
+  /// @param resume whether its next attempt gets its last checkpoint
+  int reopen(long job, Instant due, boolean resume) {
+    int attempts = context.writer().redeliveries().reopen(job, due);
+    String checkpoint =
+        resume ? context.dependencies().note(job, due, ExecutionNote.CHECKPOINT) : null;
+    if (checkpoint != null) {
+      context.writer().leases().put(StoredLease.carrying(job, due, attempts, checkpoint));
+    }
+    ExecutionNote.OF_ONE_DELIVERY.forEach(note -> context.putNote(job, due, note, null));
+    return attempts;
+  }
+
+  /// Gives an open execution another cause and state. It keeps its place in its queue.
+  void change(Job job, SlotEntry entry, Cause cause, ExecutionState next) {
+    Invariant.check(
+        next.equals(entry.state()) || entry.state().leadsTo(next), "invalid transition", entry);
+    remove(entry);
+    store(job, entry.due(), entry.attempt(), cause, next);
+  }
+
+  /// Removes an execution that hasn't started, because another one takes its place.
+  void withdraw(SlotEntry entry) {
+    remove(entry);
+    context.writer().leases().remove(entry.job(), entry.due());
   }
 
   /// Moves an open execution to another state.
@@ -105,6 +134,13 @@ record ExecutionLifecycle(ApplyContext context) {
 
   /// Records the outcome of an execution whose entry has been removed, unless it already has one.
   void end(SlotEntry removed, Outcome outcome, @Nullable String reason, boolean concluded) {
+    StoredLease lease =
+        outcome == Outcome.COMPLETED
+            ? null
+            : context.writer().leases().lease(removed.job(), removed.due());
+    if (lease != null && lease.progress().checkpoint() != null) {
+      context.putNote(removed, ExecutionNote.CHECKPOINT, lease.progress().checkpoint());
+    }
     context.writer().leases().remove(removed.job(), removed.due());
     Cause cause = removed.cause();
     String why = reason == null ? cause.reason() : reason;

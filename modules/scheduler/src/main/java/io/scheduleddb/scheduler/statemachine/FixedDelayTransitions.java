@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -45,7 +46,7 @@ final class FixedDelayTransitions {
   /// Returns whether a job has a fixed delay and an open scheduled execution.
   static boolean awaitsEnd(Job job, ApplyContext context) {
     return job.spec().schedule() instanceof Schedule.FixedDelay
-        && context.open(job.number()).regular().stream()
+        && context.open(job.number()).regular().timedOr(Untimed.values()).stream()
             .anyMatch(entry -> entry.cause().origin() == SlotEntry.Origin.SCHEDULED);
   }
 

@@ -17,7 +17,6 @@ import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Grants, closes and relinquishes slots.
@@ -153,11 +152,6 @@ final class GrantTransitions {
     }
     boolean deposed = grant.epoch() < context.position().term() && !grant.owners().isEmpty();
     return deposed ? mayHaveBegun(entry, context) : grant.leavesUncertain(entry);
-  }
-
-  /// Returns whether this leader or an earlier one may have started an entry's attempt.
-  static boolean mayBeInFlight(SlotEntry entry, List<Instant> inFlight, ApplyContext context) {
-    return inFlight.contains(entry.due()) || mayHaveStarted(entry, context);
   }
 
   /// Returns whether an attempt may already be due according to some node's clock, regardless of

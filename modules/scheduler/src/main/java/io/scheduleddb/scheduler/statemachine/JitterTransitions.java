@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
 import java.time.Instant;
 
 /// Applies a change of a job's jitter to its pending execution.
@@ -21,7 +22,9 @@ final class JitterTransitions {
       return;
     }
     SlotEntry entry = context.entry(after, after.nextDue());
-    if (entry == null || !awaitsFirstStart(entry, replace, context)) {
+    if (entry == null
+        || !entry.cause().equals(SlotEntry.Cause.SCHEDULE)
+        || !(ExecutionPhase.of(after, entry, replace.inFlight(), context) instanceof Scheduled)) {
       return;
     }
     Instant planned = after.spec().startOf(entry.due());
@@ -36,17 +39,5 @@ final class JitterTransitions {
       }
       context.executions().move(after, entry, new Timed(start));
     }
-  }
-
-  /// Returns whether a scheduled execution has never been started, queued or leased.
-  private static boolean awaitsFirstStart(
-      SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
-    QueueTicket ticket = context.ticket(entry);
-    return entry.state() instanceof Timed
-        && entry.isFirst()
-        && entry.cause().equals(SlotEntry.Cause.SCHEDULE)
-        && (ticket == null || (ticket.stage() == QueueTicket.Stage.AHEAD && !ticket.tried()))
-        && context.writer().leases().lease(entry.job(), entry.due()) == null
-        && !GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context);
   }
 }

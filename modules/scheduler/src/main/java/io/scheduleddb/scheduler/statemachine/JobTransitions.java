@@ -1,21 +1,15 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
-
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Creates, cancels and deletes jobs.
 final class JobTransitions {
@@ -47,13 +41,14 @@ final class JobTransitions {
     if (job.status() == JobStatus.CANCELLED) {
       return new Reply.Cancelled(job, context.hasOpen(job.number()));
     }
-    if (job.status().isFinal()) {
+    if (CancellationTransitions.isOver(job, context)) {
       return Refusals.refused(
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
     DependencyTransitions.cancelling(job, cancel.reason(), context);
-    boolean open = dropPending(job, cancel.inFlight(), cancel.reason(), context);
+    boolean open =
+        CancellationTransitions.cancelAll(job, cancel.inFlight(), cancel.reason(), context);
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !hasNext(job, open, context)) {
       context.executions().pass(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
     }
@@ -80,34 +75,6 @@ final class JobTransitions {
           .forEach(due ->
               context.executions().pass(job.number(), due, Outcome.CANCELLED, cancel.reason()));
     }
-  }
-
-  /// Cancels and removes the entries that have no attempt in flight. Returns true if any remain:
-  /// those in flight on this leader, and those that an earlier holder may have started.
-  private static boolean dropPending(
-      Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
-    boolean open = false;
-    for (SlotEntry entry : context.entries(job)) {
-      // A parked redelivery can't be in flight. If `inFlight` lists its due time, that refers to an
-      // earlier call, which ended before the execution was reopened.
-      boolean waits =
-          context.has(LogFeature.REOPENED_EXECUTIONS)
-              && entry.state() == PARKED
-              && entry.cause().origin().isRedeliveryOrBackfill();
-      boolean isInFlight = inFlight.contains(entry.due()) && !waits && !isReady(job, entry);
-      if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
-        open = true;
-        Leases.cancel(entry, reason, context);
-        context.changed(entry);
-      } else {
-        context.executions().drop(entry, Outcome.CANCELLED, reason);
-      }
-    }
-    return open;
-  }
-
-  private static boolean isReady(Job job, SlotEntry entry) {
-    return entry.state() == QUEUED && job.spec().target() instanceof Target.Worker;
   }
 
   static Reply delete(JobCommand.DeleteJob delete, ApplyContext context) {

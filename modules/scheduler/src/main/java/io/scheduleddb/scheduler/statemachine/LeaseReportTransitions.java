@@ -4,6 +4,7 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
@@ -23,6 +24,9 @@ import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.RetryRules;
+import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +56,14 @@ final class LeaseReportTransitions {
 
   private static ReportResult apply(
       LeaseCommand.Report report, StoredLease lease, ApplyContext context) {
+    if (lease.isOfWorker()) {
+      context
+          .events()
+          .activeWorkers
+          .add(
+              new Inbox.Message.WorkerActive(
+                  lease.holder().queue(), lease.holder().worker(), null));
+    }
     return switch (report.action()) {
       case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) -> {
         StoredLease.Timing timing = lease.timing().beating(context.now());
@@ -77,14 +89,40 @@ final class LeaseReportTransitions {
 
   private static ReportResult fail(
       StoredLease lease, LeaseReport.Fail fail, Verdict verdict, ApplyContext context) {
+    boolean returns = fail.isShutdown() && !fail.isFinal() && useShutdownReturn(lease, context);
     Attempt attempt =
         LeaseTransitions.attempt(
-            lease, fail.result(), ErrorType.WORK_FAILED, fail.error(), fail.retryAfter(), context);
-    LeaseTransitions.end(lease, Phase.FAILED, attempt, verdict, false, context);
+            lease,
+            fail.result(),
+            returns ? ErrorType.CANCELLED : ErrorType.WORK_FAILED,
+            fail.error(),
+            fail.retryAfter(),
+            context);
+    LeaseTransitions.end(
+        lease,
+        Phase.FAILED,
+        attempt,
+        returns ? new Verdict.Retry(context.now()) : verdict,
+        false,
+        context);
     SlotEntry retry = context.writer().entry(lease.job(), lease.due());
     return retry == null
         ? new ReportResult.Accepted(true, context.writer().outcome(lease.job(), lease.due()), null)
         : new ReportResult.Accepted(true, null, retry.at());
+  }
+
+  /// Exempts the attempt of a lease from the retry policy, and returns false if that isn't allowed.
+  private static boolean useShutdownReturn(StoredLease lease, ApplyContext context) {
+    Job job = Objects.requireNonNull(context.writer().job(lease.job()));
+    SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
+    if (ShutdownReturns.left(context.dependencies(), job.spec(), lease) == 0
+        || RetryRules.isTooOld(context.now(), job.spec().retry(), entry)) {
+      return false;
+    }
+    int used =
+        ShutdownReturns.used(context.dependencies(), lease.job(), lease.due(), lease.attempt());
+    context.putNote(entry, ExecutionNote.SHUTDOWNS, Integer.toString(used + 1));
+    return true;
   }
 
   /// Returns an execution to its queue with the same attempt number. Its ticket keeps its position
@@ -93,6 +131,10 @@ final class LeaseReportTransitions {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     Leases.free(lease, context);
+    Instant until = context.now().plus(delay).plusMillis(1);
+    context.writer().leases().put(lease.released(until));
+    Checkpoints.attemptEnded(entry, context);
+    context.putNote(entry, ExecutionNote.AT_MOST_ONCE, null);
     if (lease.phase().stop() != null) {
       context.executions().remove(entry);
       ExecutionTransitions.end(job, entry, Outcome.CANCELLED, Leases.stopReason(lease), context);
@@ -111,13 +153,13 @@ final class LeaseReportTransitions {
                 Stage.RETRY,
                 false));
     context.writer().queues().put(ticket.at(Stage.RETRY));
-    Instant until = context.now().plus(delay).plusMillis(1);
-    context.writer().leases().put(lease.released(until));
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
     }
     Job current = Objects.requireNonNull(context.writer().job(lease.job()));
     context.executions().move(current, entry, new Timed(until));
+    PausedExecutions.released(
+        current, Objects.requireNonNull(context.entry(current, lease.due())), context);
     return new ReportResult.Accepted(true, null, null);
   }
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -95,8 +96,11 @@ final class LeaseTransitions {
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     boolean stopped = lease.phase().stop() != null && attempt.result().errorType() != null;
     Verdict effective =
-        stopped ? new Verdict.Final(Outcome.CANCELLED, Leases.stopReason(lease)) : verdict;
-    if (effective instanceof Verdict.Retry) {
+        stopped
+            ? new Verdict.Final(Outcome.CANCELLED, Leases.stopReason(lease))
+            : atMostOnce(verdict, phase, entry, context);
+    if (effective instanceof Verdict.Retry
+        || (attempt.result().errorType() != null && lease.progress().checkpoint() != null)) {
       context.writer().leases().put(lease.in(phase));
     }
     context.executions().remove(entry);
@@ -107,5 +111,14 @@ final class LeaseTransitions {
     }
     AttemptTransitions.conclude(
         job, new ExecutionCommand.RecordAttempt(entry, attempt, effective, pauseJob), context);
+  }
+
+  /// Prevents the retry of an attempt that began while its job was at-most-once, as for a call.
+  private static Verdict atMostOnce(
+      Verdict verdict, Phase phase, SlotEntry entry, ApplyContext context) {
+    return verdict instanceof Verdict.Retry
+            && context.note(entry, ExecutionNote.AT_MOST_ONCE) != null
+        ? new Verdict.Final(phase == Phase.EXPIRED ? Outcome.UNKNOWN : Outcome.FAILED)
+        : verdict;
   }
 }

@@ -1,9 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-/// Opens leases, and asks their holders to stop.
-///
-/// Invariant: an execution is `LEASED` exactly if its [StoredLease] is open.
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
@@ -11,16 +8,19 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.scheduler.policy.Cancellation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
+/// Opens leases, and asks their holders to stop.
+///
+/// Invariant: an execution is `LEASED` exactly if its [StoredLease] is open.
 final class Leases {
   private Leases() {}
 
@@ -39,7 +39,8 @@ final class Leases {
     StoredLease lease =
         new StoredLease(
             entry.job(), entry.due(), entry.attempt(), fence, holder, timing, progress, Phase.OPEN);
-    return job.status() == JobStatus.CANCELLED ? lease.cancelling(job.reason()) : lease;
+    Cancellation cancellation = Cancellation.of(job, entry, context.dependencies());
+    return cancellation == null ? lease : lease.cancelling(cancellation.reason());
   }
 
   /// Stores the lease of an execution that has just become `LEASED`.

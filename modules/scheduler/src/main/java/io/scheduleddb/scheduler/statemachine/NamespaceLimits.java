@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
-/// Decides whether a namespace accepts new jobs.
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Queue;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
+/// Decides whether a namespace accepts new jobs.
 public final class NamespaceLimits {
   private static final long MICROS = 1_000;
 

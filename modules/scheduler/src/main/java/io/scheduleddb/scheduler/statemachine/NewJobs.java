@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
-/// Stores new jobs, and recognizes repeated requests for them.
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Streak;
@@ -11,6 +10,7 @@ import io.scheduleddb.api.store.JobStore.KeyUse;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
+/// Stores new jobs, and recognizes repeated requests for them.
 final class NewJobs {
   private NewJobs() {}
 

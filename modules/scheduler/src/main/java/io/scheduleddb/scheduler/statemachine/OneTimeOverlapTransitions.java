@@ -50,31 +50,13 @@ final class OneTimeOverlapTransitions {
     }
   }
 
-  /// Called when `job` is paused. Parks an unparked execution again, unless it may already have
-  /// started.
-  static void paused(Job job, ApplyContext context) {
-    if (!applyTo(job, context)) {
-      return;
-    }
-    for (SlotEntry entry : context.entries(job)) {
-      if (entry.cause().equals(Cause.DEFERRED)
-          && entry.isFirst()
-          && entry.state() != PARKED
-          && entry.at().isAfter(context.now())
-          && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.executions().move(job, entry, PARKED);
-      }
-    }
-    startNext(job, context);
-  }
-
   /// Returns whether an execution is active. It becomes active as soon as any leader's clock could
   /// show it as due, and stays active until it ends. A redelivery isn't active while it waits for a
   /// retry.
   private static boolean isActive(SlotEntry entry, ApplyContext context) {
     return switch (entry.state()) {
       case Untimed.QUEUED, Untimed.LEASED -> true;
-      case Untimed.PARKED -> false;
+      case Untimed.PARKED, Untimed.HELD -> false;
       case Timed(Instant at) ->
           !at.isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))
               || (!entry.isFirst() && !entry.cause().origin().isRedeliveryOrBackfill());

@@ -1,13 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
-/// Starts the executions that [OverlapTransitions] has parked.
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
 
+/// Starts the executions that [OverlapTransitions] has parked.
 final class ParkedExecutions {
   private ParkedExecutions() {}
 
@@ -25,21 +24,8 @@ final class ParkedExecutions {
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
       OneTimeOverlapTransitions.startNext(job, context);
     } else if (!queues(job)) {
-      for (SlotEntry open : context.entries(job)) {
-        if (waits(open)) {
-          context.executions().start(job, open);
-        }
-      }
-    }
-  }
-
-  /// Skips the parked executions of a job that is being paused.
-  static void skipParked(Job job, ApplyContext context) {
-    if (queues(job)) {
-      for (SlotEntry open : context.entries(job)) {
-        if (waits(open)) {
-          context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
-        }
+      for (SlotEntry open : context.open(job.number()).regular().in(PARKED).stream().toList()) {
+        context.executions().start(job, open);
       }
     }
   }

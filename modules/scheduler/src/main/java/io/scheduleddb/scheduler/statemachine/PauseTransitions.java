@@ -1,6 +1,10 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -11,9 +15,9 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +36,7 @@ final class PauseTransitions {
     if (job == null) {
       return Refusals.notFound(pause.id());
     }
-    if (job.status().isFinal()) {
+    if (job.status() == JobStatus.CANCELLED || CancellationTransitions.isOver(job, context)) {
       return Refusals.refused(
           Problem.Kind.CONFLICT, "job \"" + job.id() + "\" has already finished");
     }
@@ -40,62 +44,24 @@ final class PauseTransitions {
     if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
       return new Reply.Changed(job);
     }
-    if (wasRunning) {
-      ParkedExecutions.skipParked(job, context);
-      RedeliveryPacing.hold(job, pause.inFlight(), context);
-      QueueTicketTransitions.skipWaiting(job, pause.inFlight(), context);
-      QueueTicketTransitions.skipAdmitted(job, pause.inFlight(), context);
-      missUnblocked(job, pause.inFlight(), context);
-      dropNext(job, pause.inFlight(), context);
+    boolean isLegacy = !context.has(LogFeature.EXECUTION_PHASES);
+    if (wasRunning && isLegacy) {
+      LegacyPauses.suspend(job, pause.inFlight(), context);
+    } else if (wasRunning) {
+      PausedExecutions.suspend(job, pause.inFlight(), context);
     }
     Job after =
         job.moved(JobStatus.PAUSED, job.nextDue(), context.now())
             .because(pause.reason())
             .with(pause.pause());
     context.writer().update(job, after);
-    OneTimeOverlapTransitions.paused(after, context);
+    if (isLegacy) {
+      LegacyPauses.paused(after, context);
+    }
     if (pause.pause() != null && pause.pause().ends()) {
       context.effects().add(new Inbox.Message.Paused(pause.pause().until()));
     }
     return new Reply.Changed(after);
-  }
-
-  /// Records the unblocked executions of a recurring dependent job as missed, unless they may have
-  /// started. They aren't the job's next execution, so nothing else would keep them from starting
-  /// during the pause, for example when their `delay` ends.
-  ///
-  /// @param inFlight the due times of the calls in flight, or null if they are unknown
-  static void missUnblocked(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
-    if (!context.has(LogFeature.PAUSE_SKIPS_ADMITTED)
-        || !(job.spec().schedule() instanceof Schedule.After after && after.recurring())) {
-      return;
-    }
-    for (SlotEntry open : context.entries(job)) {
-      boolean mayBeInFlight =
-          inFlight == null
-              ? GrantTransitions.mayHaveBegun(open, context)
-              : inFlight.contains(open.due());
-      if (!mayBeInFlight && QueueTicketTransitions.isAboutToStart(open, context)) {
-        context.executions().drop(open, Outcome.MISSED, Pause.REASON);
-      }
-    }
-  }
-
-  /// Removes the entry of the next execution, unless the current leader or an earlier one may have
-  /// started its call.
-  private static void dropNext(Job job, List<Instant> inFlight, ApplyContext context) {
-    Instant next = job.nextDue();
-    SlotEntry entry = context.entry(job, next);
-    if (entry != null
-        && !entry.cause().origin().isRedeliveryOrBackfill()
-        && entry.attempt() == 1
-        && !inFlight.contains(next)
-        // On resume, the execution would count as scheduled, and lose the payload of its trigger.
-        && !(entry.cause().origin() == SlotEntry.Origin.TRIGGERED
-            && context.dependencies().payload(entry.job(), entry.due()) != null)
-        && !GrantTransitions.mayHaveStarted(entry, context)) {
-      context.executions().remove(entry);
-    }
   }
 
   static Reply end(PauseCommand.EndPause end, ApplyContext context) {
@@ -111,29 +77,46 @@ final class PauseTransitions {
     // The pause may have skipped the execution whose end would have scheduled the next one.
     job = FixedDelayTransitions.scheduleNext(job, context);
     Instant next = job.nextDue();
-    boolean open = context.entry(job, next) != null;
+    SlotEntry pending = context.entry(job, next);
+    boolean open = pending != null;
     // Subtract the job's jitter offset, so that an execution whose delayed start is still in the
     // future doesn't count as missed.
     Instant until = context.now().minus(job.spec().offset());
-    boolean missed = next != null && !open && !next.isAfter(until);
-    // If the job's last execution was waiting when the pause began, the pause skipped that
-    // execution, so the job is now finished.
-    boolean over =
-        next == null && job.spec().schedule().hasInstants() && !context.hasOpen(job.number());
+    boolean missed =
+        next != null && (pending == null || pending.state() == HELD) && !next.isAfter(until);
     Job after =
-        job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())
+        job.moved(resumedStatus(job, context), next, context.now())
             .because(end.reason())
             .with(missed ? new Pause(until, misfire(job, end)) : null);
     context.writer().update(job, after);
     if (next != null && !open) {
       context.executions().resume(after, next);
     }
+    PausedExecutions.resume(after, context);
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryPacing.fill(after, context);
     // The job's calendars may have changed during the pause, which can move or remove its next
     // execution.
     CalendarTransitions.markIfUsesCalendars(after, context);
     return new Reply.Changed(after);
+  }
+
+  private static JobStatus resumedStatus(Job job, ApplyContext context) {
+    OpenExecutions open = context.open(job.number());
+    Schedule schedule = job.spec().schedule();
+    // The pause may have skipped the job's last execution.
+    boolean scheduleEnded = job.nextDue() == null && schedule.hasInstants();
+    if (!context.has(LogFeature.EXECUTION_PHASES) || open.isEmpty()) {
+      return scheduleEnded && open.isEmpty() ? JobStatus.COMPLETED : JobStatus.PENDING;
+    }
+    if (schedule.recurring()) {
+      return scheduleEnded && open.regular().timedOr(Untimed.values()).isEmpty()
+          ? JobStatus.COMPLETED
+          : JobStatus.PENDING;
+    }
+    return open.stream().anyMatch(entry -> entry.state() == LEASED || !entry.isFirst())
+        ? JobStatus.IN_PROGRESS
+        : JobStatus.PENDING;
   }
 
   private static Misfire misfire(Job job, PauseCommand.EndPause end) {
@@ -180,6 +163,7 @@ final class PauseTransitions {
     if (next != null && context.entry(job, next) == null) {
       context.executions().resume(after, next);
     }
+    PausedExecutions.resume(after, context);
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryPacing.fill(after, context);
     return new Reply.Changed(after);

@@ -1,12 +1,17 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.dependency.UpstreamFailure;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.UnblockRules;
 import java.time.Instant;
@@ -33,13 +38,62 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
       PredecessorResult known = store.result(job.number(), due, edge.name());
       PredecessorResult current = current(edge, known);
       if (current != null && !current.equals(known)) {
-        store.put(job.number(), due, current);
+        put(edge.predecessor(), current);
       } else if (current == null && known != null) {
         store.removeResult(job.number(), due, edge.name());
+        context.putNote(job.number(), due, ExecutionNote.failureVia(edge.name()), null);
       }
       tally = current == null ? tally : tally.with(null, current.outcome());
     }
     return tally;
+  }
+
+  /// Stores the result of a predecessor, with its failure or one that it has received itself.
+  void put(long predecessor, PredecessorResult result) {
+    context.dependencies().put(job.number(), due, result);
+    String failure =
+        DependentRun.Tally.isFailure(result.outcome())
+            ? new UpstreamFailure(result.name(), error(predecessor, result.outcome())).text()
+            : upstreamFailure(predecessor);
+    context.putNote(job.number(), due, ExecutionNote.failureVia(result.name()), failure);
+  }
+
+  boolean hasUpstreamFailure() {
+    return upstreamFailure(job.number()) != null;
+  }
+
+  private @Nullable String upstreamFailure(long of) {
+    return context.dependencies().firstNote(of, due, ExecutionNote.failureVia(""));
+  }
+
+  private String error(long predecessor, Outcome outcome) {
+    Instant execution =
+        due.equals(DependentRun.ONCE) ? context.dependencies().lastEnded(predecessor) : due;
+    List<Attempt> attempts =
+        execution == null ? List.of() : context.writer().attempts(predecessor, execution);
+    Attempt.Result last = attempts.isEmpty() ? null : attempts.getLast().result();
+    if (last != null && last.errorMessage() != null) {
+      return last.errorMessage();
+    }
+    return last != null && last.errorType() == ErrorType.HTTP_ERROR
+        ? "HTTP " + last.httpStatus()
+        : outcome.text();
+  }
+
+  /// Returns whether a skipped one-time job wasn't needed: it is a failure job, or follows only
+  /// jobs that have completed or weren't needed either.
+  boolean wasUnneeded() {
+    if (job.spec().schedule() instanceof Schedule.After after && after.outcome().isFailure()) {
+      return true;
+    }
+    return context.dependencies().predecessors(job.number()).stream()
+        .allMatch(edge -> {
+          PredecessorResult result = context.dependencies().result(job.number(), due, edge.name());
+          GraphNode node = context.dependencies().node(edge.predecessor());
+          return result == null
+              || result.outcome() == Outcome.COMPLETED
+              || (node != null && node.status() == JobStatus.COMPLETED);
+        });
   }
 
   private @Nullable PredecessorResult current(Dependency edge, @Nullable PredecessorResult known) {

@@ -244,20 +244,29 @@ public final class QueuePromoter {
     if (!isTooOld(job, entry, ticket, context)) {
       return false;
     }
-    context.executions().remove(entry);
-    context.writer().queues().remove(ticket);
-    context.free(ticket.placement());
-    String reason =
+    miss(
+        job,
+        entry,
+        ticket,
         "older than misfire_max_age "
             + job.spec().policies().misfireMaxAge()
             + " after waiting for "
-            + ticket.reason();
+            + ticket.reason(),
+        context);
+    return true;
+  }
+
+  /// Ends a queued execution as missed.
+  static void miss(
+      Job job, SlotEntry entry, QueueTicket ticket, String reason, ApplyContext context) {
+    context.executions().remove(entry);
+    context.writer().queues().remove(ticket);
+    context.free(ticket.placement());
     Job after =
         context.has(LogFeature.MISSED_NOT_COUNTED)
             ? ExecutionTransitions.decrementCount(job, context)
             : job;
     ExecutionTransitions.end(after, entry, Outcome.MISSED, reason, context);
-    return true;
   }
 
   /// Returns the earliest start time for an admitted execution. It is later than the start time of

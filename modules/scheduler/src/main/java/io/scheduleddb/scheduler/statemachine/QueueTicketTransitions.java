@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
@@ -8,20 +9,16 @@ import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.Cancellation;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +43,11 @@ final class QueueTicketTransitions {
         || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
-    if (job.status() == JobStatus.CANCELLED && job.spec().target() instanceof Target.Worker) {
+    Cancellation cancellation = Cancellation.of(job, entry, context.dependencies());
+    if (cancellation != null && job.spec().target() instanceof Target.Worker) {
       // The dispatcher never sees a worker's execution again, so it couldn't cancel it later.
-      ExecutionTransitions.end(job, entry, Outcome.CANCELLED, job.reason(), context);
+      Job moved = ExecutionTransitions.advance(job, entry.due(), 0, enqueue.nextDue(), context);
+      ExecutionTransitions.end(moved, entry, Outcome.CANCELLED, cancellation.reason(), context);
       return new Reply.Done();
     }
     if (job.spec().target() instanceof Target.Worker && context.now().isBefore(entry.at())) {
@@ -62,7 +61,7 @@ final class QueueTicketTransitions {
     boolean tried =
         GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before, context);
     QueueTicket ticket =
-        ticketFor(job, entry, before, tried).with(WorkerTransitions.work(job, entry, context));
+        ticketFor(job, entry, before, tried).with(WaitingWork.work(job, entry, context));
     context.writer().queues().put(ticket.stage() == Stage.KEY ? ticket : ticket.holdingKey());
     context.executions().restore(job, entry, entry.attempt(), QUEUED);
     if (before != null && !before.isIn(ticket.placement())) {
@@ -109,80 +108,15 @@ final class QueueTicketTransitions {
         tried || (before != null && before.tried()));
   }
 
-  /// Skips the queued executions of a job that is being paused, unless they have started.
-  ///
-  /// @param inFlight the due times of the calls in flight, or null if they are unknown, in which
-  ///   case every execution that may have started is kept
-  static void skipWaiting(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
-    if (!job.spec().placement().waits() || !job.spec().schedule().recurring()) {
-      return;
-    }
-    for (SlotEntry open : context.entries(job)) {
-      QueueTicket ticket = context.ticket(open);
-      boolean notStarted =
-          open.state() == QUEUED
-              || (inFlight != null
-                  && !inFlight.contains(open.due())
-                  && !GrantTransitions.mayHaveStarted(open, context));
-      if (ticket != null
-          && ticket.stage() != Stage.AHEAD
-          && !ticket.tried()
-          && notStarted
-          && open.isFirst()
-          && open.cause().origin() == Origin.SCHEDULED
-          && !open.due().equals(job.nextDue())) {
-        context
-            .executions()
-            .drop(
-                open, Outcome.SKIPPED, "the job was paused while it waited for " + ticket.reason());
-      }
-    }
-  }
-
-  /// Skips the executions of a job that is being paused if they are past their wait for an earlier
-  /// execution, but have neither started nor joined their queue. The job has advanced past them, so
-  /// nothing else would keep them from starting during the pause.
-  static void skipAdmitted(Job job, List<Instant> inFlight, ApplyContext context) {
-    JobSpec spec = job.spec();
-    boolean mayWait =
-        spec.policies().overlap() == Overlap.QUEUE || spec.target() instanceof Target.Worker;
-    if (!context.has(LogFeature.PAUSE_SKIPS_ADMITTED)
-        || !mayWait
-        || !spec.schedule().recurring()
-        || !spec.schedule().hasInstants()) {
-      return;
-    }
-    for (SlotEntry open : context.entries(job)) {
-      if (isAboutToStart(open, context)
-          && !open.due().equals(job.nextDue())
-          && !inFlight.contains(open.due())) {
-        context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
-      }
-    }
-  }
-
-  /// Returns whether a scheduled execution waits only for its start time, hasn't joined its queue,
-  /// and can't have been started by an earlier leader.
-  static boolean isAboutToStart(SlotEntry open, ApplyContext context) {
-    if (!(open.state() instanceof Timed)
-        || !open.isFirst()
-        || open.cause().origin() != Origin.SCHEDULED) {
-      return false;
-    }
-    QueueTicket ticket = context.ticket(open);
-    return (ticket == null || (ticket.stage() == Stage.AHEAD && !ticket.tried()))
-        && !GrantTransitions.mayHaveStarted(open, context);
-  }
-
   /// Requeues the waiting executions of a job whose queue or key has changed. An attempt in flight
   /// finishes in its old queue.
   static void move(Job before, Job after, ApplyContext context) {
     if (!before.spec().placement().equals(after.spec().placement())) {
       context.entries(after).stream()
-          .filter(open -> open.state() != LEASED)
+          .filter(open -> open.state() != LEASED && open.state() != HELD)
           .forEach(open -> move(open, after, context));
     }
-    WorkerTransitions.retarget(before, after, context);
+    WaitingWork.retarget(before, after, context);
   }
 
   private static void move(SlotEntry open, Job after, ApplyContext context) {
@@ -238,7 +172,7 @@ final class QueueTicketTransitions {
     for (SlotEntry entry = gone.poll(); entry != null; entry = gone.poll()) {
       QueueTicket ticket = context.ticket(entry);
       SlotEntry left = ticket == null ? null : context.writer().entry(entry.job(), entry.due());
-      if (ticket != null && (left == null || left.state() == PARKED)) {
+      if (ticket != null && (left == null || left.state() == PARKED || left.state() == HELD)) {
         context.writer().queues().remove(ticket);
         context.free(ticket.placement());
       }

@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
-/// Keeps an execution's [QueueTicket] current while the execution isn't queued.
 
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
@@ -10,6 +9,7 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LogFeature;
 
+/// Keeps an execution's [QueueTicket] current while the execution isn't queued.
 final class QueueTickets {
   private QueueTickets() {}
 

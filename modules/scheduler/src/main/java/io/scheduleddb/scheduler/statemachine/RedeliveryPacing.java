@@ -1,20 +1,16 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
-/// Starts a job's redeliveries and backfills, a few at a time.
-///
-/// A job may have thousands of them, and the dispatcher keeps due entries in memory. So only one
-// starts, unless they may overlap, and the others are parked. Every transition that ends such an
-// execution or resumes the job calls [#fill]. None starts while the job is paused.
-
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.service.RedeliveryService;
-import java.time.Instant;
-import java.util.List;
 
+/// Starts a job's redeliveries and backfills, a few at a time.
+///
+/// A job may have thousands of them, and the dispatcher keeps due entries in memory. So only one
+/// starts, unless they may overlap, and the others are parked. Every transition that ends such an
+/// execution or resumes the job calls [#fill]. None starts while the job is paused.
 final class RedeliveryPacing {
   /// The maximum number of open redeliveries and backfills per job. It is limited because
   /// cancelling the job ends all of them in one transaction.
@@ -57,16 +53,5 @@ final class RedeliveryPacing {
     Overlap wanted = entry.cause().overlap();
     Overlap overlap = wanted == null ? job.spec().policies().overlap() : wanted;
     return overlap == Overlap.ALLOW ? MAX_CONCURRENT : 1;
-  }
-
-  /// Parks the executions of a job that is being paused, unless they have been attempted.
-  static void hold(Job job, List<Instant> inFlight, ApplyContext context) {
-    for (SlotEntry entry : context.writer().redeliveries().started(job.number())) {
-      if (entry.isFirst()
-          && !inFlight.contains(entry.due())
-          && !GrantTransitions.mayHaveStarted(entry, context)) {
-        context.executions().move(job, entry, PARKED);
-      }
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -37,8 +38,13 @@ public final class RedeliveryTransitions {
     if (rejectionReason != null) {
       return new Reply.Refused(rejectionReason);
     }
-    int before = context.writer().redeliveries().reopen(job.number(), due);
-    Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
+    RedeliveryOptions options = wanted.options();
+    Problem obstacle = options.includesDependents() ? RepeatedRuns.repeat(job, due, context) : null;
+    if (obstacle != null) {
+      return new Reply.Refused(obstacle);
+    }
+    int before = context.executions().reopen(job.number(), due, options.resume());
+    Cause cause = new Cause(Origin.REDELIVERED, null, before, options.reason());
     Job after = open(job, due, cause, context);
     RedeliveryPacing.fill(after, context);
     IdempotencyTransitions.note(wanted.key(), job, due, context);
@@ -56,7 +62,7 @@ public final class RedeliveryTransitions {
           && same
           && rejectionReason(job, each.due(), context) == null
           && !DependentRuns.wasSkipped(job, each.due(), context)) {
-        int before = context.writer().redeliveries().reopen(each.job(), each.due());
+        int before = context.executions().reopen(each.job(), each.due(), wanted.resume());
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
         RedeliveryPacing.fill(open(job, each.due(), cause, context), context);
         taken++;
@@ -107,9 +113,12 @@ public final class RedeliveryTransitions {
       Outcome outcome = context.writer().outcome(job.number(), due);
       Outcome presumed = EarlyPurgeTransitions.presumedOutcome(outcome, due, purgedThrough);
       boolean past = !due.isAfter(context.now());
-      if (past && taken < room && open == null && isMissing(job, due, presumed, wanted.again())) {
-        int before =
-            outcome == null ? 0 : context.writer().redeliveries().reopen(job.number(), due);
+      if (past
+          && taken < room
+          && open == null
+          && isMissing(job, due, presumed, wanted.again())
+          && (!wanted.includesDependents() || RepeatedRuns.repeat(job, due, context) == null)) {
+        int before = outcome == null ? 0 : context.executions().reopen(job.number(), due, false);
         Cause cause = new Cause(Origin.BACKFILLED, wanted.overlap(), before, wanted.reason());
         job = open(job, due, cause, context);
         taken++;

@@ -1,10 +1,10 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
-/// Builds the replies to rejected commands.
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
 
+/// Builds the replies to rejected commands.
 final class Refusals {
   private Refusals() {}
 

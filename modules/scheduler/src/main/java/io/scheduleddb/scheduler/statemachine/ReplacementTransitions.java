@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// The old schedule applies up to the proposer's time (`from`) and the new one after it, so each
 /// instant belongs to exactly one schedule. An old execution keeps its entry if it is due by `from`
 /// or may have started, and is then delivered according to the new spec. The same applies to
-/// retries, triggers, redeliveries and backfills. All other old executions are removed.
+/// retries, triggers, redeliveries and backfills. All other old executions are removed, and so is
+/// one that the request postpones; see [ReplacedExecutions].
 ///
 /// An old execution that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
@@ -51,6 +52,7 @@ final class ReplacementTransitions {
             context,
             (spec, relinks) -> replace(request.with(spec), job, relinks, context));
     if (reply instanceof Reply.Stored stored) {
+      DebounceTransitions.supersedeRetries(stored.job(), request, context);
       IdempotencyTransitions.note(request.key(), stored.job(), null, context);
     }
     return reply;
@@ -69,7 +71,8 @@ final class ReplacementTransitions {
       GrantTransitions.claimStarted(job, replace, context);
     }
     if (job != null && spec.isDueAs(job.spec()) && !relinks) {
-      keepSpec(job, replace, context);
+      new ReplacedExecutions(job, replace, context)
+          .leaveOldSpec(!request.job().spec().isDueAs(job.spec()));
       return replaceKeepingSchedule(job, replace, context);
     }
     if (spec.schedule().recurring()
@@ -89,23 +92,6 @@ final class ReplacementTransitions {
     return rejectionReason != null ? rejectionReason : NewJobs.store(replace.job(), context);
   }
 
-  /// Keeps the job's spec if the replacement changes its request, so that the history can still
-  /// show what was sent.
-  private static void keepSpec(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
-    JobSpec spec = replace.job().spec();
-    boolean sameRequest =
-        spec.target().equals(job.spec().target())
-            && spec.schedule().predecessors().equals(job.spec().schedule().predecessors())
-            && spec.schedule().recurring() == job.spec().schedule().recurring();
-    if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
-      boolean inFlight =
-          context.entries(job).stream()
-              .anyMatch(
-                  entry -> GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context));
-      context.writer().pastSpecs().keep(job, context.position().index(), context.now(), inFlight);
-    }
-  }
-
   /// Replaces a spec that has the same due instants. Pending entries are kept. So is the job's next
   /// due time, which must therefore still be recomputed if the job was marked for rescheduling.
   private static Reply replaceKeepingSchedule(
@@ -119,7 +105,7 @@ final class ReplacementTransitions {
     if (marked) {
       CalendarTransitions.markForRescheduling(after, context);
     }
-    context.entries(job).forEach(context::changed);
+
     QueueTicketTransitions.move(job, after, context);
     ParkedExecutions.unpark(after, context);
     JitterTransitions.replaced(job, after, replace, context);
@@ -138,9 +124,9 @@ final class ReplacementTransitions {
         context.writer().outcome(job.number(), first) != null
             || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
     SlotEntry same = context.entry(job, first);
-    boolean open = same != null && isKept(same, replace, context);
-    if (replace.job().spec().schedule().recurring()
-        && (over || collidesWithKeptEntry(first, job, replace, context))) {
+    ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
+    boolean open = same != null && executions.isKept(same);
+    if (replace.job().spec().schedule().recurring() && (over || executions.collidesWith(first))) {
       return new Reply.Stale();
     }
     if (over) {
@@ -169,7 +155,7 @@ final class ReplacementTransitions {
       return false;
     }
     SlotEntry pending = context.entry(job, job.nextDue());
-    boolean adds = pending == null || isKept(pending, replace, context);
+    boolean adds = pending == null || new ReplacedExecutions(job, replace, context).isKept(pending);
     return adds && (!schedule.recurring() || OpenExecutionLimit.isFarExceeded(job, context));
   }
 
@@ -178,10 +164,11 @@ final class ReplacementTransitions {
   /// @param first the new schedule's first instant, or null if it has none
   private static Job switchSchedule(
       Job job, JobCommand.ReplaceJob replace, @Nullable Instant first, ApplyContext context) {
-    keepSpec(job, replace, context);
+    ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
     long removed =
         (context.has(LogFeature.MISSED_NOT_COUNTED) ? uncounted(job, replace, context) : 0)
-            + removeUnkept(job, replace, context);
+            + executions.removeUnkept();
+    executions.leaveOldSpec(true);
     long missed =
         context.has(LogFeature.MISSED_NOT_COUNTED) ? 0 : passed(job, replace.missed(), replace);
     long passed = passed(job, replace.due(), replace) + missed;
@@ -207,14 +194,6 @@ final class ReplacementTransitions {
     return after;
   }
 
-  /// Returns whether a kept entry is due at or after `first`, so that the new schedule could
-  /// produce the same instant.
-  private static boolean collidesWithKeptEntry(
-      Instant first, Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
-    return context.entries(job).stream()
-        .anyMatch(entry -> !entry.due().isBefore(first) && isKept(entry, replace, context));
-  }
-
   /// Returns the start time for the new schedule's first attempt. If the attempt replaces the entry
   /// `before`, its start time must differ from that entry's, because a late command about the old
   /// entry would otherwise match the new one. If `before` is parked or queued, its original start
@@ -226,31 +205,6 @@ final class ReplacementTransitions {
     boolean waits = context.has(LogFeature.UNIQUE_START_TIMES) && before.state() instanceof Untimed;
     Instant taken = waits ? context.now() : before.at();
     return taken.isBefore(start) ? start : taken.plusMillis(1);
-  }
-
-  private static boolean isKept(
-      SlotEntry entry, JobCommand.ReplaceJob replace, ApplyContext context) {
-    return entry.attempt() > 1
-        || entry.cause().origin() != Origin.SCHEDULED
-        || !entry.due().isAfter(replace.from())
-        || GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context)
-        // A worker has released it. The proposer's clock may be behind its due time.
-        || context.writer().leases().lease(entry.job(), entry.due()) != null
-        || DebounceTransitions.isOfEarlierRound(entry, replace, context);
-  }
-
-  /// Removes the entries that aren't kept; returns their number.
-  private static long removeUnkept(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
-    long removed = 0;
-    for (SlotEntry entry : context.entries(job)) {
-      if (isKept(entry, replace, context)) {
-        context.changed(entry);
-      } else {
-        context.executions().remove(entry);
-        removed++;
-      }
-    }
-    return removed;
   }
 
   /// Returns 1 if the job's newest execution no longer counts, because it is missed or is dropped
@@ -273,7 +227,7 @@ final class ReplacementTransitions {
     boolean next = entry.due().equals(job.nextDue()) && entry.cause().origin() == Origin.SCHEDULED;
     return (next || !context.has(LogFeature.REPLACEMENT_MISSES_ONLY_NEXT))
         && replace.missed().contains(entry.due())
-        && !GrantTransitions.mayBeInFlight(entry, replace.inFlight(), context);
+        && !ExecutionPhase.of(job, entry, replace.inFlight(), context).mayBeRunning();
   }
 
   private static boolean isRunning(Job job) {

@@ -74,8 +74,7 @@ final class ReschedulingTransitions {
     return pending != null
         && pending.attempt() == 1
         && due.isAfter(context.now())
-        && !command.inFlight().contains(due)
-        && !GrantTransitions.mayHaveStarted(pending, context);
+        && !ExecutionPhase.of(job, pending, command.inFlight(), context).mayBeRunning();
   }
 
   /// Returns whether the job has no other execution at that instant, such as a triggered one.

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
@@ -9,12 +10,21 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.List;
 
-/// "Retry now": ends the backoff of a job's pending retries.
+/// "Retry now": ends the backoff of a job's pending retries, and the delay of a released lease.
 ///
 /// Only the start time of an entry changes. The entry keeps its attempt number and its scheduled
 /// time, and therefore its `webhook-id`. Queues, concurrency keys and limits apply to it as they do
@@ -35,15 +45,15 @@ final class RetryTransitions {
     }
     List<SlotEntry> waiting =
         context.entries(job).stream()
-            .filter(entry -> entry.state() != LEASED)
-            .filter(entry -> !entry.isFirst() && !retry.inFlight().contains(entry.due()))
+            .filter(entry -> awaitsRetry(job, entry, retry, context))
             .toList();
     if (job.status() == JobStatus.CANCELLED || waiting.isEmpty()) {
       return Refusals.refused(
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry, context));
     }
-    List<SlotEntry> movable = waiting.stream().filter(each -> isInBackoff(each, context)).toList();
+    List<SlotEntry> movable =
+        waiting.stream().filter(each -> isDelayed(job, each, retry, context)).toList();
     if (movable.stream().anyMatch(entry -> wouldBeLost(job, entry, context))) {
       return Refusals.refused(
           Problem.Kind.UNAVAILABLE,
@@ -55,6 +65,17 @@ final class RetryTransitions {
     }
     IdempotencyTransitions.note(retry.key(), job, null, context);
     return new Reply.Changed(job);
+  }
+
+  private static boolean awaitsRetry(
+      Job job, SlotEntry entry, ManualRunCommand.RetryJob retry, ApplyContext context) {
+    return switch (ExecutionPhase.of(job, entry, retry.inFlight(), context)) {
+      case InBackoff _ -> true;
+      case Released _ ->
+          entry.state() != HELD && (!entry.isFirst() || context.has(LogFeature.EXECUTION_PHASES));
+      case PossiblyCalling _ -> !entry.isFirst();
+      case Scheduled _, Waiting _, PossiblyCalled _, Calling _, Leased _ -> false;
+    };
   }
 
   private static String whyNot(Job job, ManualRunCommand.RetryJob retry, ApplyContext context) {
@@ -71,13 +92,14 @@ final class RetryTransitions {
 
   /// Returns whether a retry is still waiting for its backoff to end. Returns false if the retry is
   /// already due, if it is waiting for its queue, or if a deposed leader may be starting it.
-  private static boolean isInBackoff(SlotEntry entry, ApplyContext context) {
+  private static boolean isDelayed(
+      Job job, SlotEntry entry, ManualRunCommand.RetryJob retry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
     boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED;
     return entry.state() instanceof Timed
         && !pacedByQueue
         && entry.at().isAfter(moved(entry, context).at())
-        && !GrantTransitions.mayHaveStarted(entry, context);
+        && !ExecutionPhase.of(job, entry, retry.inFlight(), context).mayBeRunning();
   }
 
   /// Returns whether moving the retry would end an at-most-once execution as unknown. That happens

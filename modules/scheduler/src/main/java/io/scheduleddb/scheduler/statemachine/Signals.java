@@ -1,12 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.dependency.DependentRun;
-/// Raises [OutcomeSignal]s, which [SignalTransitions] passes on.
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
+/// Raises [OutcomeSignal]s, which [SignalTransitions] passes on.
 final class Signals {
   private Signals() {}
 

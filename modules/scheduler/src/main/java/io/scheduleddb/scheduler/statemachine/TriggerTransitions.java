@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -13,6 +15,14 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -48,21 +58,14 @@ final class TriggerTransitions {
 
   private static Reply place(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     SlotEntry pending = pending(job, context);
+    ExecutionPhase phase =
+        pending == null ? null : ExecutionPhase.of(job, pending, trigger.inFlight(), context);
     if (pending != null
-        && isMovable(pending, trigger, context)
+        && phase != null
+        && !phase.mayBeRunning()
         && !mayBeSkipped(pending, trigger, context)) {
-      if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
-        if (trigger.payload() != null) {
-          return Refusals.refused(
-              Problem.Kind.CONFLICT,
-              "job \""
-                  + job.id()
-                  + "\" is already due, and its execution can't get another payload");
-        }
-        // The pending execution is already due and will start as soon as it can, so leave it as it
-        // is.
-        IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
-        return new Reply.Placed(job, pending.due(), pending.cause().origin());
+      if (isDue(job, pending, phase, context) && !endsWait(pending, trigger, context)) {
+        return join(job, pending, phase, trigger, context);
       }
       if (isSkipped(pending, trigger, context)) {
         return skip(job, trigger, context);
@@ -74,7 +77,10 @@ final class TriggerTransitions {
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
     DependentRuns.triggered(job, context);
     if (trigger.payload() != null) {
-      context.dependencies().putPayload(job.number(), due, trigger.payload());
+      context.dependencies().putNote(job.number(), due, ExecutionNote.PAYLOAD, trigger.payload());
+    }
+    if (job.status() == JobStatus.PAUSED) {
+      context.putNote(job.number(), due, ExecutionNote.IGNORES_PAUSE, "");
     }
     Job after = job;
     if (!job.spec().schedule().recurring() && job.status() != JobStatus.PAUSED) {
@@ -85,6 +91,66 @@ final class TriggerTransitions {
     context.executions().open(after, due, cause, new Timed(due));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
+  }
+
+  /// Returns the entry that a trigger can take over: that of a one-time job's first attempt.
+  private static @Nullable SlotEntry pending(Job job, ApplyContext context) {
+    SlotEntry entry = job.spec().schedule().recurring() ? null : context.entry(job, job.nextDue());
+    return entry == null
+            || entry.attempt() > 1
+            || (job.status() == JobStatus.PAUSED && context.has(LogFeature.EXECUTION_PHASES))
+        ? null
+        : entry;
+  }
+
+  /// Returns whether both the scheduled time and the jitter offset have passed.
+  private static boolean isDue(
+      Job job, SlotEntry pending, ExecutionPhase phase, ApplyContext context) {
+    boolean inJitter =
+        phase instanceof Scheduled
+            && pending.cause().origin() == Origin.SCHEDULED
+            && job.spec().jitter() != null;
+    return !pending.due().isAfter(context.now())
+        && !(inJitter && context.has(LogFeature.EXECUTION_PHASES));
+  }
+
+  /// Answers a trigger with the execution that is already due. That execution counts as triggered
+  /// from now on, so that no misfire, pause or new time can drop it.
+  private static Reply join(
+      Job job,
+      SlotEntry pending,
+      ExecutionPhase phase,
+      ManualRunCommand.TriggerJob trigger,
+      ApplyContext context) {
+    if (trigger.payload() != null) {
+      return Refusals.refused(
+          Problem.Kind.CONFLICT,
+          "job \"" + job.id() + "\" is already due, and its execution can't get another payload");
+    }
+    IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
+    if (context.has(LogFeature.EXECUTION_PHASES)) {
+      Cause cause =
+          pending.cause().origin() == Origin.SCHEDULED
+              ? new Cause(Origin.TRIGGERED, null, 0, trigger.reason())
+              : pending.cause();
+      ExecutionState next =
+          pending.state() instanceof Timed ? startOf(pending, phase, context) : pending.state();
+      context.executions().change(job, pending, cause, next);
+    }
+    return new Reply.Placed(job, pending.due(), pending.cause().origin());
+  }
+
+  /// Returns a new start time, so that a command about the previous entry doesn't match the new
+  /// one.
+  private static Timed startOf(SlotEntry pending, ExecutionPhase phase, ApplyContext context) {
+    Instant soon = context.now().plusMillis(1);
+    return switch (phase) {
+      case Scheduled _, Released _ when pending.at().isAfter(soon) -> new Timed(soon);
+      case Scheduled _, Waiting _, Released _, PossiblyCalled _ ->
+          new Timed(pending.at().plusMillis(1));
+      case Calling _, PossiblyCalling _, Leased _, InBackoff _ ->
+          throw new IllegalStateException("a trigger joined a started execution: " + pending);
+    };
   }
 
   /// Returns the due time of a triggered execution. The next execution of a paused job has no
@@ -137,19 +203,6 @@ final class TriggerTransitions {
     context.executions().end(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN, false);
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(job, due, Origin.TRIGGERED);
-  }
-
-  /// Returns the entry of a one-time job's execution if no attempt is recorded yet, or null.
-  private static @Nullable SlotEntry pending(Job job, ApplyContext context) {
-    Instant next = job.spec().schedule().recurring() ? null : job.nextDue();
-    SlotEntry entry = context.entry(job, next);
-    return entry == null || entry.attempt() > 1 ? null : entry;
-  }
-
-  private static boolean isMovable(
-      SlotEntry entry, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
-    return !trigger.inFlight().contains(entry.due())
-        && !GrantTransitions.mayHaveStarted(entry, context);
   }
 
   /// Returns the first instant from `at` that is after every execution that may have started.

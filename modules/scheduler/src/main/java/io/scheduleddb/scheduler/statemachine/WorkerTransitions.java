@@ -4,7 +4,6 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
-import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
@@ -18,7 +17,6 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +53,10 @@ public final class WorkerTransitions {
   /// @param answers whether this node answers the worker, and therefore needs the jobs
   static Reply take(LeaseCommand.TakeLeases command, boolean answers, ApplyContext context) {
     LeaseRequest request = command.request();
+    context
+        .events()
+        .activeWorkers
+        .add(new Inbox.Message.WorkerActive(request.queue(), request.worker(), request.handlers()));
     LeaseStore.Writer leases = context.writer().leases();
     List<Reply.LeasesTaken.Taken> taken = new ArrayList<>();
     repeated(request, leases).forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null)));
@@ -130,63 +132,6 @@ public final class WorkerTransitions {
           .leases()
           .nextStart(NamespaceName.of(queue), limits.namespaceRate().after(count, context.now()));
     }
-  }
-
-  /// Returns what the ticket of a queued execution needs for a worker, or null if its job has none.
-  static QueueTicket.@Nullable Work work(Job job, SlotEntry entry, ApplyContext context) {
-    if (!(job.spec().target() instanceof Target.Worker worker)) {
-      return null;
-    }
-    Duration maxAge = job.spec().policies().misfireMaxAge();
-    if (maxAge == null
-        || !entry.isFirst()
-        || entry.cause().origin() != SlotEntry.Origin.SCHEDULED) {
-      return new QueueTicket.Work(worker.handler(), null);
-    }
-    Duration allowed = maxAge.compareTo(MisfireRules.GRACE) < 0 ? MisfireRules.GRACE : maxAge;
-    QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
-    Instant planned = ticket == null ? entry.at() : ticket.asked();
-    Instant deadline = QueuePromoter.startOfAge(job, entry, planned).plus(allowed).plusMillis(1);
-    context.events().expiresAt(deadline);
-    return new QueueTicket.Work(worker.handler(), deadline);
-  }
-
-  /// Updates the queued executions of a replaced job, which may have gained, lost or changed its
-  /// handler.
-  static void retarget(Job before, Job after, ApplyContext context) {
-    if (!(before.spec().target() instanceof Target.Worker)
-        && !(after.spec().target() instanceof Target.Worker)) {
-      return;
-    }
-    for (SlotEntry entry : context.entries(after)) {
-      QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
-      if (ticket != null) {
-        QueueTicket changed = ticket.with(work(after, entry, context));
-        changed = ticket.stage() == Stage.KEY ? changed : changed.holdingKey();
-        if (!changed.equals(ticket)) {
-          context.writer().queues().put(changed);
-        }
-        context.free(ticket.placement());
-      }
-    }
-  }
-
-  static Reply expireWaiting(ApplyContext context) {
-    for (QueueTicket ticket :
-        context.writer().leases().ticketDeadlines(QueuePromoter.MAX_ADMITTED)) {
-      QueueTicket.Work work = Objects.requireNonNull(ticket.work());
-      if (Objects.requireNonNull(work.deadline()).isAfter(context.now())) {
-        break;
-      }
-      Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
-      SlotEntry entry = context.entry(job, ticket.due());
-      if (entry != null
-          && !(entry.state() == QUEUED
-              && QueuePromoter.missIfTooOld(job, entry, ticket, context))) {
-        context.writer().queues().put(ticket.with(new QueueTicket.Work(work.handler(), null)));
-      }
-    }
-    return new Reply.Done();
   }
 
   /// Called after each log entry. Wakes the pollers of the queues in which it may have made a lease

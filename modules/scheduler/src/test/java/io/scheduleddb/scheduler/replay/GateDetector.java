@@ -23,6 +23,7 @@ public final class GateDetector implements Predicate<String> {
           "FenceHeaderTest#fencesIncreaseAndAttemptsAreRecordedDuringAndAfterARollingUpgrade",
           "OneTimeOverlapTest#thePolicyTakesEffectOnlyAfterARollingUpgrade",
           "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
+          "WorkerAvailabilityTest#aLeaseOffersReturnsOnlyAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

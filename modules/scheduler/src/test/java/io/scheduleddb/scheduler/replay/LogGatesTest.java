@@ -30,7 +30,7 @@ class LogGatesTest {
           "AUDIT_LOG in SchedulerStateMachine.purge",
           "NOTIFICATIONS in NotificationTransitions.isLastFailure",
           "NOTIFICATIONS in NotificationTransitions.paused",
-          "PAUSE_SKIPS_ADMITTED in PauseTransitions.missUnblocked",
+          "PAUSE_SKIPS_ADMITTED in LegacyPauses.missUnblocked",
           "RECEIVER_THROTTLING in QueueTransitions.pause",
           "RECEIVER_THROTTLING in SchedulerStateMachine.purge",
           "STORAGE_QUOTAS in QuotaPurge.run",

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Released scripts never change.
 public final class Schema {
   /// The schema that this code reads and writes.
-  public static final int CURRENT = 30;
+  public static final int CURRENT = 31;
 
   /// "SDB1", which identifies the application in the file header.
   private static final int APPLICATION_ID = 0x53444231;

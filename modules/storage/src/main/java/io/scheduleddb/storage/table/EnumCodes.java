@@ -127,6 +127,7 @@ public final class EnumCodes<E extends Enum<E>> {
               switch (mark) {
                 case LAST_TRIGGER -> 0;
                 case RESTORED -> 1;
+                case LAST_UNBLOCK -> 2;
               });
 
   static final EnumCodes<QueueTicket.Stage> STAGE =

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.StoredSize;
@@ -10,18 +11,21 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The inputs of executions: the results of predecessors, and under the empty name the payload of a
-/// trigger.
+/// The inputs of executions: the results of predecessors, and [ExecutionNote]s, which have no
+/// outcome.
 public final class ExecutionInputTable {
   /// [StoredSize#ofInput] in SQL.
   static final String BYTES =
       StoredSize.INPUT + " + octet_length(name) + coalesce(octet_length(content), 0)";
 
-  private static final String PAYLOAD = "";
   private static final String SELECT =
       CheckedTables.EXECUTION_INPUT.select() + "WHERE job = ? AND due = ? AND ";
   private static final String ONE = SELECT + "name = ?";
-  private static final String RESULTS = SELECT + "name > '' ORDER BY name";
+  private static final String RESULTS = SELECT + "outcome IS NOT NULL ORDER BY name";
+  private static final String FIRST = SELECT + "name >= ? AND name < ? ORDER BY name LIMIT 1";
+  private static final String RESUMABLE =
+      "SELECT due FROM execution_input INDEXED BY execution_input_checkpoint"
+          + " WHERE job = ? AND name = '!checkpoint' ORDER BY due";
   private static final String INSERT = "INSERT " + CheckedTables.EXECUTION_INPUT.into();
   private static final String REMOVE =
       "DELETE FROM execution_input WHERE job = ? AND due = ? AND name = ? RETURNING " + BYTES;
@@ -58,13 +62,39 @@ public final class ExecutionInputTable {
     return session.sql(RESULTS).number(job).instant(due).all(ExecutionInputTable::read);
   }
 
-  public static @Nullable String payload(Session session, long job, Instant due) {
+  public static @Nullable String note(Session session, long job, Instant due, ExecutionNote note) {
     return session
         .sql(ONE)
         .number(job)
         .instant(due)
-        .text(PAYLOAD)
-        .first(row -> row.verify(CheckedTables.EXECUTION_INPUT).skip(4).text());
+        .text(note.key())
+        .first(ExecutionInputTable::readNote);
+  }
+
+  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+    return mayHaveRows ? note(session, job, due, note) : null;
+  }
+
+  public @Nullable String firstNote(long job, Instant due, ExecutionNote prefix) {
+    return session
+        .sql(FIRST)
+        .number(job)
+        .instant(due)
+        .text(prefix.key())
+        .text(prefix.key() + "\u007f")
+        .first(ExecutionInputTable::readNote);
+  }
+
+  public List<Instant> resumable(long job) {
+    return mayHaveRows ? session.sql(RESUMABLE).number(job).all(Row::instant) : List.of();
+  }
+
+  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+    if (text != null) {
+      put(job, due, note.key(), null, text);
+    } else if (mayHaveRows) {
+      remove(job, due, note.key());
+    }
   }
 
   public @Nullable PredecessorResult result(long job, Instant due, String name) {
@@ -73,10 +103,6 @@ public final class ExecutionInputTable {
 
   public void put(long job, Instant due, PredecessorResult result) {
     put(job, due, result.name(), result.outcome(), result.result());
-  }
-
-  public void putPayload(long job, Instant due, String payload) {
-    put(job, due, PAYLOAD, null, payload);
   }
 
   private void put(
@@ -120,5 +146,9 @@ public final class ExecutionInputTable {
   private static PredecessorResult read(Row row) {
     String name = row.verify(CheckedTables.EXECUTION_INPUT).skip(2).text();
     return new PredecessorResult(name, EnumCodes.OUTCOME.word(row.code()), row.textOrNull());
+  }
+
+  private static String readNote(Row row) {
+    return row.verify(CheckedTables.EXECUTION_INPUT).skip(4).text();
   }
 }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String SELECT = CheckedTables.LEASE.select();
   private static final String BY_EXECUTION = SELECT + "WHERE job = ? AND due = ?";
+  private static final String BY_JOB = SELECT + "WHERE job = ? ORDER BY due";
   private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.LEASE.into();
   private static final String REPLACE = "REPLACE " + CheckedTables.LEASE.into();
   private static final String REMOVE = "DELETE FROM lease WHERE job = ? AND due = ?";
@@ -140,6 +141,11 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
       evict(job);
       session.sql(REMOVE).number(job).instant(due).run();
     }
+  }
+
+  @Override
+  public List<StoredLease> ofJob(long job) {
+    return mayHaveLeases ? session.sql(BY_JOB).number(job).all(LeaseTable::read) : List.of();
   }
 
   public void removeAll(long job) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
@@ -16,6 +17,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,17 @@ public final class SlotTable {
           + " OR at = ?".repeat(Untimed.values().length)
           + ") AND (origin < 2 OR ?) ORDER BY due LIMIT ?";
 
+  /// Finds the entries in one untimed state through the primary key, without visiting the job's
+  /// other entries. Those states are milliseconds apart, so they are in the last two slots.
+  private static final String UNTIMED =
+      "SELECT "
+          + COLUMNS
+          + " FROM slot_entry WHERE slot = (SELECT max(slot) FROM slot_entry) - ?"
+          + " AND at = ? AND job = ? AND due BETWEEN ? AND ? AND (origin < 2 OR ?)";
+
+  private static final String IN_STATE =
+      UNTIMED + " UNION ALL " + UNTIMED + " ORDER BY due LIMIT ?";
+
   private static final String NEXT_RETRY =
       "SELECT "
           + COLUMNS
@@ -52,7 +65,7 @@ public final class SlotTable {
           + " WHERE job = ? AND attempt > tried + 1 ORDER BY at LIMIT 1";
   private static final String ANY = "SELECT 1 FROM slot_entry WHERE slot = ? LIMIT 1";
   private static final String OPEN_BEFORE =
-      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND origin < 2 LIMIT 1";
+      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND at <> ? AND origin < 2 LIMIT 1";
   private static final String NTH_BEFORE =
       "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? LIMIT 1 OFFSET ?";
   private static final String REDELIVERIES_BEFORE =
@@ -138,6 +151,14 @@ public final class SlotTable {
   }
 
   public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
+    if (filter.starts().first() > filter.starts().last()) {
+      return filter.states().stream()
+          .sorted()
+          .flatMap(state -> inState(job, state, filter, limit).stream())
+          .sorted(Comparator.comparing(SlotEntry::due))
+          .limit(limit)
+          .toList();
+    }
     SqlStatement query =
         session
             .sql(FILTERED)
@@ -152,6 +173,21 @@ public final class SlotTable {
     return query.number(filter.regularOnly() ? 0 : 1).number(limit).all(SlotTable::read);
   }
 
+  private List<SlotEntry> inState(
+      long job, Untimed state, OpenExecutions.Filter filter, int limit) {
+    SqlStatement query = session.sql(IN_STATE);
+    for (int fromLast = 0; fromLast < 2; fromLast++) {
+      query
+          .number(fromLast)
+          .instant(state.encoded())
+          .number(job)
+          .number(filter.due().first())
+          .number(filter.due().last())
+          .number(filter.regularOnly() ? 0 : 1);
+    }
+    return query.number(limit).all(SlotTable::read);
+  }
+
   public @Nullable SlotEntry nextRetry(long job) {
     return session.sql(NEXT_RETRY).number(job).first(SlotTable::read);
   }
@@ -161,7 +197,13 @@ public final class SlotTable {
   }
 
   public boolean hasOpenExecutionBefore(long job, Instant due) {
-    return session.sql(OPEN_BEFORE).number(job).instant(due).first(Row::number) != null;
+    return session
+            .sql(OPEN_BEFORE)
+            .number(job)
+            .instant(due)
+            .instant(HELD.encoded())
+            .first(Row::number)
+        != null;
   }
 
   /// Returns whether at least `count` of the job's entries before `due` are neither redeliveries

@@ -2,6 +2,7 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
@@ -18,10 +19,10 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
   public Reply.Placed redeliver(
       JobId id,
       Instant due,
-      @Nullable String reason,
+      RedeliveryOptions options,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    return all.redeliver(id, due, reason, key, jobs.require(id, expected));
+    return all.redeliver(id, due, options, key, jobs.require(id, expected));
   }
 
   @Override
@@ -43,11 +44,12 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
       HistoryEntry.Filter filter,
       HistoryEntry.@Nullable Place after,
       int limit,
-      @Nullable String reason) {
+      @Nullable String reason,
+      boolean resume) {
     HistoryEntry.Filter within = jobs.within(filter);
     return within == null
         ? new Redelivered(0, 0, null)
-        : all.redeliver(within, after, limit, reason);
+        : all.redeliver(within, after, limit, reason, resume);
   }
 
   @Override

@@ -50,6 +50,7 @@ public final class BackfillEndpoints {
             "to",
             "overlap_policy",
             "include_completed",
+            "include_dependents",
             "reason");
     FieldErrors errors = new FieldErrors();
     Instant now = exchange.parts().clock().instant();
@@ -64,6 +65,7 @@ public final class BackfillEndpoints {
       errors.add("/overlap_policy", "must be queue (sequential) or allow (concurrent)");
     }
     errors.refuse();
-    return new RedeliveryService.Backfill(from, to, form.overlap, form.completed, form.reason);
+    return new RedeliveryService.Backfill(
+        from, to, form.overlap, form.completed, form.reason, form.dependents);
   }
 }

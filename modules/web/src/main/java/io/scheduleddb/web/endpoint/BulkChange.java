@@ -67,9 +67,9 @@ record BulkChange(
         switch (form.action()) {
           case DELETE -> true;
           case RESUME -> status == JobStatus.PAUSED;
-          case PAUSE -> !status.isFinal();
+          case PAUSE -> status != JobStatus.CANCELLED && isActive(job);
           case TRIGGER, RETRY -> status != JobStatus.CANCELLED;
-          case CANCEL -> status == JobStatus.CANCELLED || !status.isFinal();
+          case CANCEL -> status == JobStatus.CANCELLED || isActive(job);
           case MOVE -> isMovable(job);
         };
     if (!allowed) {
@@ -77,6 +77,10 @@ record BulkChange(
           ? notMovable()
           : new ProblemException(Problem.Kind.CONFLICT, "the job's status is " + status.text());
     }
+  }
+
+  private boolean isActive(Job job) {
+    return !job.status().isFinal() || jobs.earlierExecution(job) != null;
   }
 
   private String movePatch(Job job) {
@@ -87,9 +91,9 @@ record BulkChange(
     return "{\"timestamp\":\"" + Objects.requireNonNull(job.nextDue()).plus(by) + "\"}";
   }
 
-  /// Returns whether the job can be moved. An execution that is already due survives a change of
-  /// schedule, so moving a job that is running, retrying or waiting in a queue would deliver it
-  /// twice. A job that was paused before its scheduled time has no such execution.
+  /// Returns whether the job can be moved. An execution that is already due may start at any
+  /// moment, and its new time may be in the past, so moving it could deliver the job twice. A job
+  /// that was paused before its scheduled time has no such execution.
   private boolean isMovable(Job job) {
     Instant due = job.nextDue();
     if (job.spec().schedule().recurring() || due == null || job.status() == JobStatus.IN_PROGRESS) {

@@ -1,15 +1,23 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Checks the jobs of one request against the caller's rights, and collects warnings about them.
 final class DraftReview {
   private final CallerIdentityCheck identity;
   private final SecretWarnings secrets;
+  private final List<String> warnings = new ArrayList<>();
 
   DraftReview(ApiRequest exchange) {
     secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
@@ -25,8 +33,24 @@ final class DraftReview {
     secrets.check(draft);
   }
 
+  /// Warns if a replaced one-time job will run more than once.
+  void replaced(Reply.Stored stored, JobService jobs) {
+    Job job = stored.job();
+    boolean runsAgain = job.nextDue() != null || !job.spec().schedule().hasInstants();
+    Instant earlier =
+        stored.created() || job.spec().schedule().recurring() || !runsAgain
+            ? null
+            : jobs.earlierExecution(job);
+    if (earlier != null) {
+      warnings.add(
+          "the earlier execution at "
+              + earlier
+              + " is still open and runs in addition to the new one; cancel it to run the job only once");
+    }
+  }
+
   /// Adds the warnings about all checked jobs to `response`.
   ApiResponse warned(ApiResponse response) {
-    return response.warning(secrets.warnings());
+    return response.warning(Stream.concat(secrets.warnings().stream(), warnings.stream()).toList());
   }
 }

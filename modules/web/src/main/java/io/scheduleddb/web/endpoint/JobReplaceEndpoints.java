@@ -18,6 +18,7 @@ import io.scheduleddb.web.job.JobFields;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobPatch;
 import io.scheduleddb.web.job.MaskedPatchCheck;
+import io.scheduleddb.web.job.PolicyPatch;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.ObjectReader;
 import java.util.Set;
@@ -53,6 +54,7 @@ public final class JobReplaceEndpoints {
     }
     IdempotencyKey key = exchange.key(body);
     Reply.Stored stored = once(scheduling, key, () -> scheduling.replace(draft, key, expected));
+    review.replaced(stored, scheduling);
     return review.warned(JobWriteEndpoints.stored(scheduling, stored));
   }
 
@@ -91,6 +93,7 @@ public final class JobReplaceEndpoints {
             exchange.unmaskedJobs(),
             key,
             () -> patched(exchange, id, key, expected, _ -> patch, review::check));
+    review.replaced(stored, scheduling);
     return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(stored.job())));
   }
 
@@ -129,13 +132,29 @@ public final class JobReplaceEndpoints {
       check.accept(draft);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
-        return scheduling.replace(draft, key, unchanged);
+        return replace(
+            PolicyPatch.keepRetryRule(draft, changes, job.spec()),
+            draft,
+            each -> scheduling.replace(each, key, unchanged));
       } catch (ProblemException refusal) {
         boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
         if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {
           throw refusal;
         }
       }
+    }
+  }
+
+  /// Stores `draft`, or `fallback` if a rolling upgrade doesn't allow that yet.
+  private static Reply.Stored replace(
+      JobDraft draft, JobDraft fallback, Function<JobDraft, Reply.Stored> store) {
+    try {
+      return store.apply(draft);
+    } catch (ProblemException refusal) {
+      if (refusal.problem().kind() != Problem.Kind.NOT_UPGRADED || draft.equals(fallback)) {
+        throw refusal;
+      }
+      return store.apply(fallback);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -43,7 +44,7 @@ public final class RedeliveryEndpoints {
 
   public static ApiResponse redeliver(ApiRequest exchange) {
     String body = exchange.content().text();
-    ControlForm form = ControlForm.read(body, "reason");
+    ControlForm form = ControlForm.read(body, "reason", "resume", "include_dependents");
     JobId id = exchange.id();
     JobService scheduling = exchange.parts().scheduling();
     Instant due = ExecutionEndpoints.scheduledTime(exchange);
@@ -51,13 +52,18 @@ public final class RedeliveryEndpoints {
         exchange
             .parts()
             .redeliveries()
-            .redeliver(id, due, form.reason, exchange.key(body), exchange.ifMatch()),
+            .redeliver(
+                id,
+                due,
+                new RedeliveryOptions(form.reason, form.resume, form.dependents),
+                exchange.key(body),
+                exchange.ifMatch()),
         scheduling);
   }
 
   public static ApiResponse redeliverAll(ApiRequest exchange) {
     QueryParameters query = exchange.query();
-    String reason = ControlForm.read(exchange.content().text(), "reason").reason;
+    ControlForm form = ControlForm.read(exchange.content().text(), "reason", "resume");
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     if (query.bool("dry_run")) {
       return ApiResponse.ok(counts(preview(exchange, limit)).name("dry_run").bool(true).close('}'));
@@ -66,8 +72,13 @@ public final class RedeliveryEndpoints {
         exchange
             .parts()
             .redeliveries()
-            .redeliver(ExecutionQuery.readFinished(exchange), Cursor.place(query), limit, reason);
-    BulkLog.write(exchange, "redeliver", redelivered.taken(), redelivered.left(), reason);
+            .redeliver(
+                ExecutionQuery.readFinished(exchange),
+                Cursor.place(query),
+                limit,
+                form.reason,
+                form.resume);
+    BulkLog.write(exchange, "redeliver", redelivered.taken(), redelivered.left(), form.reason);
     return ApiResponse.json(Status.ACCEPTED_202, counts(redelivered).close('}'));
   }
 

@@ -49,7 +49,11 @@ public final class ControlForm {
               in -> JobValueReader.read(JobSchema.PAYLOAD.type(), in),
               (form, v) -> form.payload = v),
           "include_completed",
-          field(Scalars::bool, (form, v) -> form.completed = v));
+          field(Scalars::bool, (form, v) -> form.completed = v),
+          "include_dependents",
+          field(Scalars::bool, (form, v) -> form.dependents = v),
+          "resume",
+          field(Scalars::bool, (form, v) -> form.resume = v));
 
   public @Nullable String reason;
   public @Nullable Overlap overlap;
@@ -57,6 +61,8 @@ public final class ControlForm {
   public @Nullable Instant from;
   public @Nullable Instant to;
   public boolean completed;
+  public boolean dependents;
+  public boolean resume;
   public @Nullable Misfire misfire;
   public @Nullable Instant until;
 

@@ -34,6 +34,7 @@ public final class JobPatch {
     SchedulePatch.removeReplacedSchedule(job, changes);
     removeReplacedTarget(job, changes);
     removeReplacedPayload(job, changes);
+    PolicyPatch.removeDefaults(job, changes, spec);
     JsonBuffer merged = new JsonBuffer();
     write(merge(job, changes), merged);
     return merged.toString();
@@ -58,7 +59,7 @@ public final class JobPatch {
     } else if (job.containsKey("handler")
         && (changes.containsKey("handler")
             || !JSON_NULL.equals(changes.getOrDefault("webhook_url", JSON_NULL)))) {
-      job.keySet().removeAll(List.of("handler", "timeout"));
+      job.keySet().removeAll(List.of("handler", "timeout", "worker_absence"));
     }
     Object handler = changes.getOrDefault("handler", job.getOrDefault("handler", JSON_NULL));
     Object completion =
@@ -90,7 +91,7 @@ public final class JobPatch {
 
   /// Parses an object's members. A nested object becomes a map, and any other value its compact
   /// text.
-  private static Map<String, Object> read(String json) {
+  static Map<String, Object> read(String json) {
     try (JsonInput in = new JsonInput(json)) {
       if (in.next() != Event.START_OBJECT) {
         throw new ProblemException(Problem.field("", "the body must be a JSON object"));

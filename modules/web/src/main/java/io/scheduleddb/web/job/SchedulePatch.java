@@ -29,7 +29,7 @@ final class SchedulePatch {
     }
   }
 
-  private static boolean isSet(Map<String, Object> patch, String name) {
+  static boolean isSet(Map<String, Object> patch, String name) {
     return patch.containsKey(name) && !JobPatch.JSON_NULL.equals(patch.get(name));
   }
 }

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -37,6 +38,9 @@ record TargetValidator(JobValues values, FieldErrors errors) {
     }
     if (hasZeroTimeout) {
       errors.add("/timeout", "must be between 1ms and 1h, not PT0S");
+    }
+    if (values.get(JobSchema.WORKER_ABSENCE) == Policies.WorkerAbsence.MISFIRE) {
+      errors.add("/worker_absence", "misfire requires handler");
     }
     checkCall();
     checkLease();

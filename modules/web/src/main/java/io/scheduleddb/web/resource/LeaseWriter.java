@@ -29,6 +29,7 @@ public record LeaseWriter(JobService jobs) {
     Duration heartbeatTimeout = lease.terms().heartbeatTimeout();
     text("heartbeat_timeout", heartbeatTimeout == null ? null : heartbeatTimeout.toString(), out);
     out.name("work_timeout").text(lease.terms().workTimeout().toString());
+    out.name("shutdown_returns").number(lease.shutdownReturns());
     if (lease.after() != null) {
       out.name("after").raw(lease.after());
     }

@@ -36,7 +36,7 @@ public final class ReportForm {
   public enum Kind {
     HEARTBEAT("progress message checkpoint"),
     COMPLETE("result"),
-    FAIL("error final retry_after result checkpoint"),
+    FAIL("error final shutdown retry_after result checkpoint"),
     RELEASE("delay checkpoint");
 
     private final String fields;
@@ -68,6 +68,8 @@ public final class ReportForm {
           field(in -> cut(output(in)), (form, v) -> form.error = v),
           "final",
           field(Scalars::bool, (form, v) -> form.isFinal = v),
+          "shutdown",
+          field(Scalars::bool, (form, v) -> form.isShutdown = v),
           "retry_after",
           field(ReportForm::delay, (form, v) -> form.retryAfter = v),
           "delay",
@@ -103,6 +105,7 @@ public final class ReportForm {
   private boolean resultTruncated;
   private @Nullable String error;
   private boolean isFinal;
+  private boolean isShutdown;
   private @Nullable Duration retryAfter;
   private Duration delay = Duration.ZERO;
   private @Nullable Problem problem;
@@ -226,7 +229,8 @@ public final class ReportForm {
         switch (Objects.requireNonNull(kind)) {
           case HEARTBEAT -> new LeaseReport.Heartbeat(progress, message, checkpoint);
           case COMPLETE -> new LeaseReport.Complete(result);
-          case FAIL -> new LeaseReport.Fail(error, isFinal, retryAfter, result, checkpoint);
+          case FAIL ->
+              new LeaseReport.Fail(error, isFinal, retryAfter, result, checkpoint, isShutdown);
           case RELEASE -> new LeaseReport.Release(delay, checkpoint);
         });
   }

@@ -201,7 +201,7 @@ public final class ImportedJob {
     JsonObjectBuilder job = JsonDocuments.JSON.createObjectBuilder().add("id", id);
     schedule.fields().forEach(job::add);
     if (usesWorker()) {
-      job.add("queue", options.queue()).add("handler", id);
+      job.add("queue", options.queue()).add("handler", id).add("worker_absence", "misfire");
     } else if (command != null) {
       String receiver = String.valueOf(options.receiver());
       job.add("webhook_url", receiver.replaceFirst("/+$", "") + "/" + id)

@@ -59,6 +59,9 @@ public final class CrontabImporter {
   private final ImportResult result;
   private final CrontabVariables variables;
 
+  /// Whether some entry clearly has a user column, which makes it likely for the others.
+  private boolean namesUser;
+
   /// @param system whether entries have a user column
   public CrontabImporter(boolean system, ImportResult result) {
     this.system = system;
@@ -69,6 +72,11 @@ public final class CrontabImporter {
   /// @throws CliException if the text is not a crontab
   public void read(String text) {
     List<String> lines = text.lines().map(String::strip).toList();
+    namesUser =
+        lines.stream()
+            .filter(line -> line.length() <= MAX_LINE_LENGTH)
+            .map(ENTRY::matcher)
+            .anyMatch(entry -> entry.matches() && isUser(entry.group(2).split("\\s+", 2)));
     boolean hasEntry = false;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
@@ -121,7 +129,7 @@ public final class CrontabImporter {
     if (system && (words.length < 2 || !USER_NAME.matcher(words[0]).matches())) {
       throw CliException.badData("expected a user and a command after the schedule");
     }
-    if (!system && isUser(words)) {
+    if (!system && (isUser(words) || (namesUser && looksLikeUser(words)))) {
       throw CliException.badData(
           "\"%s\" looks like a user column; import with --system, or write the path if it is a program"
               .formatted(words[0]));

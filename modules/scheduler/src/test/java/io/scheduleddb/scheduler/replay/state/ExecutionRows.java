@@ -64,6 +64,7 @@ final class ExecutionRows {
       case ExecutionState.Untimed.QUEUED -> "queued";
       case ExecutionState.Untimed.PARKED -> "parked";
       case ExecutionState.Untimed.LEASED -> "leased";
+      case ExecutionState.Untimed.HELD -> "held";
     };
   }
 

@@ -2,7 +2,9 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -24,6 +26,7 @@ import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -178,7 +181,7 @@ final class DependenciesHistory {
 
   private JobDraft dependent(String id, List<String> predecessors) {
     AfterOutcome outcome =
-        random.nextBoolean() ? AfterOutcome.COMPLETED : AfterOutcome.values()[random.nextInt(3)];
+        random.nextBoolean() ? AfterOutcome.COMPLETED : AfterOutcome.values()[random.nextInt(4)];
     Duration delay = random.nextInt(4) == 0 ? millis(disturbed ? 12_000 : 2_000) : Duration.ZERO;
     dependencies.put(id, new Schedule.After(predecessors, outcome, delay, null));
     JobValues job =
@@ -195,7 +198,9 @@ final class DependenciesHistory {
     Policies.Overlap[] policies = Policies.Overlap.values();
     job.set(
         JobSchema.OVERLAP_POLICY,
-        disturbed ? policies[random.nextInt(policies.length)] : Policies.Overlap.ALLOW);
+        disturbed
+            ? policies[random.nextInt(policies.length)]
+            : manual && !id.equals(FIRST) ? null : Policies.Overlap.ALLOW);
     job.set(
         JobSchema.DELIVERY,
         disturbed && random.nextInt(4) == 0 ? Policies.Guarantee.AT_MOST_ONCE : null);
@@ -207,7 +212,7 @@ final class DependenciesHistory {
     if (node.isRunning() && !node.isFrozen()) {
       HistoryEntry.Filter failures =
           new HistoryEntry.Filter(Set.of(Outcome.FAILED), id, Map.of(), null, null);
-      node.ask(services -> services.redeliveries().redeliver(failures, null, 2, null));
+      node.ask(services -> services.redeliveries().redeliver(failures, null, 2, null, false));
     }
   }
 
@@ -232,7 +237,25 @@ final class DependenciesHistory {
           ask(services -> services.jobs().replace(other, any));
         }
       }
+      case 15, 16, 17 -> repeatRun(id);
       default -> {}
+    }
+  }
+
+  private void repeatRun(JobId id) {
+    SimulatedNode leader = cluster.leader();
+    Job job = leader == null ? null : leader.reader().job(id);
+    if (leader != null && job != null) {
+      List<Execution> newest = leader.reader().executions(job.number(), null, 3);
+      if (!newest.isEmpty()) {
+        Instant due = newest.getLast().due();
+        promise.repeated(due);
+        ask(services ->
+            services
+                .redeliveries()
+                .redeliver(
+                    id, due, new RedeliveryOptions(null, false, true), null, Precondition.none()));
+      }
     }
   }
 

@@ -71,6 +71,9 @@ final class LeaseHolders {
   }
 
   private LeaseReport.Fail failure() {
+    if (random.nextInt(4) == 0) {
+      return new LeaseReport.Fail("stopped", false, null, null, checkpoint(), true);
+    }
     Duration retryAfter = random.nextInt(6) == 0 ? millis(3_000) : null;
     return new LeaseReport.Fail("failed", random.nextInt(6) == 0, retryAfter, null, checkpoint());
   }

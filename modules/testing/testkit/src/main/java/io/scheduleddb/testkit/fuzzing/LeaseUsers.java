@@ -4,6 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -97,7 +98,7 @@ final class LeaseUsers {
     int index = random.nextInt(jobs.size());
     JobId id = id(index);
     String queue = QUEUES.get(random.nextInt(QUEUES.size()));
-    switch (random.nextInt(24)) {
+    switch (random.nextInt(26)) {
       case 0, 1, 2, 3, 4 -> ask(services -> services.jobs().replace(draft(index), ANY));
       case 5 -> ask(services -> services.jobs().cancel(id, null, ANY));
       case 6 -> run(services -> services.jobs().delete(id, ANY));
@@ -107,6 +108,13 @@ final class LeaseUsers {
       case 14 -> ask(services -> services.queues().pause(queue, null));
       case 15, 16, 17 -> resumeDeliveries();
       case 18 -> ask(services -> services.deliveries().pause(null));
+      case 19 -> ask(services -> services.deliveries().retryNow(id, null, ANY));
+      case 20 -> {
+        ask(services -> services.jobs().cancel(id, null, ANY));
+        cluster.after(
+            Duration.ofMillis(200),
+            () -> ask(services -> services.jobs().replace(draft(index), ANY)));
+      }
       default -> controlExecution(id);
     }
   }
@@ -118,7 +126,11 @@ final class LeaseUsers {
     List<SlotEntry> open = job == null ? List.of() : store.entries(job.number());
     if (random.nextBoolean() && !newest.isEmpty()) {
       Instant due = newest.get(random.nextInt(newest.size())).due();
-      ask(services -> services.redeliveries().redeliver(id, due, null, null, ANY));
+      ask(services ->
+          services
+              .redeliveries()
+              .redeliver(
+                  id, due, new RedeliveryOptions(null, random.nextBoolean(), false), null, ANY));
     } else if (!open.isEmpty()) {
       run(services -> services.executions().cancel(id, open.getFirst().due(), null, ANY));
     }
@@ -144,8 +156,10 @@ final class LeaseUsers {
 
   private JobDraft draft(int index) {
     JobValues job = lastingFields(new Random(jobs.get(index))).set(JobSchema.ID, id(index).value());
-    int kind = random.nextInt(6);
+    // Every third job is always a worker job, which allows stricter checks.
+    int kind = index % 3 == 0 ? 0 : random.nextInt(6);
     if (kind < 3) {
+      job.set(JobSchema.WORKER_ABSENCE, Policies.WorkerAbsence.values()[index % 2]);
       job.set(JobSchema.HANDLER, HANDLERS.get(random.nextInt(HANDLERS.size())));
     } else {
       job.set(JobSchema.WEBHOOK_URL, "http://job-" + index + ".test/");
@@ -166,6 +180,9 @@ final class LeaseUsers {
       job.set(JobSchema.MISFIRE_POLICY, Policies.Misfire.values()[fixed.nextInt(3)]);
     } else {
       job.set(JobSchema.DELAY, Duration.ofMillis(1 + random.nextInt(4_000)));
+      job.set(JobSchema.MAX_DELAY, fixed.nextInt(4) == 0 ? seconds(6) : null);
+      job.set(
+          JobSchema.PAYLOAD, fixed.nextInt(3) == 0 ? Integer.toString(random.nextInt(9)) : null);
     }
     job.set(JobSchema.QUEUE, QUEUES.get(fixed.nextInt(4) / 3));
     job.set(JobSchema.PRIORITY, 4L + fixed.nextInt(3));

@@ -59,7 +59,7 @@ final class SimulatedWorker {
       pollWithin(1_500, request);
     } else if (!leases.isEmpty() || signalled) {
       leases.forEach(handler);
-      pollWithin(random.nextInt(10) == 0 ? 8_000 : 500, nextRequest());
+      pollWithin(random.nextInt(10) == 0 ? 25_000 : 500, nextRequest());
     } else {
       waiting = true;
       if (!calm) {

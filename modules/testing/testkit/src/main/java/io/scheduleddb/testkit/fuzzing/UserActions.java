@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -159,7 +160,12 @@ final class UserActions {
           services ->
               services
                   .redeliveries()
-                  .redeliver(history.id(), due, "mended", null, Precondition.none()));
+                  .redeliver(
+                      history.id(),
+                      due,
+                      RedeliveryOptions.because("mended"),
+                      null,
+                      Precondition.none()));
     }
   }
 
@@ -171,7 +177,7 @@ final class UserActions {
     HistoryEntry.Filter filter = new HistoryEntry.Filter(outcomes, null, Map.of(), null, null);
     users.all().forEach(history -> history.requests().askRedelivery());
     int limit = 1 + users.random().nextInt(20);
-    users.request(services -> services.redeliveries().redeliver(filter, null, limit, "all"));
+    users.request(services -> services.redeliveries().redeliver(filter, null, limit, "all", false));
   }
 
   private void backfill(JobHistory history) {

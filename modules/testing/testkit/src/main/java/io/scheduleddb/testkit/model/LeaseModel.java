@@ -37,21 +37,16 @@ public final class LeaseModel {
   /// The executions that were cancelled individually, and not redelivered since.
   public final Set<ExecutionKey> cancelled = new HashSet<>();
 
-  /// The cancelled executions whose last cancel only requested the abort of a call in flight. The
-  /// API repeats such a cancel, and acknowledges it only when it has taken effect.
-  public final Set<ExecutionKey> aborting = new HashSet<>();
-
   public final Set<ExecutionKey> redelivered = new HashSet<>();
 
   /// The numbers of the jobs that have ever been paused.
   public final Set<Long> everPaused = new HashSet<>();
 
-  /// The executions whose call was in flight when their job was paused. If such a call is lost and
-  /// the job has a handler by then, a worker repeats the attempt.
-  public final Set<ExecutionKey> inFlightAtPause = new HashSet<>();
+  /// The numbers of the jobs that have ever had a payload.
+  public final Set<Long> withPayload = new HashSet<>();
 
   /// The numbers of the jobs that have ever had an HTTP target. No other job can have made a call.
-  private final Set<Long> everHttp = new HashSet<>();
+  public final Set<Long> everHttp = new HashSet<>();
 
   public Quota quota = Quota.NONE;
   public boolean deliveriesPaused;
@@ -85,14 +80,19 @@ public final class LeaseModel {
         if (job.spec().target() instanceof Target.Http) {
           everHttp.add(job.number());
         }
+        if (job.spec().target().payload() != null) {
+          withPayload.add(job.number());
+        }
       }
       case Reply.Changed(Job job) -> {
         jobs.put(job.number(), job);
         if (job.status() == JobStatus.PAUSED) {
           everPaused.add(job.number());
         }
-        if (command instanceof PauseCommand.PauseJob pause && everHttp.contains(job.number())) {
-          pause.inFlight().forEach(due -> inFlightAtPause.add(new ExecutionKey(job.number(), due)));
+        if (command instanceof ManualRunCommand.RetryJob) {
+          latest.values().stream()
+              .filter(lease -> lease.id.job() == job.number())
+              .forEach(lease -> lease.notAgainBefore = Instant.MIN);
         }
       }
       case Reply.Cancelled(Job job, _) -> {
@@ -105,6 +105,10 @@ public final class LeaseModel {
           redelivered.add(new ExecutionKey(job.number(), due));
         }
         cancelled.remove(new ExecutionKey(job.number(), due));
+        SeenLease delayed = latest.get(new ExecutionKey(job.number(), due));
+        if (delayed != null) {
+          delayed.notAgainBefore = Instant.MIN;
+        }
       }
       case Reply.QueueSet(Queue queue, _) -> queues.put(queue.name(), queue);
       case Reply.NamespaceStored(Namespace namespace, _) -> quota = namespace.quota();
@@ -124,13 +128,7 @@ public final class LeaseModel {
         jobs.values().stream()
             .filter(job -> job.id().equals(cancel.id()))
             .map(job -> new ExecutionKey(job.number(), cancel.due()))
-            .forEach(key -> {
-              cancelled.add(key);
-              aborting.remove(key);
-              if (cancel.inFlight().contains(cancel.due())) {
-                aborting.add(key);
-              }
-            });
+            .forEach(cancelled::add);
         leasesOf(cancel.id())
             .filter(lease -> lease.id.due().equals(cancel.due()))
             .forEach(lease -> lease.cancelled = true);

@@ -59,6 +59,9 @@ public final class SeenLease {
 
   public boolean cancelled;
 
+  /// How many of the execution's attempts a shutdown has ended.
+  public int shutdowns;
+
   public SeenLease(
       LeaseId id, JobSpec spec, LeaseTerms terms, @Nullable LeaseRequest request, Instant now) {
     this.id = id;

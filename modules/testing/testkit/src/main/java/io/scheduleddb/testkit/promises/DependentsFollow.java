@@ -33,12 +33,20 @@ public final class DependentsFollow extends Promise {
   /// The responses that the receiver has given, by job and run.
   private final Map<Run, Set<Boolean>> successes = new HashMap<>();
 
+  /// How often users have asked to repeat each run.
+  private final Map<Instant, Integer> repeats = new HashMap<>();
+
   /// @param due null for a one-time job
   private record Run(String job, @Nullable Instant due) {}
 
   /// Notes how the receiver responds to a call.
   public void responded(CallSender.Delivery call, boolean success) {
     successes.computeIfAbsent(run(call.job().name(), call), _ -> new HashSet<>()).add(success);
+  }
+
+  /// Notes a request to repeat a run with its dependents.
+  public void repeated(Instant due) {
+    repeats.merge(due, 1, Integer::sum);
   }
 
   private static Run run(String job, CallSender.Delivery call) {
@@ -74,6 +82,12 @@ public final class DependentsFollow extends Promise {
             || after.predecessors().stream()
                 .anyMatch(each -> responses(each, call).contains(false)),
         "a job ran although no predecessor failed",
+        call);
+    // A redelivery of the failure job gets the current outcomes, which may all be successes by
+    // then.
+    check(
+        !after.outcome().isFailure() || call.attempt() > 1 || described.contains("\"error\":"),
+        "a failure job got no error",
         call);
   }
 
@@ -117,7 +131,12 @@ public final class DependentsFollow extends Promise {
     for (Execution execution : store.executions(job.number(), null, Integer.MAX_VALUE)) {
       long completions =
           execution.attempts().stream().filter(each -> each.result().errorType() == null).count();
-      check(completions <= 1, "a completed execution ran again", job.id(), execution.due());
+      check(execution.outcome() != null, "an execution never ended", job.id(), execution.due());
+      check(
+          completions <= 1 + repeats.getOrDefault(execution.due(), 0),
+          "a completed execution ran again",
+          job.id(),
+          execution.due());
       check(
           execution.outcome() != Outcome.SKIPPED || execution.reason() != null,
           "a skip has no reason",
@@ -148,10 +167,22 @@ public final class DependentsFollow extends Promise {
           switch (after.outcome()) {
             case COMPLETED -> before.stream().allMatch(Outcome.COMPLETED::equals);
             case FAILED -> before.contains(Outcome.FAILED);
+            case UPSTREAM_FAILED -> hasFailedUpstream(job, run, store);
             case ANY -> true;
           };
       check(!mustRun || outcome != Outcome.SKIPPED, "a job stayed skipped", job.id(), run, before);
     });
+  }
+
+  /// Returns whether a predecessor has failed, or was skipped after a failure.
+  private boolean hasFailedUpstream(Job job, Instant run, JobStore.Reader store) {
+    return job.spec().schedule().predecessors().stream()
+        .map(name -> Objects.requireNonNull(store.job(new JobId(name))))
+        .anyMatch(before -> {
+          Outcome outcome = outcomes(before, store).get(run);
+          return outcome == Outcome.FAILED
+              || (outcome == Outcome.SKIPPED && hasFailedUpstream(before, run, store));
+        });
   }
 
   private Map<Instant, Outcome> outcomes(Job job, JobStore.Reader store) {

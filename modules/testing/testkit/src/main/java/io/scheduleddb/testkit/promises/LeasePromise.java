@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
@@ -24,6 +25,9 @@ abstract class LeasePromise extends Promise {
   LeasePromise(LeaseModel model) {
     this.model = model;
   }
+
+  /// Called for an accepted command that isn't about a single lease or call.
+  void changed(Command command, Reply reply) {}
 
   /// Called for a logged poll, before the leases that it opens.
   void polled(LeaseRequest request, List<StoredLease> response, long index) {}

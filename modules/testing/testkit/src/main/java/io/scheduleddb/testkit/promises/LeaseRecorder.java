@@ -66,6 +66,11 @@ public final class LeaseRecorder {
             new RepeatsChangeNothing(model),
             new LeasesSurvive(model, outages, calm),
             new LeasesFollowPolicies(model),
+            new PausedJobsGetNoLease(model, calm),
+            new PostponedWorkRunsOnce(model),
+            new CancelIsFinal(model),
+            new CheckpointsFollowPayloads(model),
+            new BusyWorkersAreNotAbsent(model, calm),
             new MisfiresGetNoLease(model),
             new LeaseLimitsHold(model, calm),
             new LeasesGoInOrder(model),
@@ -161,7 +166,10 @@ public final class LeaseRecorder {
           early.state = State.DROPPED;
         }
       }
-      default -> model.change(command, reply);
+      default -> {
+        promises.forEach(promise -> promise.changed(command, reply));
+        model.change(command, reply);
+      }
     }
   }
 
@@ -191,6 +199,7 @@ public final class LeaseRecorder {
     SeenLease previous = model.latest.get(ExecutionKey.of(id));
     SeenLease lease = new SeenLease(id, model.job(id.job()).spec(), terms, request, model.now);
     lease.checkpoint = previous == null ? null : previous.checkpoint;
+    lease.shutdowns = previous == null ? 0 : previous.shutdowns;
     promises.forEach(promise -> promise.leased(lease, previous));
     model.latest.put(ExecutionKey.of(id), lease);
   }
@@ -221,6 +230,7 @@ public final class LeaseRecorder {
       case LeaseReport.Fail fail -> {
         Instant next = ((ReportResult.Accepted) result).nextAttemptAt();
         lease.state = State.FAILED;
+        lease.shutdowns += fail.isShutdown() ? 1 : 0;
         lease.notAgainBefore = next == null ? Instant.MIN : next;
         checkpoint = fail.checkpoint();
       }

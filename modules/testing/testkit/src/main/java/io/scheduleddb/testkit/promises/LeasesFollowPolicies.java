@@ -21,21 +21,16 @@ import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
 import io.scheduleddb.testkit.model.SeenLease.State;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A worker's lease never begins before its due time or its retry time, after a cancel, during its
-/// job's pause, or against the job's overlap, misfire or retry policy. It has the last checkpoint.
-/// After a cancel, heartbeats say `stop` and nothing is retried.
+/// A worker's lease never begins before its due time or its retry time, after a cancel, or against
+/// the job's overlap, misfire or retry policy. It has the last checkpoint. After a cancel,
+/// heartbeats say `stop` and nothing is retried.
 final class LeasesFollowPolicies extends LeasePromise {
   /// The age below which `misfire_max_age` doesn't apply.
   private static final Duration MISFIRE_GRACE = Duration.ofSeconds(10);
-
-  /// The executions that had a lease before their latest one. A pause lets them continue.
-  private final Set<ExecutionKey> begun = new HashSet<>();
 
   LeasesFollowPolicies(LeaseModel model) {
     super(model);
@@ -48,7 +43,9 @@ final class LeasesFollowPolicies extends LeasePromise {
       SeenLease previous = model.latest.get(key);
       String saved = previous == null ? null : previous.checkpoint;
       check(
-          model.redelivered.contains(key) || Objects.equals(saved, lease.progress().checkpoint()),
+          model.redelivered.contains(key)
+              || model.withPayload.contains(key.job())
+              || Objects.equals(saved, lease.progress().checkpoint()),
           "a lease lacks the last checkpoint",
           lease,
           saved);
@@ -63,7 +60,8 @@ final class LeasesFollowPolicies extends LeasePromise {
     if (callback != null
         && lease != null
         && call.attempt() > lease.id.attempt()
-        && !model.redelivered.contains(execution)) {
+        && !model.redelivered.contains(execution)
+        && !model.withPayload.contains(execution.job())) {
       check(
           Objects.equals(lease.checkpoint, callback.checkpoint()),
           "a call lacks the last checkpoint",
@@ -86,10 +84,7 @@ final class LeasesFollowPolicies extends LeasePromise {
         lease,
         request);
     check(!model.now.isBefore(lease.id.due()), "a lease began before its due time", lease);
-    check(
-        !model.cancelled.contains(key) || model.aborting.contains(key),
-        "a cancelled execution was leased",
-        lease);
+    check(!model.cancelled.contains(key), "a cancelled execution was leased", lease);
     if (!model.redelivered.contains(key)) {
       JobStatus status = model.job(key.job()).status();
       check(status != JobStatus.CANCELLED, "a cancelled job was leased", lease);
@@ -101,11 +96,13 @@ final class LeasesFollowPolicies extends LeasePromise {
     if (previous == null) {
       return;
     }
-    begun.add(ExecutionKey.of(lease.id));
+
     check(!model.now.isBefore(previous.notAgainBefore), "a retry began early", lease, previous);
     boolean failed = previous.state == State.FAILED || previous.state == State.EXPIRED;
     check(
-        !failed || previous.id.attempt() < lease.spec.retry().maxAttempts(),
+        !failed
+            || previous.id.attempt() - (allowsReturns(lease) ? previous.shutdowns : 0)
+                < lease.spec.retry().maxAttempts(),
         "too many attempts",
         lease);
     check(previous.state != State.COMPLETED, "completed work was leased again", lease);
@@ -123,6 +120,14 @@ final class LeasesFollowPolicies extends LeasePromise {
   @Override
   void reported(LeaseCommand.Report report, ReportResult result) {
     SeenLease lease = model.find(report.lease());
+    if (lease != null
+        && report.action() instanceof LeaseReport.Fail fail
+        && fail.isShutdown()
+        && lease.id.isOfWorker()
+        && allowsReturns(lease)
+        && result instanceof ReportResult.Accepted accepted) {
+      check(accepted.outcome() != Outcome.FAILED, "a shutdown used up an attempt", lease);
+    }
     if (lease == null || !lease.cancelled || !lease.isOpen()) {
       return;
     }
@@ -141,25 +146,15 @@ final class LeasesFollowPolicies extends LeasePromise {
         .open()
         .filter(lease -> lease.id.fence() == entry.position().index() && lease.id.isOfWorker())
         .filter(lease -> isScheduled(lease, store))
-        .forEach(lease ->
-            checkSchedule(lease, replies.size() == 1 && entry.position().term() == 1, store));
+        .forEach(lease -> checkSchedule(lease, store));
   }
 
   /// Checks the policies that don't apply to triggered and redelivered executions.
-  ///
-  /// @param strict whether to check pauses. That requires the poll to be its entry's only command,
-  ///   and no failover, after which a pause keeps the executions that may have started
-  private void checkSchedule(SeenLease lease, boolean strict, JobStore.Reader store) {
+  private void checkSchedule(SeenLease lease, JobStore.Reader store) {
     Policies policies = lease.spec.policies();
     boolean recurring = lease.spec.schedule().recurring();
     boolean first = lease.id.attempt() == 1;
-    ExecutionKey key = ExecutionKey.of(lease.id);
-    boolean isNew = first && !begun.contains(key) && !model.inFlightAtPause.contains(key);
-    JobStatus status = Objects.requireNonNull(store.job(lease.id.job())).status();
-    check(
-        !strict || !isNew || !recurring || status != JobStatus.PAUSED,
-        "a paused job was leased",
-        lease);
+
     // Executions that were due during a pause are exempt.
     Duration maxAge = model.everPaused.contains(lease.id.job()) ? null : policies.misfireMaxAge();
     Duration age = Duration.between(lease.id.due(), model.now);
@@ -182,5 +177,10 @@ final class LeasesFollowPolicies extends LeasePromise {
         .anyMatch(entry ->
             entry.due().equals(lease.id.due())
                 && entry.cause().origin() == SlotEntry.Origin.SCHEDULED);
+  }
+
+  private static boolean allowsReturns(SeenLease lease) {
+    return lease.spec.policies().delivery() == Policies.Guarantee.AT_LEAST_ONCE
+        && lease.spec.retry().maxAttempts() > 1;
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -47,7 +48,7 @@ final class DependencyTables implements DependencyStore.Reader {
     }
   }
 
-  /// The key of an input. The payload of a trigger has an empty name.
+  /// The key of an input. The name is that of a predecessor, or the key of a note.
   record Input(Tables.ExecutionKey execution, String name) {
     static Input of(long job, Instant due, String name) {
       return new Input(new Tables.ExecutionKey(job, due), name);
@@ -127,14 +128,14 @@ final class DependencyTables implements DependencyStore.Reader {
   @Override
   public List<PredecessorResult> results(long job, Instant due) {
     return inputs(job, due, due).entrySet().stream()
-        .filter(each -> !each.getKey().name.isEmpty())
+        .filter(each -> each.getValue().outcome != null)
         .map(each -> each.getValue().named(each.getKey().name))
         .toList();
   }
 
   @Override
-  public @Nullable String payload(long job, Instant due) {
-    Content content = inputs.get(Input.of(job, due, ""));
+  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+    Content content = inputs.get(Input.of(job, due, note.key()));
     return content == null ? null : content.text;
   }
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -86,8 +87,8 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   }
 
   @Override
-  public @Nullable String payload(long job, Instant due) {
-    return rows().payload(job, due);
+  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+    return rows().note(job, due, note);
   }
 
   @Override
@@ -202,8 +203,28 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   }
 
   @Override
-  public void putPayload(long job, Instant due, String payload) {
-    writer.set(rows().inputs, Input.of(job, due, ""), new Content(null, payload));
+  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+    writer.set(
+        rows().inputs,
+        Input.of(job, due, note.key()),
+        text == null ? null : new Content(null, text));
+  }
+
+  @Override
+  public @Nullable String firstNote(long job, Instant due, ExecutionNote prefix) {
+    return rows().inputs(job, due, due).entrySet().stream()
+        .filter(each -> each.getKey().name().startsWith(prefix.key()))
+        .findFirst()
+        .map(each -> each.getValue().text())
+        .orElse(null);
+  }
+
+  @Override
+  public List<Instant> resumable(long job) {
+    return rows().inputs(job, Instant.MIN, Instant.MAX).keySet().stream()
+        .filter(input -> input.name().equals(ExecutionNote.CHECKPOINT.key()))
+        .map(input -> input.execution().due())
+        .toList();
   }
 
   @Override

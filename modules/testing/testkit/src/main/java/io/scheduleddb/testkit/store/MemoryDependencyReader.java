@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -55,8 +56,8 @@ record MemoryDependencyReader(MemoryJobStore store) implements DependencyStore.R
   }
 
   @Override
-  public @Nullable String payload(long job, Instant due) {
-    return store.<@Nullable String>committed(tables -> tables.dependencies.payload(job, due));
+  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+    return store.<@Nullable String>committed(tables -> tables.dependencies.note(job, due, note));
   }
 
   @Override

@@ -115,6 +115,11 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   }
 
   @Override
+  public List<StoredLease> ofJob(long job) {
+    return List.copyOf(Tables.of(job, tables.leases).values());
+  }
+
+  @Override
   public void remove(long job, Instant due) {
     if (lease(job, due) != null) {
       set(tables.leases, new ExecutionKey(job, due), null);

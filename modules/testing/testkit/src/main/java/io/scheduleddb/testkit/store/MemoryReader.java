@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Attempt;
@@ -267,7 +268,10 @@ final class MemoryReader implements JobStore.Reader {
 
   @Override
   public boolean hasOpenExecutionBefore(long job, Instant due) {
-    return open(job, entry -> !isRedeliveryOrBackfill(entry) && entry.due().isBefore(due));
+    return open(
+        job,
+        entry ->
+            entry.state() != HELD && !isRedeliveryOrBackfill(entry) && entry.due().isBefore(due));
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -83,7 +84,7 @@ class LeaseLimitsHoldTest {
   private void cancelAndRedeliver() {
     apply(new CancelExecution(ID, FIRST, "cancelled", List.of(FIRST)), new Reply.Done());
     apply(
-        new RedeliverExecution(ID, FIRST, null, null),
+        new RedeliverExecution(ID, FIRST, RedeliveryOptions.because(null), null),
         new Reply.Placed(job, FIRST, Origin.REDELIVERED));
   }
 

@@ -1,0 +1,54 @@
+package io.scheduleddb.api.delivery;
+
+import java.util.List;
+
+/// Names a text that is stored with one execution, because it must outlast changes to the job. Few
+/// executions have any. Notes count toward the namespace's history, and are purged with it.
+///
+/// @param key a storage format. It is never a valid job ID, because the results of predecessors
+///   share the table
+public record ExecutionNote(String key) {
+  /// The payload of its trigger.
+  public static final ExecutionNote PAYLOAD = new ExecutionNote("");
+
+  /// It was cancelled while a call may have been in flight. The text is the reason, or empty.
+  public static final ExecutionNote CANCELLED = new ExecutionNote("!cancelled");
+
+  /// A call may have been made before the job got a handler.
+  public static final ExecutionNote CALLED = new ExecutionNote("!called");
+
+  /// Its lease began while the job was at-most-once.
+  public static final ExecutionNote AT_MOST_ONCE = new ExecutionNote("!once");
+
+  /// It was triggered during the job's current pause.
+  public static final ExecutionNote IGNORES_PAUSE = new ExecutionNote("!unpaused");
+
+  /// The future start time that it had when a pause held it.
+  public static final ExecutionNote NOT_BEFORE = new ExecutionNote("!start");
+
+  /// Its running attempt has an outdated payload, so that attempt's checkpoint must not be kept.
+  public static final ExecutionNote OUTDATED_PAYLOAD = new ExecutionNote("!outdated");
+
+  /// The number of its attempts that a worker's shutdown has ended.
+  public static final ExecutionNote SHUTDOWNS = new ExecutionNote("!shutdowns");
+
+  /// The last checkpoint of an execution that has ended without completing.
+  public static final ExecutionNote CHECKPOINT = new ExecutionNote("!checkpoint");
+
+  /// The notes that a redelivery removes.
+  public static final List<ExecutionNote> OF_ONE_DELIVERY =
+      List.of(
+          CANCELLED,
+          CALLED,
+          AT_MOST_ONCE,
+          IGNORES_PAUSE,
+          NOT_BEFORE,
+          OUTDATED_PAYLOAD,
+          SHUTDOWNS,
+          CHECKPOINT);
+
+  /// Returns the note for the failure of a predecessor, or of a job upstream of it.
+  public static ExecutionNote failureVia(String predecessor) {
+    return new ExecutionNote("!failure:" + predecessor);
+  }
+}

@@ -1,0 +1,56 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.PinnedCommands;
+import io.scheduleddb.api.log.Replicator;
+import io.scheduleddb.api.log.Reply;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps requests of release 1.1 working during a rolling upgrade. An explicit `overlap_policy:
+/// skip` on a dependent job implies a field that 1.1 can't store, so such a job is then stored as
+/// 1.1 would store it.
+final class UpgradeFallback {
+  private UpgradeFallback() {}
+
+  static CompletableFuture<Reply> submit(Replicator replicator, Command command) {
+    CompletableFuture<Reply> reply = PinnedCommands.submit(replicator, command);
+    Command older = older(command);
+    return older == null
+        ? reply
+        : reply.exceptionallyCompose(failure ->
+            PinnedCommands.isNotUpgraded(failure)
+                ? PinnedCommands.submit(replicator, older)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /// Returns the command without that field, or null if it has none.
+  private static @Nullable Command older(Command command) {
+    return switch (command) {
+      case Envelope(var inner, var condition, var index, var request) -> {
+        Command older = older(inner);
+        yield older == null ? null : new Envelope(older, condition, index, request);
+      }
+      case JobCommand.CreateJob create when skips(create) -> create.with(olderSpec(create));
+      case JobCommand.ReplaceJob replace when skips(replace.job()) ->
+          replace.with(olderSpec(replace.job()));
+      case JobCommand.CreateJobs(var jobs, var key)
+          when jobs.stream().anyMatch(UpgradeFallback::skips) ->
+          new JobCommand.CreateJobs(
+              jobs.stream().map(job -> job.with(olderSpec(job))).toList(), key);
+      default -> null;
+    };
+  }
+
+  private static boolean skips(JobCommand.CreateJob create) {
+    return create.spec().policies().triggeredRuns() == Policies.TriggeredRuns.SKIP;
+  }
+
+  private static JobSpec olderSpec(JobCommand.CreateJob create) {
+    return create.spec().with(create.spec().policies().with(Policies.TriggeredRuns.WAIT));
+  }
+}

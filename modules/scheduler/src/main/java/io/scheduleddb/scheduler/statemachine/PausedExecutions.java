@@ -1,0 +1,136 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.delivery.SlotEntry.Cause;
+import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a pause and a resume do to the open executions of a job.
+///
+/// Invariant: while a job is paused, each of its executions has started, was triggered during the
+/// pause, or can't start. No other transition therefore has to check for a pause.
+final class PausedExecutions {
+  private PausedExecutions() {}
+
+  /// Keeps the executions of a job that is being paused from starting.
+  ///
+  /// @param inFlight as in [ExecutionPhase#of]
+  static void suspend(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
+    for (SlotEntry entry : context.entries(job)) {
+      if (entry.state() == HELD
+          || (entry.state() == PARKED && entry.cause().origin().isRedeliveryOrBackfill())) {
+        continue;
+      }
+      context.putNote(entry, ExecutionNote.IGNORES_PAUSE, null);
+      switch (ExecutionPhase.of(job, entry, inFlight, context)) {
+        case Scheduled _, Waiting _ -> setAside(job, entry, context);
+        case Released _ -> hold(job, entry, context);
+        case PossiblyCalled _ -> {
+          if (!isSkipped(job, entry)) {
+            setAside(job, entry, context);
+          }
+        }
+        case Calling _, PossiblyCalling _, Leased _, InBackoff _ -> {}
+      }
+    }
+  }
+
+  private static void setAside(Job job, SlotEntry entry, ApplyContext context) {
+    if (isSkipped(job, entry)) {
+      skip(job, entry, context);
+    } else if (entry.cause().origin() == Origin.SCHEDULED && entry.due().equals(job.nextDue())) {
+      // The resume opens it again, and applies the misfire policy of the pause.
+      context.executions().remove(entry);
+    } else {
+      hold(job, entry, context);
+    }
+  }
+
+  /// Returns whether a pause ends the execution, because its schedule will provide another one.
+  private static boolean isSkipped(Job job, SlotEntry entry) {
+    return job.spec().schedule().recurring()
+        && entry.cause().equals(Cause.SCHEDULE)
+        && (entry.state() == PARKED || !entry.due().equals(job.nextDue()));
+  }
+
+  private static void skip(Job job, SlotEntry entry, ApplyContext context) {
+    QueueTicket ticket = context.ticket(entry);
+    boolean queued = ticket != null && ticket.stage() != QueueTicket.Stage.AHEAD;
+    if (!queued && entry.state() != PARKED && job.spec().schedule() instanceof Schedule.After) {
+      context.executions().drop(entry, Outcome.MISSED, Pause.REASON);
+    } else {
+      String obstacle = ticket != null && queued ? " for " + ticket.reason() : "";
+      context
+          .executions()
+          .drop(entry, Outcome.SKIPPED, "the job was paused while it waited" + obstacle);
+    }
+  }
+
+  /// Holds an execution that a worker has just released, if its job is paused.
+  static void released(Job job, SlotEntry entry, ApplyContext context) {
+    if (job.status() == JobStatus.PAUSED
+        && context.has(LogFeature.EXECUTION_PHASES)
+        && context.note(entry, ExecutionNote.IGNORES_PAUSE) == null) {
+      hold(job, entry, context);
+    }
+  }
+
+  /// Holds an execution. It leaves its queue, so that it blocks no other job.
+  private static void hold(Job job, SlotEntry entry, ApplyContext context) {
+    if (entry.state() instanceof Timed(Instant at) && at.isAfter(context.now())) {
+      context.putNote(entry, ExecutionNote.NOT_BEFORE, at.toString());
+    }
+    context.executions().move(job, entry, HELD);
+  }
+
+  /// Starts the held executions of a job that has been resumed.
+  static void resume(Job job, ApplyContext context) {
+    for (SlotEntry entry : context.open(job.number()).in(HELD).stream().toList()) {
+      String notBefore = context.note(entry, ExecutionNote.NOT_BEFORE);
+      context.putNote(entry, ExecutionNote.NOT_BEFORE, null);
+      Instant start =
+          Collections.max(
+              List.of(context.now(), notBefore == null ? entry.due() : Instant.parse(notBefore)));
+      context
+          .executions()
+          .change(job, entry, afterPause(job, entry.cause()), new Timed(start.plusMillis(1)));
+    }
+  }
+
+  /// Returns a cause with which the misfire and overlap policies can't drop a resumed execution.
+  private static Cause afterPause(Job job, Cause cause) {
+    Overlap overlap = cause.overlapOr(job.spec().policies().overlap());
+    boolean mayBeSkipped =
+        job.spec().schedule().recurring() && (overlap == Overlap.SKIP || overlap == Overlap.QUEUE);
+    return switch (cause.origin()) {
+      case SCHEDULED -> Cause.DEFERRED;
+      case TRIGGERED ->
+          mayBeSkipped ? new Cause(Origin.TRIGGERED, Overlap.QUEUE, 0, cause.reason()) : cause;
+      case BACKFILLED, REDELIVERED -> cause;
+    };
+  }
+}

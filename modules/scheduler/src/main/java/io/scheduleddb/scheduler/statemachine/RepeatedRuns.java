@@ -1,0 +1,100 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.policy.Descendants;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Repeats the part of a run that follows a redelivered or backfilled execution.
+///
+/// All descendants return to waiting at once, and forget what they have received from each other. A
+/// job with several predecessors therefore runs once, after all of them have run again.
+final class RepeatedRuns {
+  private RepeatedRuns() {}
+
+  /// Makes the descendants of a job wait for its execution, which is about to be opened.
+  ///
+  /// @return why nothing was changed, or null on success
+  static @Nullable Problem repeat(Job job, Instant execution, ApplyContext context) {
+    DependencyStore.Writer store = context.dependencies();
+    Instant due = DependentRun.of(job, execution);
+    List<Dependency> edges;
+    try {
+      edges = reachable(job, new Descendants(store, job).edges(), context);
+    } catch (ProblemException tooMany) {
+      return tooMany.problem();
+    }
+    List<Long> jobs = edges.stream().map(Dependency::job).distinct().toList();
+    if (jobs.stream().anyMatch(each -> isRunning(each, due, context))
+        || hasSignals(job.number(), due, context)) {
+      return Problem.of(
+          Problem.Kind.CONFLICT,
+          "a dependent of job \""
+              + job.id()
+              + "\" is still open in this run; retry when it has ended");
+    }
+    for (Dependency edge : edges) {
+      store.removeResult(edge.job(), due, edge.name());
+      context.putNote(edge.job(), due, ExecutionNote.failureVia(edge.name()), null);
+    }
+    jobs.forEach(each -> transitions(each, context).waitAgain(due));
+    if (DependentRuns.isDependent(job) && job.spec().schedule().recurring()) {
+      transitions(job.number(), context).runAgain(due);
+    }
+    return null;
+  }
+
+  /// Returns the edges that an outcome of `job` can travel along. It doesn't pass a cancelled job,
+  /// or one of another type.
+  private static List<Dependency> reachable(Job job, List<Dependency> edges, ApplyContext context) {
+    Map<Long, GraphNode> nodes = new HashMap<>();
+    edges.forEach(edge -> nodes.computeIfAbsent(edge.job(), context.dependencies()::node));
+    Function<Dependency, GraphNode> target = edge -> Objects.requireNonNull(nodes.get(edge.job()));
+    Set<Long> reached = new HashSet<>(Set.of(job.number()));
+    List<Dependency> reachable = new ArrayList<>();
+    for (Dependency edge :
+        edges.stream().sorted(Comparator.comparing(target.andThen(GraphNode::depth))).toList()) {
+      GraphNode node = target.apply(edge);
+      if (reached.contains(edge.predecessor())
+          && node.status() != JobStatus.CANCELLED
+          && node.recurring() == job.spec().schedule().recurring()) {
+        reached.add(edge.job());
+        reachable.add(edge);
+      }
+    }
+    return reachable;
+  }
+
+  private static boolean isRunning(long job, Instant due, ApplyContext context) {
+    return (due.equals(DependentRun.ONCE)
+            ? context.hasOpen(job)
+            : context.writer().entry(job, due) != null)
+        || hasSignals(job, due, context);
+  }
+
+  private static boolean hasSignals(long job, Instant due, ApplyContext context) {
+    DependencyStore.Writer store = context.dependencies();
+    return store.hasSignals(Objects.requireNonNull(store.node(job)).root(), due);
+  }
+
+  private static DependentRunTransitions transitions(long job, ApplyContext context) {
+    return new DependentRunTransitions(Objects.requireNonNull(context.writer().job(job)), context);
+  }
+}

@@ -1,0 +1,144 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// What a replacement does to the open executions of `job`, which still has its old spec.
+record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
+  ExecutionPhase phase(SlotEntry entry) {
+    return ExecutionPhase.of(job, entry, replace.inFlight(), context);
+  }
+
+  /// Returns whether an execution stays open under a new schedule.
+  boolean isKept(SlotEntry entry) {
+    if (entry.cause().origin() != Origin.SCHEDULED
+        || DebounceTransitions.isOfEarlierRound(job, entry, replace)) {
+      return true;
+    }
+    boolean isDue = !entry.due().isAfter(replace.from());
+    return switch (phase(entry)) {
+      case Scheduled _, Waiting _ -> isDue && !postpones(entry);
+      case Released(_, boolean hasProgress) -> hasProgress || !postpones(entry);
+      case PossiblyCalled _ -> isDue;
+      case Calling _, PossiblyCalling _, Leased _, InBackoff _ -> true;
+    };
+  }
+
+  /// Returns whether the request moves a one-time job's execution into the future, as opposed to
+  /// asking for another execution.
+  private boolean postpones(SlotEntry entry) {
+    JobSpec spec = replace.job().spec();
+    boolean isFuture =
+        spec.schedule() instanceof Schedule.Once(var due, var debounce)
+            ? debounce == null && due.isAfter(replace.from())
+            : spec.schedule() instanceof Schedule.After after
+                && !after.recurring()
+                && after.delay().isPositive();
+    Overlap overlap = spec.policies().overlap();
+    return isFuture
+        && !job.spec().schedule().recurring()
+        && entry.due().equals(job.nextDue())
+        && overlap != Overlap.ALLOW
+        && overlap != Overlap.QUEUE
+        && context.has(LogFeature.EXECUTION_PHASES);
+  }
+
+  /// Returns whether a kept entry is due at or after `first`, so that the new schedule could
+  /// produce the same instant.
+  boolean collidesWith(Instant first) {
+    return open().after(first.minusMillis(1)).stream().anyMatch(this::isKept);
+  }
+
+  /// Removes the entries that aren't kept, and returns their number. Of those that are due, only
+  /// the job's next one can be among them.
+  long removeUnkept() {
+    List<SlotEntry> unkept =
+        Stream.concat(
+                Stream.ofNullable(context.entry(job, job.nextDue())),
+                open().after(replace.from()).stream())
+            .distinct()
+            .sorted(Comparator.comparing(SlotEntry::due))
+            .filter(entry -> !isKept(entry))
+            .toList();
+    unkept.forEach(context.executions()::withdraw);
+    return unkept.size();
+  }
+
+  /// Records what the running attempts and the history need to know about the old spec, and
+  /// notifies the dispatcher of the new one.
+  ///
+  /// @param hasNewTime whether the request changes the schedule, or joins a round of debouncing
+  void leaveOldSpec(boolean hasNewTime) {
+    JobSpec before = job.spec();
+    JobSpec after = replace.job().spec();
+    List<SlotEntry> active = open().timedOr(LEASED).stream().toList();
+    active.forEach(context::changed);
+    List<SlotEntry> running = active.stream().filter(entry -> phase(entry).mayBeRunning()).toList();
+    keepSpec(
+        !running.isEmpty()
+            || replace.inFlight().stream().anyMatch(due -> context.entry(job, due) != null));
+    if (hasNewTime && !Objects.equals(before.target().payload(), after.target().payload())) {
+      Checkpoints.clear(job, context);
+      running.forEach(entry -> Checkpoints.outdate(job, entry, context));
+    }
+    if (before.target().lease() != null
+        && before.policies().delivery() == Guarantee.AT_MOST_ONCE
+        && after.policies().delivery() != Guarantee.AT_MOST_ONCE) {
+      running.forEach(entry -> context.putNote(entry, ExecutionNote.AT_MOST_ONCE, ""));
+    }
+    if (after.target() instanceof Target.Worker && !(before.target() instanceof Target.Worker)) {
+      context.entries(job).stream()
+          .filter(this::mayHaveUnrecordedCall)
+          .forEach(entry -> context.putNote(entry, ExecutionNote.CALLED, ""));
+    }
+  }
+
+  private boolean mayHaveUnrecordedCall(SlotEntry entry) {
+    return switch (phase(entry)) {
+      case Calling _, PossiblyCalling _, PossiblyCalled _ -> true;
+      case Scheduled _, Waiting _, Released _, Leased _, InBackoff _ -> false;
+    };
+  }
+
+  /// Keeps the job's spec if the replacement changes its request, so that the history can still
+  /// show what was sent.
+  private void keepSpec(boolean inFlight) {
+    JobSpec spec = replace.job().spec();
+    boolean sameRequest =
+        spec.target().equals(job.spec().target())
+            && spec.schedule().predecessors().equals(job.spec().schedule().predecessors())
+            && spec.schedule().recurring() == job.spec().schedule().recurring();
+    if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
+      context.writer().pastSpecs().keep(job, context.position().index(), context.now(), inFlight);
+    }
+  }
+
+  private OpenExecutions open() {
+    return context.open(job.number());
+  }
+}

@@ -1,0 +1,139 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.schema.JobInterval;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.scheduler.ScenarioJob.Kind;
+import io.scheduleddb.scheduler.ScenarioJob.Operation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Workers that shut down, are absent or are busy.
+class WorkerAvailabilityTest {
+  private static final LeaseReport.Fail SHUTDOWN =
+      new LeaseReport.Fail("stopped", false, null, null, "7", true);
+
+  @TempDir Path directory;
+  private Simulation simulation;
+  private ObservedJob observed;
+  private ScenarioJob job;
+
+  @BeforeEach
+  void boot() {
+    simulation = new Simulation(directory, 1);
+  }
+
+  @AfterEach
+  void close() {
+    simulation.close();
+  }
+
+  private ScenarioJob define(Kind kind, boolean recurring) {
+    observed = new ObservedJob(simulation, kind, recurring);
+    job = observed.job;
+    return job;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2,,,25", "1,true,,25", "1,,,0", "2,,AT_MOST_ONCE,0"})
+  void shutdownsUseNoAttemptsUpToALimit(
+      long attempts, Boolean optIn, Guarantee delivery, int returns) {
+    define(Kind.WORKER, false)
+        .dueIn(0)
+        .set(JobSchema.MAX_ATTEMPTS, attempts)
+        .set(JobSchema.AFTER_SHUTDOWN, optIn)
+        .set(JobSchema.DELIVERY, delivery)
+        .put();
+    for (int i = 0; i < 28; i++) {
+      observed.start(1);
+      observed.report(SHUTDOWN);
+    }
+    assertEquals(returns + 1, observed.starts.size());
+    observed.starts.stream().skip(1).forEach(start -> assertEquals("7", start.checkpoint()));
+    observed.workUntil(70);
+    assertEquals(
+        List.of(attempts == 2 && delivery == null ? Outcome.COMPLETED : Outcome.FAILED),
+        observed.outcomes());
+  }
+
+  @Test
+  void aLeaseOffersReturnsOnlyAfterARollingUpgrade() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    simulation.format = LogFormat.VERSION_1_1;
+    workers.enqueue("a", "b");
+    assertEquals(0, workers.take().shutdownReturns());
+    simulation.format = LogFormat.NEWEST;
+    GrantedLease lease = workers.take();
+    assertEquals(25, lease.shutdownReturns());
+    workers.report(lease, SHUTDOWN);
+    assertFalse(
+        assertInstanceOf(ReportResult.Accepted.class, workers.report(lease, SHUTDOWN)).applied());
+    workers.advance(1);
+    assertEquals(24, workers.take().shutdownReturns());
+  }
+
+  private void minutely(Misfire misfire, Overlap overlap) {
+    define(Kind.WORKER, true)
+        .set(JobSchema.INTERVAL, new JobInterval.Exact(Duration.ofMinutes(1)))
+        .set(JobSchema.MISFIRE_POLICY, misfire)
+        .set(JobSchema.OVERLAP_POLICY, overlap)
+        .set(JobSchema.HEARTBEAT_TIMEOUT, Duration.ofHours(1))
+        .set(JobSchema.WORKER_ABSENCE, Policies.WorkerAbsence.MISFIRE)
+        .put();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SKIP,ALLOW,4", "FIRE_LAST,ALLOW,3", "FIRE_LAST,SKIP,3", "FIRE_ALL,ALLOW,0"})
+  void anAbsentWorkerIsAnOutage(Misfire misfire, Overlap overlap, int missed) {
+    minutely(misfire, overlap);
+    observed.idle(220);
+    observed.workUntil(230);
+    assertEquals(
+        IntStream.range(0, 4)
+            .mapToObj(i -> i < missed ? Outcome.MISSED : Outcome.COMPLETED)
+            .toList(),
+        observed.outcomes());
+  }
+
+  @Test
+  void aBusyWorkerIsNoOutage() {
+    minutely(Misfire.SKIP, Overlap.ALLOW);
+    observed.start(6);
+    observed.idle(210);
+    observed.report(LeaseFixture.COMPLETE);
+    observed.idle(8);
+    observed.workUntil(230);
+    assertEquals(Collections.nCopies(4, Outcome.COMPLETED), observed.outcomes());
+  }
+
+  @Test
+  void aPausedQueueIsNoOutage() {
+    minutely(Misfire.SKIP, Overlap.ALLOW);
+    job.perform(Operation.PAUSE_QUEUE);
+    observed.workUntil(220);
+    job.perform(Operation.RESUME_QUEUE);
+    observed.workUntil(230);
+    assertEquals(Collections.nCopies(4, Outcome.COMPLETED), observed.outcomes());
+  }
+}

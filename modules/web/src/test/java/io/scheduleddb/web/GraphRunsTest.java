@@ -1,0 +1,147 @@
+package io.scheduleddb.web;
+
+import static io.scheduleddb.web.GraphFixture.FIRST_RUN;
+import static io.scheduleddb.web.GraphFixture.HOURLY;
+import static io.scheduleddb.web.GraphFixture.after;
+import static io.scheduleddb.web.GraphFixture.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Triggered runs, failure jobs and repeated runs.
+class GraphRunsTest {
+  private final GraphFixture graph = new GraphFixture();
+
+  @AfterEach
+  void close() {
+    graph.close();
+  }
+
+  private void worker(String id, String fields) {
+    graph.post(
+        201, "/jobs", "{'id':'%s','queue':'%s','handler':'run',%s}".formatted(id, id, fields));
+  }
+
+  /// Leases an execution of a job and reports on it. Returns false if none was waiting.
+  private boolean work(String id, String action, String report) {
+    graph.scheduler.advance(Duration.ofSeconds(2));
+    Matcher token =
+        Pattern.compile("\"token\":\"([^\"]+)")
+            .matcher(
+                graph
+                    .admin
+                    .expect(
+                        200,
+                        "POST",
+                        "/queues/" + id + "/leases",
+                        "{'handlers':['run'],'wait':'0s'}")
+                    .body());
+    if (!token.find()) {
+      return false;
+    }
+    graph.post(200, "/leases/" + token.group(1) + "/" + action, report);
+    return true;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {"'priority':5|4", "'overlap_policy':'skip'|1", "'overlap_policy':'queue'|2"})
+  void triggeredRunsWaitUnlessThePolicyIsExplicit(String fields, int runs) {
+    graph.create("charge", "'manual':true");
+    graph.create("pack", after("charge"));
+    worker("ship", after("pack") + "," + fields);
+    // Neither kind of update makes a default explicit, or loses an explicit policy.
+    graph.admin.expect(200, "PATCH", "/jobs/ship", "{'name':'Ship'}");
+    graph.admin.expect(200, "PUT", "/jobs/ship", graph.get("/jobs/ship"));
+    for (int i = 0; i < 4; i++) {
+      graph.post(202, "/jobs/charge/trigger", "");
+      graph.scheduler.advance(Duration.ofSeconds(5));
+    }
+    assertTrue(work("ship", "fail", "{}"));
+    assertEquals(runs, IntStream.range(0, 6).filter(_ -> work("ship", "complete", "{}")).count());
+  }
+
+  private void alertingChain() {
+    worker("fetch", "'delay':'0s'");
+    graph.create("store", after("fetch"));
+    graph.create("page", after("store") + ",'after_outcome':'upstream_failed'");
+    graph.create("ticket", after("page"));
+    graph.create("direct", after("fetch") + ",'after_outcome':'failed'");
+    graph.create("narrow", after("store") + ",'after_outcome':'failed'");
+  }
+
+  @Test
+  void failureJobsReceiveTheError() {
+    alertingChain();
+    work("fetch", "fail", "{'error':'disk full','final':true}");
+    graph.advanceHours(1);
+    assertHas("'outcome':'failed','error':'disk full'}", graph.body("direct"));
+    assertHas(
+        "{'job_id':'store','outcome':'skipped','error':'disk full','failed_job_id':'fetch'}",
+        graph.body("page"));
+    assertEquals(List.of("direct", "page", "ticket"), graph.called());
+  }
+
+  @Test
+  void aSuccessfulGraphHasNoFailedJob() {
+    alertingChain();
+    work("fetch", "complete", "{}");
+    graph.advanceHours(1);
+    assertEquals(List.of("store"), graph.called());
+    assertHas("'jobs':[]", graph.get("/jobs?status=failed"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {HOURLY, "'timestamp':'" + FIRST_RUN + "'"})
+  void aRedeliveryCanRepeatTheWholeRun(String schedule) {
+    graph.diamond(schedule);
+    graph.advanceHours(1);
+    List<String> all = graph.called();
+    String redeliver = "/jobs/export/executions/" + FIRST_RUN + "/redeliver";
+    graph.post(202, redeliver, "");
+    graph.scheduler.advance(Duration.ofSeconds(5));
+    assertEquals(List.of("export"), graph.called());
+    graph.post(202, redeliver, "{'include_dependents':true}");
+    graph.scheduler.advance(Duration.ofSeconds(5));
+    assertEquals("report", graph.scheduler.receiver.calls.getLast().job().name());
+    assertEquals(all, graph.called());
+  }
+
+  @Test
+  void aBackfillAndALaterJobCanRepeatTheirDependents() {
+    graph.diamond(HOURLY);
+    graph.advanceHours(2);
+    List<String> all = graph.called();
+    graph.post(
+        202,
+        "/jobs/export/backfill",
+        "{'from':'" + FIRST_RUN + "','include_completed':true,'include_dependents':true}");
+    graph.scheduler.advance(Duration.ofSeconds(5));
+    assertEquals(all, graph.called());
+    graph.post(
+        202, "/jobs/t1/executions/" + FIRST_RUN + "/redeliver", "{'include_dependents':true}");
+    graph.scheduler.advance(Duration.ofSeconds(5));
+    assertEquals(List.of("report", "t1"), graph.called());
+  }
+
+  @Test
+  void aRunThatIsStillOpenIsNotRepeated() {
+    graph.create("export", HOURLY);
+    worker("load", after("export"));
+    graph.advanceHours(1);
+    graph.post(
+        409, "/jobs/export/executions/" + FIRST_RUN + "/redeliver", "{'include_dependents':true}");
+  }
+}

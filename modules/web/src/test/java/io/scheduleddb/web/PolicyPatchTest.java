@@ -1,0 +1,64 @@
+package io.scheduleddb.web;
+
+import static io.scheduleddb.web.GraphFixture.HOURLY;
+import static io.scheduleddb.web.GraphFixture.assertHas;
+import static io.scheduleddb.web.GraphFixture.job;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A patch changes what it names, and warns of a second execution.
+class PolicyPatchTest {
+  private final GraphFixture server = new GraphFixture();
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  private List<String> patch(String body) {
+    return server.admin.expect(200, "PATCH", "/jobs/a", body).headers().allValues("Warning");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'max_attempts':13",
+        "'jitter':'none'",
+        "'max_age':'48h'",
+        "'initial_backoff':'10m'"
+      })
+  void retriesStillStopAtTheNextExecution(String field) {
+    server.scheduler.receiver.respondWith(503, null);
+    server.create("a", HOURLY);
+    patch("{'retry':{" + field + "}}");
+    server.admin.expect(200, "PUT", "/jobs/a", server.get("/jobs/a"));
+    server.advanceHours(5);
+    assertHas("'consecutive_failures':4", server.get("/jobs/a"));
+    assertFalse(server.get("/jobs/a/executions").contains("skipped"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{'concurrency_key':'k'}", "{'fixed_delay':'5m'}"})
+  void onlyTheDefaultPolicyFollowsAKeyOrAFixedDelay(String change) {
+    server.create("a", HOURLY);
+    patch(change);
+    assertHas("'max_attempts':5", server.get("/jobs/a"));
+    server.admin.expect(200, "PUT", "/jobs/a", job("a", HOURLY + ",'retry':{'max_attempts':9}"));
+    patch(change);
+    assertHas("'max_attempts':9", server.get("/jobs/a"));
+  }
+
+  @Test
+  void aNewTimeWarnsOnlyIfAnEarlierExecutionStays() {
+    server.post(201, "/jobs", "{'id':'a','queue':'q','handler':'run','delay':'0s'}");
+    assertEquals(List.of(), patch("{'delay':'1m'}"));
+    server.advanceHours(1);
+    assertHas("is still open", patch("{'delay':'0s'}").getFirst());
+  }
+}
