@@ -3539,7 +3539,7 @@ components:
         outcome: {$ref: '#/components/schemas/Outcome'}
         result: {description: 'The stored response body or result of its last attempt: a JSON value if it is valid JSON, and otherwise a string'}
         result_omitted: {type: boolean, description: Present instead of `result` once the results exceed 256 KiB in total}
-        error: {type: string, description: 'Why it or a job before it failed. Omitted for `after_outcome: completed`, and once the errors exceed 64 KiB in total'}
+        error: {type: string, description: 'Why it failed or, with `after_outcome: upstream_failed`, why a job before it did. Omitted once the errors exceed 64 KiB in total'}
         failed_job_id: {type: string, description: 'The job that `error` belongs to, if that is further upstream'}
     JobGraph:
       type: object

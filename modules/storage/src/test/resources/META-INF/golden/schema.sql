@@ -335,6 +335,7 @@ CREATE INDEX dependency_by_predecessor ON dependency (predecessor, job, closed);
 CREATE INDEX dependency_open ON dependency (job) WHERE closed = 0;
 CREATE INDEX dependent_run_by_graph ON dependent_run (graph, due, state, depth, job) WHERE state < 2;
 CREATE INDEX dependent_run_open ON dependent_run (job, due) WHERE state < 2;
+CREATE INDEX execution_input_checkpoint ON execution_input (job) WHERE name = '!checkpoint';
 CREATE INDEX idempotency_key_by_age ON idempotency_key (used_at);
 CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT NULL;
 CREATE INDEX job_by_state ON job (status, recurring);

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
@@ -94,7 +95,7 @@ public final class RestoreForecast {
     RestoreForecast forecast = new RestoreForecast(store, now);
     Slots slots = new Slots(slotGap.toMillis());
     forecast.scan(Long.MIN_VALUE, now);
-    forecast.scan(slots.of(QUEUED.encoded()), LEASED.encoded());
+    forecast.scan(slots.of(QUEUED.encoded()), HELD.encoded());
     return forecast;
   }
 

@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.scheduler.ScenarioJob.Kind;
@@ -264,5 +265,75 @@ class PhaseRulesTest {
     job.change(JobSchema.PAYLOAD, "2");
     observed.workUntil(40);
     assertEquals("2", observed.starts.getFirst().payload());
+  }
+
+  @Test
+  void inFormat18AnyReplacementRenewsTheDeadlineOfATicket() {
+    simulation.format = LogFormat.VERSION_1_1;
+    define(Kind.WORKER, false).set(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(10)).put();
+    job.perform(Operation.PAUSE);
+    observed.idle(30);
+    job.perform(Operation.RESUME);
+    observed.idle(2);
+    job.change(JobSchema.PAYLOAD, "2");
+    assertEquals(1, simulation.store().reader().leases().ticketDeadlines(2).size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReleaseUnblocksATriggerOfThePauseAndOutlastsItsMaxAge(boolean recurring) {
+    define(Kind.WORKER, recurring)
+        .set(JobSchema.OVERLAP_POLICY, Overlap.QUEUE)
+        .set(JobSchema.MAX_OCCURRENCES, 1L)
+        .set(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(10))
+        .put();
+    observed.start(6);
+    job.perform(Operation.PAUSE);
+    job.trigger(null);
+    observed.idle(1);
+    observed.report(LeaseFixture.RELEASE);
+    observed.workUntil(60);
+    assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
+    job.perform(Operation.RESUME);
+    observed.workUntil(65);
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), observed.outcomes());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anAutomaticPauseHoldsQueuedTriggers(Kind kind) {
+    queueTriggers(kind);
+    observed.fail();
+    observed.workUntil(30);
+    assertEquals(List.of(Outcome.FAILED), observed.outcomes());
+    job.perform(Operation.RESUME);
+    observed.workUntil(40);
+    assertEquals(5, observed.starts.size());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPauseAfterAFailoverHoldsQueuedTriggers(Kind kind) {
+    queueTriggers(kind);
+    simulation.crash();
+    job.perform(Operation.PAUSE);
+    observed.workUntil(30);
+    assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
+    job.perform(Operation.RESUME);
+    observed.workUntil(40);
+    assertEquals(Collections.nCopies(5, Outcome.COMPLETED), observed.outcomes());
+  }
+
+  private void queueTriggers(Kind kind) {
+    define(kind, true)
+        .withoutSchedule()
+        .set(JobSchema.MANUAL, true)
+        .set(JobSchema.MAX_ATTEMPTS, 1L)
+        .set(JobSchema.PAUSE_AFTER_FAILURES, 1L)
+        .put();
+    for (int i = 0; i < 5; i++) {
+      job.trigger(Overlap.QUEUE);
+    }
+    observed.start(1);
   }
 }

@@ -340,6 +340,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public @Nullable SlotEntry nextRetry(long job) {
+    return slots.nextRetry(job);
+  }
+
+  @Override
   public boolean hasOpenExecutions(long job, int count) {
     return slots.hasOpenExecutions(job, null, count);
   }

@@ -143,7 +143,11 @@ final class CreateRefusalTest {
         row("retry", "{\"max_backoff\":\"soon\"}", "/max_backoff", "duration"),
         row("retry", "{\"jitter\":\"half\"}", "/jitter", "full"),
         row("retry", "{\"max_age\":[]}", "/max_age", "duration"),
-        row("retry", "{\"tries\":1}", "/tries", "not a known field; allowed fields: initial"),
+        row(
+            "retry",
+            "{\"tries\":1}",
+            "/tries",
+            "not a known field; allowed fields: after_shutdown"),
         row("retry", "{\"maxAttempts\":1}", "/maxAttempts", "did you mean max_attempts?"),
         row("labels", "{\"a b\":\"c\"}", "/a b", "label key"),
         row("labels", "{\"a\":" + text(257) + "}", "/a", "at most 256"),
@@ -183,6 +187,8 @@ final class CreateRefusalTest {
         row("jitter", "\"0s\"", "PT0.001S"),
         row("dst_gap", "\"shift\"", "must be one of run_after, skip"),
         row("dst_overlap", "\"unsaid\"", "must be one of once, twice"),
+        row("triggered_runs", "\"queue\"", "must be one of wait, skip"),
+        row("worker_absence", "\"misfire\"", "requires handler"),
         row("misfire_max_age", "\"9s\"", "PT10S"),
         row("status", "\"pending\"", "not a known field in a request: it is read-only"),
         row("Webhook_url", "\"http://h\"", "not a known field"));

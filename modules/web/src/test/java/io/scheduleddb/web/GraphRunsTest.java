@@ -144,4 +144,79 @@ class GraphRunsTest {
     graph.post(
         409, "/jobs/export/executions/" + FIRST_RUN + "/redeliver", "{'include_dependents':true}");
   }
+
+  @Test
+  void aTriggeredRunDoesNotWaitOutALongBackoff() {
+    graph.create("charge", "'manual':true");
+    graph.create(
+        "ship",
+        after("charge") + ",'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'24h'}");
+    graph.scheduler.receiver.respondTo("ship", 503, "");
+    graph.post(202, "/jobs/charge/trigger", "");
+    graph.advanceHours(10);
+    graph.called();
+    graph.scheduler.receiver.respondTo("ship", 200, "");
+    graph.post(202, "/jobs/charge/trigger", "");
+    graph.scheduler.advance(Duration.ofSeconds(5));
+    assertEquals(List.of("charge", "ship", "ship"), graph.called());
+  }
+
+  @Test
+  void aRepeatedRunWaitsForItsFirstJobWhenAnotherIsCancelled() {
+    worker("export", HOURLY);
+    graph.create("load", after("export"));
+    graph.create("tidy", after("export") + ",'after_outcome':'any'");
+    graph.advanceHours(1);
+    work("export", "complete", "{}");
+    graph.called();
+    graph.post(
+        202, "/jobs/export/executions/" + FIRST_RUN + "/redeliver", "{'include_dependents':true}");
+    graph.post(200, "/jobs/load/cancel", "");
+    assertEquals(List.of(), graph.called());
+    work("export", "complete", "{}");
+    assertEquals(List.of("tidy"), graph.called());
+  }
+
+  @Test
+  void aPausedDependentCountsAsOpen() {
+    graph.create("export", "'timestamp':'" + FIRST_RUN + "'");
+    worker("load", after("export"));
+    graph.advanceHours(1);
+    graph.post(200, "/jobs/load/pause", "");
+    graph.post(
+        409, "/jobs/export/executions/" + FIRST_RUN + "/redeliver", "{'include_dependents':true}");
+  }
+
+  @Test
+  void theFailureOfAFormerPredecessorIsForgotten() {
+    alertingChain();
+    work("fetch", "fail", "{'final':true}");
+    graph.advanceHours(1);
+    graph.called();
+    graph.create("later", "'delay':'9h'");
+    graph.admin.expect(200, "PATCH", "/jobs/page", "{" + after("later") + "}");
+    graph.advanceHours(1);
+    assertEquals(List.of(), graph.called());
+  }
+
+  @Test
+  void aRestrictedKeyCannotReachOtherJobsThroughTheGraph() {
+    graph.create("export", HOURLY + ",'queue':'own'");
+    graph.advanceHours(1);
+    KeyedClient team = graph.admin.issue("'scopes':['read','write','trigger'],'queues':['own']");
+    String redeliver = "/jobs/export/executions/" + FIRST_RUN + "/redeliver";
+    team.expect(403, "POST", redeliver, "{'include_dependents':true}");
+    team.expect(
+        403,
+        "POST",
+        "/jobs/export/backfill",
+        "{'from':'" + FIRST_RUN + "','include_dependents':true}");
+    team.expect(
+        403,
+        "POST",
+        "/jobs",
+        GraphFixture.job(
+            "page", after("export") + ",'queue':'own','after_outcome':'upstream_failed'"));
+    team.expect(202, "POST", redeliver, "{'resume':true}");
+  }
 }

@@ -14,6 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A patch changes what it names, and warns of a second execution.
 class PolicyPatchTest {
+  /// The test server's own default is five attempts.
+  private static final String DEFAULT_RETRY =
+      ",'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'24h'}";
+
   private final GraphFixture server = new GraphFixture();
 
   @AfterEach
@@ -35,18 +39,18 @@ class PolicyPatchTest {
       })
   void retriesStillStopAtTheNextExecution(String field) {
     server.scheduler.receiver.respondWith(503, null);
-    server.create("a", HOURLY);
+    server.create("a", HOURLY + DEFAULT_RETRY);
     patch("{'retry':{" + field + "}}");
     server.admin.expect(200, "PUT", "/jobs/a", server.get("/jobs/a"));
     server.advanceHours(5);
-    assertHas("'consecutive_failures':4", server.get("/jobs/a"));
+    assertHas("because the next execution starts", server.get("/jobs/a/executions"));
     assertFalse(server.get("/jobs/a/executions").contains("skipped"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{'concurrency_key':'k'}", "{'fixed_delay':'5m'}"})
   void onlyTheDefaultPolicyFollowsAKeyOrAFixedDelay(String change) {
-    server.create("a", HOURLY);
+    server.create("a", HOURLY + DEFAULT_RETRY);
     patch(change);
     assertHas("'max_attempts':5", server.get("/jobs/a"));
     server.admin.expect(200, "PUT", "/jobs/a", job("a", HOURLY + ",'retry':{'max_attempts':9}"));

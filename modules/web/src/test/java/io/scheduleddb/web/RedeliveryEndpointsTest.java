@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -60,7 +61,7 @@ final class RedeliveryEndpointsTest {
             + "\"webhook_id\":\"a@1767326645006\",\"origin\":\"redelivered\"}",
         redelivered.body());
     assertEquals(
-        "[a, 2026-01-02T04:04:05.006Z, mended, null, None[]]",
+        "[a, 2026-01-02T04:04:05.006Z, " + RedeliveryOptions.because("mended") + ", null, None[]]",
         lastArguments("redeliver").toString());
     for (String name :
         new String[] {
@@ -68,7 +69,7 @@ final class RedeliveryEndpointsTest {
         }) {
       assertEquals(202, server.post("/jobs/a/executions/" + name + "/redeliver", "").statusCode());
       assertEquals(
-          "[a, 2026-01-02T04:04:05.006Z, null, null, None[]]",
+          "[a, 2026-01-02T04:04:05.006Z, " + RedeliveryOptions.because(null) + ", null, None[]]",
           lastArguments("redeliver").toString());
     }
   }
@@ -138,7 +139,7 @@ final class RedeliveryEndpointsTest {
     var redelivered = server.post("/executions/redeliver" + filter, "{\"reason\":\"r\"}");
     assertEquals(202, redelivered.statusCode(), redelivered.body());
     assertEquals("{\"taken\":1,\"left\":0}", redelivered.body());
-    assertEquals(Arrays.asList(read, null, 1000, "r"), lastArguments("redeliver"));
+    assertEquals(Arrays.asList(read, null, 1000, "r", false), lastArguments("redeliver"));
   }
 
   @Test

@@ -26,6 +26,12 @@ public record ExecutionNote(String key) {
   /// The future start time that it had when a pause held it.
   public static final ExecutionNote NOT_BEFORE = new ExecutionNote("!start");
 
+  /// A pause has held it, so `misfire_max_age` no longer applies.
+  public static final ExecutionNote RESUMED = new ExecutionNote("!resumed");
+
+  /// It is the first execution of a repeated run, for which the others already wait.
+  public static final ExecutionNote REPEATS_RUN = new ExecutionNote("!repeats");
+
   /// Its running attempt has an outdated payload, so that attempt's checkpoint must not be kept.
   public static final ExecutionNote OUTDATED_PAYLOAD = new ExecutionNote("!outdated");
 

@@ -133,6 +133,9 @@ public interface JobStore extends AutoCloseable {
     /// Redeliveries and backfills don't count.
     boolean hasOpenExecutions(long job, int count);
 
+    /// Returns the job's pending retry that starts first, or null if it has none.
+    @Nullable SlotEntry nextRetry(long job);
+
     boolean hasEntries(long slot);
 
     @Nullable Grant grant(long slot);

@@ -63,11 +63,12 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
     }
     Instant run = after.recurring() ? due : DependentRun.ONCE;
     List<PredecessorResult> results = reader.dependencies().results(job, run);
-    Function<String, @Nullable String> failures =
-        name ->
-            after.outcome() == AfterOutcome.COMPLETED
-                ? null
-                : reader.dependencies().note(job, run, ExecutionNote.failureVia(name));
+    Function<PredecessorResult, @Nullable String> failures =
+        result ->
+            after.outcome() == AfterOutcome.UPSTREAM_FAILED
+                    || DependentRun.Tally.isFailure(result.outcome())
+                ? reader.dependencies().note(job, run, ExecutionNote.failureVia(result.name()))
+                : null;
     return new ExecutionInputs(payload, json(after.predecessors(), results, failures, showsResult));
   }
 
@@ -90,7 +91,7 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
   private static String json(
       List<String> names,
       List<PredecessorResult> results,
-      Function<String, @Nullable String> failures,
+      Function<PredecessorResult, @Nullable String> failures,
       Predicate<String> showsResult) {
     Map<String, PredecessorResult> byName = new HashMap<>();
     results.forEach(result -> byName.put(result.name(), result));
@@ -113,7 +114,7 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
         var _ =
             roomBytes < 0 ? out.name("result_omitted").bool(true) : out.name("result").raw(value);
       }
-      String failure = showsResult.test(name) ? failures.apply(name) : null;
+      String failure = showsResult.test(name) ? failures.apply(predecessor) : null;
       if (failure != null && errorRoomBytes > 0) {
         errorRoomBytes -= failure.getBytes(StandardCharsets.UTF_8).length;
         write(UpstreamFailure.parse(failure), name, showsResult, out);

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Tells an absent worker from a busy one, for jobs with `worker_absence: misfire`.
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// presence. Dispatcher thread only.
 final class WorkerPresence {
   private static final int MAX_WORKERS = 1_000;
+  private static final int MAX_MERGED_HANDLERS = 256;
   private static final int MAX_LEASES_READ = 256;
 
   private record Worker(String queue, @Nullable String name) {}
@@ -52,13 +54,24 @@ final class WorkerPresence {
   void note(Inbox.Message.WorkerActive active, Instant now) {
     Worker worker = new Worker(active.queue(), active.worker());
     Activity before = workers.get(worker);
-    List<String> handlers =
-        active.handlers() == null && before != null ? before.handlers : active.handlers();
+    List<String> handlers = merged(before == null ? null : before.handlers, active.handlers());
     // Workers without a name can't be told apart.
     workers.putLast(worker, new Activity(now, worker.name == null ? null : handlers));
     if (workers.size() > MAX_WORKERS) {
       forgottenUntil = Objects.requireNonNull(workers.pollFirstEntry()).getValue().at;
     }
+  }
+
+  /// Combines two polls, because several processes may share a name. Null means unknown.
+  private static @Nullable List<String> merged(
+      @Nullable List<String> before, @Nullable List<String> now) {
+    if (before == null || now == null || before.equals(now)) {
+      return before == null ? now : before;
+    }
+    return Stream.concat(now.stream(), before.stream())
+        .distinct()
+        .limit(Math.max(now.size(), MAX_MERGED_HANDLERS))
+        .toList();
   }
 
   /// Returns the handlers without a worker among those of `tickets`.
@@ -119,7 +132,9 @@ final class WorkerPresence {
             .filter(StoredLease::isOfWorker)
             .anyMatch(lease -> {
               Activity known = workers.get(new Worker(handler.queue(), lease.holder().worker()));
-              return known == null || known.mayOffer(handler.handler());
+              return known == null
+                  || handler.handler().equals(lease.holder().handler())
+                  || known.mayOffer(handler.handler());
             });
   }
 }

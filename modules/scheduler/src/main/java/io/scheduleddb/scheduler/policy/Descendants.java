@@ -19,6 +19,9 @@ public final class Descendants {
   /// The maximum number of edges that one request reads.
   private static final int MAX_EDGES = 10_000;
 
+  /// The maximum number of edges of a repeated run, which one transaction resets.
+  private static final int MAX_REPEATED_EDGES = 2_500;
+
   private final DependencyStore.Reader store;
   private final Job job;
 
@@ -36,9 +39,14 @@ public final class Descendants {
 
   /// Returns the edges that lead away from the job or from one of its descendants.
   ///
-  /// @throws ProblemException if there are too many
+  /// @throws ProblemException if there are too many to repeat
   public List<Dependency> edges() {
     read();
+    if (downstream.size() > MAX_REPEATED_EDGES) {
+      throw conflict(
+          "has %d dependencies downstream, and include_dependents allows %d"
+              .formatted(downstream.size(), MAX_REPEATED_EDGES));
+    }
     return List.copyOf(downstream);
   }
 
@@ -128,7 +136,7 @@ public final class Descendants {
     edges += more.size();
     if (edges > MAX_EDGES) {
       throw conflict(
-          "can't be moved or repeated with its dependents, because more than %d dependencies are downstream of the job"
+          "can't be changed, because more than %d dependencies are downstream of the job"
               .formatted(MAX_EDGES));
     }
     return more;

@@ -157,7 +157,7 @@ public final class DispatchRules {
       return waited(entry, job, now);
     }
     DispatchDecision decision =
-        entry.isFirst() ? first(entry, job, now) : new DispatchDecision.Deliver();
+        entry.isFirst() ? first(entry, job, now) : retry(entry, job, ticket, now);
     if (uncertain
         && (entry.cause().origin() == Origin.TRIGGERED
             || job.spec().schedule() instanceof Schedule.After)
@@ -242,6 +242,17 @@ public final class DispatchRules {
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
     boolean behind = entry.cause().origin() == Origin.SCHEDULED && MisfireRules.isBacklog(late);
     return behind ? new DispatchDecision.CatchUp() : new DispatchDecision.Deliver();
+  }
+
+  /// Decides on a retry. One that a pause has held may have been overtaken by a trigger.
+  private DispatchDecision retry(
+      SlotEntry entry, Job job, @Nullable QueueTicket ticket, Instant now) {
+    return ticket == null
+            && job.spec().target() instanceof Target.Worker
+            && !entry.cause().origin().isRedeliveryOrBackfill()
+            && OverlapRules.waitsInMemory(entry, job)
+        ? overlaps.afterLater(entry, job, now)
+        : new DispatchDecision.Deliver();
   }
 
   /// Decides on a first attempt by applying the misfire policy and then the overlap policy.

@@ -115,7 +115,7 @@ public final class OverlapRules {
   /// Makes an execution wait while one with a later scheduled time is running. That happens if
   /// predecessors end out of order, or if the job is triggered while it waits for them or is
   /// paused.
-  private DispatchDecision afterLater(SlotEntry entry, Job job, Instant now) {
+  DispatchDecision afterLater(SlotEntry entry, Job job, Instant now) {
     OpenExecutions later = OpenExecutions.of(reader, entry.job()).regular().after(entry.due());
     if (calls.dues(job.id()).stream().anyMatch(due -> !later.at(due).isEmpty())) {
       return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
@@ -147,7 +147,7 @@ public final class OverlapRules {
     if (!reader.hasOpenExecutionBefore(job.number(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
-    if (mustRun(entry, job)) {
+    if (entry.cause().equals(SlotEntry.Cause.DEFERRED)) {
       return new DispatchDecision.Wait();
     }
     if (job.spec().retry().stopsAtNextExecution() && areInLongBackoff(entry, job, now)) {
@@ -155,7 +155,7 @@ public final class OverlapRules {
     }
     // A trigger that requests `queue` waits in memory instead of being parked, because its waiting
     // doesn't keep the job from advancing.
-    boolean waits = overlap == Overlap.QUEUE && entry.cause().requestedOverlap() != null;
+    boolean waits = waitsInMemory(entry, job);
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
@@ -176,10 +176,14 @@ public final class OverlapRules {
     };
   }
 
-  /// Returns whether an execution waits for the earlier ones, instead of ending or ending them.
-  private static boolean mustRun(SlotEntry entry, Job job) {
+  /// Returns whether an execution keeps its start time while it waits for the earlier ones, instead
+  /// of being skipped or parked.
+  public static boolean waitsInMemory(SlotEntry entry, Job job) {
     SlotEntry.Cause cause = entry.cause();
-    return cause.equals(SlotEntry.Cause.DEFERRED)
+    return cause.requestedOverlap() == Overlap.QUEUE
+        || (cause.equals(SlotEntry.Cause.DEFERRED)
+            && job.spec().schedule().recurring()
+            && job.spec().policies().overlap() != Overlap.ALLOW)
         || (cause.origin() == Origin.TRIGGERED
             && cause.overlap() == null
             && job.spec().schedule() instanceof Schedule.After

@@ -124,11 +124,7 @@ public record ReplicatedRedeliveryService(
   @Override
   public Backfilled backfill(JobId id, Backfill backfill, Precondition expected) {
     Span span = span(id, backfill);
-    int edges =
-        backfill.includesDependents()
-            ? new Descendants(commandClient.reader().dependencies(), span.job).edges().size()
-            : 0;
-    int perCommand = Math.max(1, DueTimes.MAX_AT_ONCE / (edges + 1));
+    int perCommand = Math.max(1, DueTimes.MAX_AT_ONCE / weight(span.job, backfill));
     int taken = 0;
     for (int from = 0; from < span.times.size(); from += perCommand) {
       int to = Math.min(span.times.size(), from + perCommand);
@@ -207,14 +203,24 @@ public record ReplicatedRedeliveryService(
     if (backfill.to().isAfter(clock.instant())) {
       throw JobAdmission.bad("/to", backfill.to() + " is in the future");
     }
-    return UnknownZones.asked(job.spec(), () -> span(job, backfill.from(), backfill.to()));
+    return UnknownZones.asked(
+        job.spec(),
+        () -> span(job, backfill.from(), backfill.to(), Backfill.MOST / weight(job, backfill)));
   }
 
-  private Span span(Job job, Instant from, Instant to) {
+  /// Returns how many times each scheduled time counts toward the limits of a request and a
+  /// command.
+  private int weight(Job job, Backfill backfill) {
+    return backfill.includesDependents()
+        ? 1 + new Descendants(commandClient.reader().dependencies(), job).edges().size()
+        : 1;
+  }
+
+  private Span span(Job job, Instant from, Instant to, int limit) {
     List<Instant> all = new ArrayList<>();
     DueSource.Search search = dueTimes.search(job.spec());
     Instant next = search.next(from.minusMillis(1));
-    while (next != null && next.isBefore(to) && all.size() < Backfill.MOST) {
+    while (next != null && next.isBefore(to) && all.size() < limit) {
       all.add(next);
       next = search.next(next);
     }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -74,7 +75,7 @@ final class AttemptTransitions {
     if (isLegacy) {
       LegacyPauses.beforeFailure(before, context);
     } else if (canPause(before)) {
-      PausedExecutions.suspend(before, null, context);
+      PausedExecutions.suspend(before, null, ended, context);
     }
     apply(before, ended, verdict, context);
     Job job = context.writer().job(ended.job());
@@ -88,7 +89,7 @@ final class AttemptTransitions {
       LegacyPauses.afterFailure(job, context);
       LegacyPauses.paused(after, context);
     } else {
-      PausedExecutions.suspend(after, null, context);
+      PausedExecutions.suspend(after, null, ended, context);
     }
     NotificationTransitions.paused(after, ended.due(), context);
     context.effects().add(new Inbox.Message.PausedFor(after.id(), reason));
@@ -118,6 +119,7 @@ final class AttemptTransitions {
     // Start later than the previous entry, so that the two entries never have the same sort key.
     Instant least = (entry.state() == LEASED ? context.now() : entry.at()).plusMillis(1);
     Instant at = retry.at().isBefore(least) ? least : retry.at();
+    context.putNote(entry, ExecutionNote.AT_MOST_ONCE, null);
     QueueTickets.suspendForRetry(entry, context);
     context.executions().restore(job, entry, entry.attempt() + 1, new Timed(at));
     OneTimeOverlapTransitions.startNext(job, context);

@@ -63,6 +63,7 @@ final class DebounceTransitions {
             instanceof Schedule.Once(_, Schedule.Debounce(var since, var maxDelay)))
         || maxDelay == null
         || !since.equals(request.from())
+        || context.writer().nextRetry(job.number()) == null
         || !context.has(LogFeature.EXECUTION_PHASES)) {
       return;
     }

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -84,6 +85,8 @@ final class GraphTransitions {
       List<Dependency> old = store.predecessors(job.number());
       store.unlink(job.number());
       old.stream().filter(edge -> names.contains(edge.name())).forEach(store::put);
+      forgetFailures(
+          before, old.stream().filter(edge -> !names.contains(edge.name())).toList(), context);
       endRuns(before, job, context);
     }
     links
@@ -109,6 +112,20 @@ final class GraphTransitions {
     }
     new DependentRunTransitions(job, context).begin();
     return Objects.requireNonNull(context.writer().job(job.number()));
+  }
+
+  /// Keeps the failures of former predecessors from deciding a run that is yet to be decided.
+  private static void forgetFailures(Job job, List<Dependency> removed, ApplyContext context) {
+    List<Instant> runs =
+        job.spec().schedule().recurring()
+            ? DependentRuns.openRuns(job, context).stream().map(DependentRun::due).toList()
+            : List.of(DependentRun.ONCE);
+    for (Instant run : runs) {
+      if (new PredecessorResults(job, run, context).hasUpstreamFailure()) {
+        removed.forEach(edge ->
+            context.putNote(job.number(), run, ExecutionNote.failureVia(edge.name()), null));
+      }
+    }
   }
 
   /// Ends the open runs of a replaced job, except those that its new schedule continues.

@@ -1,11 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -48,7 +46,7 @@ final class PauseTransitions {
     if (wasRunning && isLegacy) {
       LegacyPauses.suspend(job, pause.inFlight(), context);
     } else if (wasRunning) {
-      PausedExecutions.suspend(job, pause.inFlight(), context);
+      PausedExecutions.suspend(job, pause.inFlight(), null, context);
     }
     Job after =
         job.moved(JobStatus.PAUSED, job.nextDue(), context.now())
@@ -77,13 +75,11 @@ final class PauseTransitions {
     // The pause may have skipped the execution whose end would have scheduled the next one.
     job = FixedDelayTransitions.scheduleNext(job, context);
     Instant next = job.nextDue();
-    SlotEntry pending = context.entry(job, next);
-    boolean open = pending != null;
+    boolean open = context.entry(job, next) != null;
     // Subtract the job's jitter offset, so that an execution whose delayed start is still in the
     // future doesn't count as missed.
     Instant until = context.now().minus(job.spec().offset());
-    boolean missed =
-        next != null && (pending == null || pending.state() == HELD) && !next.isAfter(until);
+    boolean missed = next != null && !open && !next.isAfter(until);
     Job after =
         job.moved(resumedStatus(job, context), next, context.now())
             .because(end.reason())

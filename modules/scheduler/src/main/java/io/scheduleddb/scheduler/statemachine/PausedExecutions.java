@@ -1,7 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
@@ -16,6 +18,7 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
@@ -39,7 +42,10 @@ final class PausedExecutions {
   /// Keeps the executions of a job that is being paused from starting.
   ///
   /// @param inFlight as in [ExecutionPhase#of]
-  static void suspend(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
+  /// @param ending the execution whose failure causes the pause, or null
+  static void suspend(
+      Job job, @Nullable List<Instant> inFlight, @Nullable SlotEntry ending, ApplyContext context) {
+    SlotEntry previous = ending;
     for (SlotEntry entry : context.entries(job)) {
       if (entry.state() == HELD
           || (entry.state() == PARKED && entry.cause().origin().isRedeliveryOrBackfill())) {
@@ -54,9 +60,36 @@ final class PausedExecutions {
             setAside(job, entry, context);
           }
         }
-        case Calling _, PossiblyCalling _, Leased _, InBackoff _ -> {}
+        case PossiblyCalling _ -> {
+          if (previous != null && isBehind(previous, entry, job, context)) {
+            hold(job, entry, context);
+          }
+        }
+        case Calling _, Leased _, InBackoff _ -> {}
+      }
+      if (!entry.cause().origin().isRedeliveryOrBackfill()) {
+        previous = entry;
       }
     }
+  }
+
+  /// Returns whether no leader can have started an execution although its start time has passed,
+  /// because it has been waiting for `previous` ever since.
+  private static boolean isBehind(
+      SlotEntry previous, SlotEntry entry, Job job, ApplyContext context) {
+    QueueTicket ticket = context.ticket(entry);
+    boolean wasOpenFirst =
+        !previous.isFirst()
+            || previous.state() == LEASED
+            || previous.state() == QUEUED
+            || !previous.at().isAfter(entry.at());
+    return entry.isFirst()
+        && OverlapRules.waitsInMemory(entry, job)
+        && !entry.cause().origin().isRedeliveryOrBackfill()
+        && !previous.cause().origin().isRedeliveryOrBackfill()
+        && previous.due().isBefore(entry.due())
+        && wasOpenFirst
+        && (ticket == null || ticket.stage() == QueueTicket.Stage.AHEAD);
   }
 
   private static void setAside(Job job, SlotEntry entry, ApplyContext context) {
@@ -96,6 +129,9 @@ final class PausedExecutions {
         && context.has(LogFeature.EXECUTION_PHASES)
         && context.note(entry, ExecutionNote.IGNORES_PAUSE) == null) {
       hold(job, entry, context);
+      // An execution that was triggered during the pause may have waited for this one.
+      ParkedExecutions.startParked(job.number(), context);
+      OneTimeOverlapTransitions.startNext(job, context);
     }
   }
 
@@ -112,6 +148,9 @@ final class PausedExecutions {
     for (SlotEntry entry : context.open(job.number()).in(HELD).stream().toList()) {
       String notBefore = context.note(entry, ExecutionNote.NOT_BEFORE);
       context.putNote(entry, ExecutionNote.NOT_BEFORE, null);
+      if (entry.cause().origin() == Origin.SCHEDULED) {
+        context.putNote(entry, ExecutionNote.RESUMED, "");
+      }
       Instant start =
           Collections.max(
               List.of(context.now(), notBefore == null ? entry.due() : Instant.parse(notBefore)));

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
@@ -287,7 +288,8 @@ public final class QueuePromoter {
         && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
         && job.missedAt(entry.due()) == null
         && (!job.spec().schedule().recurring() || !entry.due().equals(job.nextDue()))
-        && MisfireRules.isTooOld(job.spec().policies(), age);
+        && MisfireRules.isTooOld(job.spec().policies(), age)
+        && context.note(entry, ExecutionNote.RESUMED) == null;
   }
 
   /// Returns the time from which `misfire_max_age` counts. A recurring dependent inherits its

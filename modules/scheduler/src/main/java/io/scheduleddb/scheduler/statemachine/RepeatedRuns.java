@@ -57,6 +57,8 @@ final class RepeatedRuns {
     jobs.forEach(each -> transitions(each, context).waitAgain(due));
     if (DependentRuns.isDependent(job) && job.spec().schedule().recurring()) {
       transitions(job.number(), context).runAgain(due);
+    } else if (!edges.isEmpty()) {
+      context.putNote(job.number(), execution, ExecutionNote.REPEATS_RUN, "");
     }
     return null;
   }
@@ -85,6 +87,7 @@ final class RepeatedRuns {
   private static boolean isRunning(long job, Instant due, ApplyContext context) {
     return (due.equals(DependentRun.ONCE)
             ? context.hasOpen(job)
+                || Objects.requireNonNull(context.writer().job(job)).nextDue() != null
             : context.writer().entry(job, due) != null)
         || hasSignals(job, due, context);
   }

@@ -98,6 +98,11 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     JobSpec after = replace.job().spec();
     List<SlotEntry> active = open().timedOr(LEASED).stream().toList();
     active.forEach(context::changed);
+    if (after.target().equals(before.target())
+        && after.policies().equals(before.policies())
+        && !hasNewTime) {
+      return;
+    }
     List<SlotEntry> running = active.stream().filter(entry -> phase(entry).mayBeRunning()).toList();
     keepSpec(
         !running.isEmpty()

@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.dependency.DependentRun;
@@ -38,7 +40,27 @@ final class RunBacklog {
                 && (signaled == Origin.TRIGGERED || mayBeTriggered(run, context)))
             || (policies.misfire() == Misfire.FIRE_ALL && isCatchingUp(job, run, context));
     context.dependencies().setMark(job.number(), DependencyStore.Mark.LAST_UNBLOCK, context.now());
+    if (waits) {
+      endLongBackoff(job, context);
+    }
     return waits ? Cause.DEFERRED : Cause.SCHEDULE;
+  }
+
+  /// Starts the job's pending retry now. The default policy could otherwise keep the new execution
+  /// waiting for a day. A delay that was requested is kept.
+  private static void endLongBackoff(Job job, ApplyContext context) {
+    SlotEntry retry = context.writer().nextRetry(job.number());
+    if (retry == null
+        || !job.spec().retry().stopsAtNextExecution()
+        || !(retry.state() instanceof Timed(Instant at))
+        || !at.isAfter(context.now().plus(MisfireRules.GRACE))
+        || !(ExecutionPhase.of(job, retry, null, context) instanceof ExecutionPhase.InBackoff)) {
+      return;
+    }
+    List<Attempt> attempts = context.writer().attempts(job.number(), retry.due());
+    if (attempts.isEmpty() || attempts.getLast().result().retryAfter() == null) {
+      context.executions().start(job, retry);
+    }
   }
 
   /// Returns whether a trigger has started the run, or has overtaken it.
@@ -47,14 +69,17 @@ final class RunBacklog {
     return last != null && !run.due().isAfter(last);
   }
 
-  /// Returns whether the run was due before the previous one reached the job, or began as a
-  /// misfire.
+  /// Returns whether the run was due before the previous one reached the job. Without an explicit
+  /// overlap policy, a run that began as a misfire counts too.
   private static boolean isCatchingUp(Job job, DependentRun run, ApplyContext context) {
     Instant previous = context.dependencies().mark(job.number(), DependencyStore.Mark.LAST_UNBLOCK);
     Duration tolerance =
         job.spec().policies().overlap() == Overlap.REPLACE ? MisfireRules.GRACE : TOLERANCE;
     if (previous != null && previous.isAfter(run.due().plus(tolerance))) {
       return true;
+    }
+    if (!job.spec().policies().queuesTriggeredRuns()) {
+      return false;
     }
     Job root = context.writer().job(run.graph());
     List<Attempt> attempts = context.writer().attempts(run.graph(), run.due());

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -109,12 +110,18 @@ final class SignalTransitions {
     DependentRun waiting = store.firstRun(graph, due, DependentRun.State.WAITING);
     if (waiting != null
         && !store.hasSignals(graph, due)
+        && !isRootRepeating(graph, due, context)
         && store.firstRun(graph, due, DependentRun.State.UNBLOCKED) == null) {
       Job job = job(waiting.job(), context);
       new DependentRunTransitions(job, context).settle(waiting);
       var _ = DependencyTransitions.refreshStatus(job, context);
       context.events().publish(context);
     }
+  }
+
+  private static boolean isRootRepeating(long graph, Instant due, ApplyContext context) {
+    return context.dependencies().note(graph, due, ExecutionNote.REPEATS_RUN) != null
+        && context.writer().entry(graph, due) != null;
   }
 
   private static Job job(long number, ApplyContext context) {

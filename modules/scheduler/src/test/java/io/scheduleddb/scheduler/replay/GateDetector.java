@@ -24,6 +24,7 @@ public final class GateDetector implements Predicate<String> {
           "OneTimeOverlapTest#thePolicyTakesEffectOnlyAfterARollingUpgrade",
           "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
           "WorkerAvailabilityTest#aLeaseOffersReturnsOnlyAfterARollingUpgrade",
+          "PhaseRulesTest#inFormat18AnyReplacementRenewsTheDeadlineOfATicket",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -103,6 +103,7 @@ public final class RestorePlan {
     return """
     %s is the only node of the new cluster %s, whose log begins at term %d, index %d.
     %d at-most-once executions are unknown: the old cluster may have delivered them.
+    At-most-once jobs that depend on open executions may end as unknown later.
     Start the node as usual and wait until it is ready. Then start the others with empty data
     directories, so that they join. All nodes of the old cluster must stay stopped.
     """

@@ -14,6 +14,7 @@ import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -78,8 +79,12 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
 
   /// Throws unless the key covers all jobs.
   void requireAll() {
+    requireAll("this request applies to all jobs");
+  }
+
+  void requireAll(String why) {
     if (binding.isBound()) {
-      throw forbidden("it covers only some jobs, but this request applies to all jobs");
+      throw forbidden("it covers only some jobs, but " + why);
     }
   }
 
@@ -123,6 +128,9 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   /// @param covered the names that need no check
   /// @param optional the names of predecessors that may have been deleted
   void requirePredecessors(JobDraft draft, Set<String> covered, Set<String> optional) {
+    if (draft.get(JobSchema.AFTER_OUTCOME) == AfterOutcome.UPSTREAM_FAILED) {
+      requireAll("after_outcome upstream_failed can reveal the errors of others");
+    }
     List<String> names = binding.isBound() ? draft.get(JobSchema.AFTER, List.of()) : List.of();
     Consistency consistency = Consistency.LEADER;
     for (int i = 0; i < names.size(); i++) {

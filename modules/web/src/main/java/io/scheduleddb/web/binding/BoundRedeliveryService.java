@@ -22,6 +22,9 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
       RedeliveryOptions options,
       @Nullable IdempotencyKey key,
       Precondition expected) {
+    if (options.includesDependents()) {
+      jobs.requireAll("include_dependents can repeat others");
+    }
     return all.redeliver(id, due, options, key, jobs.require(id, expected));
   }
 
@@ -54,12 +57,20 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
 
   @Override
   public Backfilled backfill(JobId id, Backfill backfill, Precondition expected) {
+    require(backfill);
     return all.backfill(id, backfill, jobs.require(id, expected));
   }
 
   @Override
   public Plan plan(JobId id, Backfill backfill) {
     jobs.require(id);
+    require(backfill);
     return all.plan(id, backfill);
+  }
+
+  private void require(Backfill backfill) {
+    if (backfill.includesDependents()) {
+      jobs.requireAll("include_dependents can repeat others");
+    }
   }
 }

@@ -241,6 +241,11 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public @Nullable SlotEntry nextRetry(long job) {
+    return tables.nextRetry(job);
+  }
+
+  @Override
   public boolean hasOpenExecutions(long job, int count) {
     return entries(job).stream()
             .filter(entry -> !entry.cause().origin().isRedeliveryOrBackfill())
