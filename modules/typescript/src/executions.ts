@@ -42,6 +42,9 @@ export class Executions extends Resource {
   }
 
   /** Runs a finished execution again. */
+  redeliver(id: ExecutionId, body?: Api.ReasonRequest, options?: IdempotentOptions): Promise<Api.Placed>;
+  /** Runs a finished execution again, from its checkpoint or with its dependents. */
+  redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed>;
   async redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed> {
     return this.act(`${routeOf(id)}/redeliver`, body, once(options));
   }

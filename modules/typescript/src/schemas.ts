@@ -92,7 +92,9 @@ export interface LeaseReport {
   error?: string;
   /** Whether to skip the remaining attempts */
   final?: boolean;
-  /** A duration of at most 30 days, with the effect of a `Retry-After` header */
+  /** The worker stopped the handler in order to shut down. Set it only if the lease's `shutdown_returns` is above 0 */
+  shutdown?: boolean;
+  /** The least time until the next attempt, at most 30 days */
   retry_after?: string;
   /** How long to wait before the execution is leased again, at most 30 days. The default is 0 */
   delay?: string;
@@ -166,10 +168,11 @@ export interface JobRequest {
    */
   after?: string[];
   /**
-   * When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one has failed. `any`: all
-   * have ended. Otherwise the execution is `skipped`. Default: `completed`
+   * When a job with `after` runs. `completed`: all predecessors have completed. `failed`: one has failed.
+   * `upstream_failed`: one of them or any job before them has failed. `any`: all have ended. Otherwise the execution is
+   * `skipped`. Default: `completed`
    */
-  after_outcome?: 'completed' | 'failed' | 'any';
+  after_outcome?: 'completed' | 'failed' | 'any' | 'upstream_failed';
   /**
    * If `true`, the job has no schedule and runs only when it is triggered, any number of times. Its `type` is
    * `recurring`
@@ -218,6 +221,11 @@ export interface JobRequest {
    * `cancelled`; its call is aborted, but may already have reached the receiver. Default: `skip`
    */
   overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
+  /**
+   * Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets them `wait` for each other.
+   * The default is `wait`, or `skip` if `overlap_policy` is set
+   */
+  triggered_runs?: 'wait' | 'skip';
   /**
    * Spreads out jobs that are due at the same time. Each execution is delayed by a fraction of this duration that is
    * constant for the job; `scheduled_at` doesn't change. Must be shorter than the time between executions. Range: 1 ms
@@ -280,6 +288,11 @@ export interface JobRequest {
    * other settings of a call
    */
   handler?: string;
+  /**
+   * What happens to scheduled executions while no worker offers the `handler`. `wait`, the default: they wait.
+   * `misfire`: `misfire_policy` applies, as after an outage. A busy worker isn't absent
+   */
+  worker_absence?: 'wait' | 'misfire';
   /**
    * What ends an attempt. `response`: the response to the call. `callback`: a 202 response opens a lease, and the
    * receiver reports the result later. Default: `response`
@@ -346,6 +359,7 @@ export interface Job {
   misfire_policy: string;
   misfire_max_age?: string;
   overlap_policy?: string;
+  triggered_runs?: string;
   jitter?: string;
   queue?: string;
   priority?: number;
@@ -363,6 +377,8 @@ export interface Job {
   /** `PT0S` if the job has a `handler`, because no call is made */
   timeout: string;
   handler?: string;
+  /** Omitted if the default applies */
+  worker_absence?: string;
   /** Omitted if the default applies */
   completion?: string;
   work_timeout?: string;
@@ -536,6 +552,8 @@ export interface BackfillRequest {
   overlap_policy?: 'queue' | 'allow';
   /** Also repeat executions that have already completed */
   include_completed?: boolean;
+  /** Also repeat the jobs that depend on it, even if they have completed */
+  include_dependents?: boolean;
   /** Stored with the executions */
   reason?: string;
 }
@@ -597,6 +615,14 @@ export interface ExecutionPage {
 export interface SettledPage {
   executions: SettledExecution[];
   next_cursor?: string;
+}
+
+export interface RedeliveryRequest {
+  reason?: string;
+  /** Continue from the last checkpoint, if there is one, instead of starting over */
+  resume?: boolean;
+  /** Also repeat the jobs that depend on it, even if they have completed */
+  include_dependents?: boolean;
 }
 
 export interface SigningKeys {
@@ -798,6 +824,13 @@ export interface Predecessor {
   result?: unknown;
   /** Present instead of `result` once the results exceed 256 KiB in total */
   result_omitted?: boolean;
+  /**
+   * Why it failed or, with `after_outcome: upstream_failed`, why a job before it did. Omitted once the errors exceed 64
+   * KiB in total
+   */
+  error?: string;
+  /** The job that `error` belongs to, if that is further upstream */
+  failed_job_id?: string;
 }
 
 /** `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown` */
@@ -824,6 +857,8 @@ export interface GrantedLease {
   /** Send a heartbeat after a third of this duration */
   heartbeat_timeout?: string;
   work_timeout: string;
+  /** How often a failure with `shutdown` can still return the execution to its queue without using up an attempt */
+  shutdown_returns?: number;
   /** The outcomes and results of the predecessors of a dependent job, as in `Envelope` */
   after?: Predecessor[];
   /** The W3C trace context of the attempt, if it is traced */
@@ -916,6 +951,16 @@ export interface RetryRequest {
    * `unknown`, `lease_expired`, `work_failed`, 408, 425, 429 and `5xx`
    */
   on?: string[] | string | number | (string | number)[];
+  /**
+   * If `true`, retries stop at the job's next scheduled time, and jitter shortens a backoff by at most half. The
+   * default policy always works like this
+   */
+  until_next_execution?: boolean;
+  /**
+   * If `true`, an attempt that a worker stops for its shutdown is repeated even with `max_attempts: 1`. With more
+   * attempts, it always is
+   */
+  after_shutdown?: boolean;
 }
 
 /**
@@ -956,6 +1001,9 @@ export interface RetryPolicy {
   max_age?: string;
   /** Omitted if the default applies */
   on?: string[];
+  /** Omitted for the default policy */
+  until_next_execution?: boolean;
+  after_shutdown?: boolean;
 }
 
 export interface DueInstant {
@@ -1141,8 +1189,8 @@ export interface GraphJob {
   name?: string;
   /** Its predecessors, including those that were deleted or aren't listed */
   after?: string[];
-  /** `completed`, `failed` or `any` */
-  after_outcome?: 'completed' | 'failed' | 'any' | (string & {});
+  /** `completed`, `failed`, `any` or `upstream_failed` */
+  after_outcome?: 'completed' | 'failed' | 'any' | 'upstream_failed' | (string & {});
   /**
    * `idle` if the job has no execution in the run. Otherwise `waiting`, `scheduled`, `running`, `retrying`, or the
    * outcome: `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown`
