@@ -202,7 +202,8 @@ class JavaWorkerFaultsTest {
     String lease =
         """
         {"leases":[{"token":"%s@%d","job_id":"%1$s","handler":"h","webhook_id":"%1$s@%2$d","attempt":1%s}]}
-        """.formatted(job, time, fields);
+        """
+            .formatted(job, time, fields);
     pollResponses.add(ScriptedNode.response(200, lease));
   }
 
