@@ -14,7 +14,7 @@ const RETRY_PAUSE_MS = 500;
 const MAX_HOLD_MS = 50;
 const MAX_FLUSH_MS = 1000;
 
-export type Report = Api.LeaseReport & { shutdown?: boolean | undefined };
+export type Report = Api.LeaseReport;
 export type ReportResult = Api.LeaseReportResult;
 
 interface PendingReport {

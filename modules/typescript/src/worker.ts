@@ -162,7 +162,7 @@ export class Worker {
   }
 
   /** Gives a lease a slot and heartbeats, and returns the function that starts its handler. */
-  #accept(lease: Api.GrantedLease & { shutdown_returns?: number }, handler: Handler): () => void {
+  #accept(lease: Api.GrantedLease, handler: Handler): () => void {
     let resolveSlot = () => {};
     const freeSlot = () => {
       this.#running.delete(attempt);
