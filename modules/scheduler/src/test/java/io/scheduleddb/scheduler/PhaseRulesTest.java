@@ -156,6 +156,7 @@ class PhaseRulesTest {
     observed.idle(30);
     job.dueIn(3600).put();
     observed.workUntil(40);
+    assertEquals(JobStatus.PENDING, simulation.job("job").status());
     assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
   }
 
@@ -335,5 +336,33 @@ class PhaseRulesTest {
       job.trigger(Overlap.QUEUE);
     }
     observed.start(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aResumedTriggerWaitsForTheRetryOfALaterOne(Kind kind) {
+    define(kind, true).withoutSchedule().set(JobSchema.MANUAL, true).put();
+    job.trigger(null);
+    job.perform(Operation.PAUSE);
+    observed.idle(1);
+    job.trigger(null);
+    observed.start(1);
+    observed.fail();
+    job.perform(Operation.RESUME);
+    observed.workUntil(50);
+    assertEquals(
+        List.of(Simulation.in(1), Simulation.in(1), Simulation.in(0)),
+        observed.starts.stream().map(ObservedJob.Start::due).toList());
+  }
+
+  @Test
+  void postponingAPausedJobRecordsNoMiss() {
+    define(Kind.WORKER, false).put();
+    observed.idle(6);
+    job.perform(Operation.PAUSE);
+    job.dueIn(5).put();
+    job.perform(Operation.RESUME);
+    observed.workUntil(20);
+    assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
   }
 }

@@ -104,7 +104,13 @@ class WorkerAvailabilityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"SKIP,ALLOW,4", "FIRE_LAST,ALLOW,3", "FIRE_LAST,SKIP,3", "FIRE_ALL,ALLOW,0"})
+  @CsvSource({
+    "SKIP,ALLOW,4",
+    "FIRE_LAST,ALLOW,3",
+    "FIRE_LAST,SKIP,3",
+    "FIRE_ALL,ALLOW,0",
+    "FIRE_ALL,SKIP,0"
+  })
   void anAbsentWorkerIsAnOutage(Misfire misfire, Overlap overlap, int missed) {
     minutely(misfire, overlap);
     observed.idle(220);

@@ -30,6 +30,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.table.ApiKeyTable;
 import io.scheduleddb.storage.table.AuditTable;
+import io.scheduleddb.storage.table.BacklogIndex;
 import io.scheduleddb.storage.table.CalendarTable;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
@@ -70,6 +71,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final JobTable jobs;
   private final JobCache recent = new JobCache();
   private final SlotTable slots;
+  private final BacklogIndex backlogs;
   private final ExecutionCache<SlotEntry> recentEntries = new ExecutionCache<>();
   private final GrantTable grants;
   private final HistoryTable history;
@@ -102,6 +104,7 @@ final class SqliteWriter implements JobStore.Writer {
     meta = new MetaTable(session);
     jobs = new JobTable(session);
     slots = new SlotTable(session);
+    backlogs = new BacklogIndex(slots);
     grants = new GrantTable(session);
     history = new HistoryTable(session);
     usage = new UsageTable(session);
@@ -160,6 +163,7 @@ final class SqliteWriter implements JobStore.Writer {
     meta.forget();
     recent.forgetAll();
     recentEntries.forgetAll();
+    backlogs.forgetAll();
     leases.forget();
     audit.forget();
     grants.forget();
@@ -299,6 +303,7 @@ final class SqliteWriter implements JobStore.Writer {
   void forget(Job job) {
     recent.forget(job.number());
     recentEntries.forget(job.number());
+    backlogs.forget(job.number());
     slots.removeAll(job.number());
     queues.removeAll(job.number());
     pastSpecs.removeAll(job.number());
@@ -312,6 +317,7 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public void put(SlotEntry entry) {
     slots.put(entry);
+    backlogs.added(entry);
     if (SlotTable.isStoredUnchanged(entry)) {
       recentEntries.put(entry.job(), entry.due(), entry);
     }
@@ -320,7 +326,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public boolean remove(SlotEntry entry) {
     recentEntries.forget(entry.job());
-    return slots.remove(entry);
+    boolean removed = slots.remove(entry);
+    if (removed) {
+      backlogs.removed(entry);
+    }
+    return removed;
   }
 
   @Override
@@ -336,7 +346,7 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
-    return slots.entries(job, filter, limit);
+    return backlogs.entries(job, filter, limit);
   }
 
   @Override

@@ -15,9 +15,12 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
 import io.scheduleddb.api.store.OpenExecutions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -200,5 +203,44 @@ class SlotStoreTest extends StoreContract {
         Arrays.asList(null, 7L, null), entries.stream().map(store.reader()::claimFence).toList());
     assertNull(store.reader().claimFence(new SlotEntry(5, at(5), 1, at(5), 2)));
     assertEquals(List.of(new Grant(5, 2, List.of(), 20, at(5), at(1))), store.reader().grants());
+  }
+
+  @Test
+  void theWriterAndTheReadersFindTheSameEntriesInABacklog() {
+    insert(hourly(1));
+    Random random = new Random(1);
+    List<UnaryOperator<OpenExecutions>> queries =
+        List.of(
+            OpenExecutions::regular,
+            open -> open.timedOr(Untimed.LEASED),
+            open -> open.after(at(40)).startingAfter(at(70)),
+            open -> open.in(Untimed.PARKED, Untimed.HELD));
+    for (int round = 0; round < 20; round++) {
+      List<List<SlotEntry>> found = new ArrayList<>();
+      write(writer -> {
+        for (int i = 0; i < 30; i++) {
+          Instant due = at(random.nextInt(150));
+          SlotEntry before = writer.entry(1, due);
+          if (before != null) {
+            writer.remove(before);
+          }
+          Instant start =
+              random.nextInt(3) == 0 ? due : Untimed.values()[random.nextInt(4)].encoded();
+          writer.put(new SlotEntry(start.toEpochMilli() / 10_000, start, 1, due, 1));
+        }
+        queries.forEach(
+            query -> found.add(query.apply(OpenExecutions.of(writer, 1)).stream().toList()));
+      });
+      assertEquals(
+          queries.stream()
+              .map(query -> query.apply(OpenExecutions.of(store.reader(), 1)).stream().toList())
+              .toList(),
+          found);
+      assertEquals(
+          store.reader().entries(1).stream()
+              .filter(entry -> entry.state() == Untimed.PARKED || entry.state() == Untimed.HELD)
+              .toList(),
+          found.getLast());
+    }
   }
 }

@@ -5,6 +5,7 @@ import static io.scheduleddb.web.GraphFixture.HOURLY;
 import static io.scheduleddb.web.GraphFixture.after;
 import static io.scheduleddb.web.GraphFixture.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -69,6 +70,7 @@ class GraphRunsTest {
       graph.post(202, "/jobs/charge/trigger", "");
       graph.scheduler.advance(Duration.ofSeconds(5));
     }
+    assertFalse(graph.get("/executions?status=waiting").contains("capacity"));
     assertTrue(work("ship", "fail", "{}"));
     assertEquals(runs, IntStream.range(0, 6).filter(_ -> work("ship", "complete", "{}")).count());
   }
@@ -218,5 +220,22 @@ class GraphRunsTest {
         GraphFixture.job(
             "page", after("export") + ",'queue':'own','after_outcome':'upstream_failed'"));
     team.expect(202, "POST", redeliver, "{'resume':true}");
+  }
+
+  @Test
+  void aQueuedTriggerKeepsTheRetryOfAnotherPayload() {
+    worker("a", "'manual':true,'overlap_policy':'queue','retry':{'until_next_execution':true}");
+    graph.post(202, "/jobs/a/trigger", "{'payload':1}");
+    work("a", "fail", "{'retry_after':'30m'}");
+    graph.post(202, "/jobs/a/trigger", "{'payload':2}");
+    graph.advanceHours(1);
+    assertEquals(2, IntStream.range(0, 3).filter(_ -> work("a", "complete", "{}")).count());
+  }
+
+  @Test
+  void aChosenPolicyKeepsItsAttemptsUntilTheNextExecution() {
+    worker("a", HOURLY + ",'retry':{'max_attempts':8,'multiplier':1,'until_next_execution':true}");
+    graph.advanceHours(1);
+    assertEquals(8, IntStream.range(0, 10).filter(_ -> work("a", "fail", "{}")).count());
   }
 }

@@ -32,6 +32,10 @@ public record OpenExecutions(Source source, long job, Filter filter) {
 
   /// A range of epoch milliseconds that includes both ends.
   public record Range(long first, long last) {
+    public boolean isEmpty() {
+      return first > last;
+    }
+
     private Range limitedTo(long from, long to) {
       return new Range(Math.max(first, from), Math.min(last, to));
     }
@@ -81,11 +85,6 @@ public record OpenExecutions(Source source, long job, Filter filter) {
   /// Like [#in], and also selects the executions that have a start time.
   public OpenExecutions timedOr(Untimed... states) {
     return withStates(ALL_STARTS, states);
-  }
-
-  /// Like [#in], for the executions that have a start time.
-  public OpenExecutions timed() {
-    return timedOr();
   }
 
   /// Like [#in], for the executions that have a start time later than `time`.

@@ -22,6 +22,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -177,7 +178,9 @@ public final class ExecutionExplainer {
       queueExplainer.ahead(job, reasons);
       return first ? Verdict.WILL_RUN : Verdict.OPEN;
     }
-    if (!deliveriesPaused) {
+    if (!calls.isInFlight(job.id(), entry.due()) && OverlapRules.isBehindAnother(entry, reader)) {
+      reasons.add(Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
+    } else if (!deliveriesPaused) {
       delivering(job, entry, reasons);
     }
     return Verdict.OPEN;

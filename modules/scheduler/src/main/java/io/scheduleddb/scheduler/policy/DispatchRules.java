@@ -239,6 +239,13 @@ public final class DispatchRules {
       // execution with an earlier due time.
       return new DispatchDecision.Wait();
     }
+    if (OverlapRules.waitsInMemory(entry, job)
+        && (calls.hasOtherInFlight(job.id(), entry.due())
+            || !OpenExecutions.of(reader, entry.job()).regular().in(LEASED).isEmpty())
+        && !calls.isInFlight(job.id(), entry.due())) {
+      // Runs that were unblocked out of order can be in the queue together.
+      return new DispatchDecision.Wait();
+    }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
     boolean behind = entry.cause().origin() == Origin.SCHEDULED && MisfireRules.isBacklog(late);
     return behind ? new DispatchDecision.CatchUp() : new DispatchDecision.Deliver();

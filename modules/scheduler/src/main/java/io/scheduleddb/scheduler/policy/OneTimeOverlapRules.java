@@ -97,8 +97,13 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
     OpenExecutions unparked = open.timedOr(QUEUED, LEASED);
     OpenExecutions earlier =
         (job.status() == JobStatus.PAUSED ? unparked : open).before(entry.due());
+    // A later execution blocks only once it has begun, and without a call or a retry, it is then
+    // queued or leased.
+    boolean mayBeTimed =
+        calls.hasOtherInFlight(job.id(), entry.due()) || reader.nextRetry(entry.job()) != null;
+    OpenExecutions later = (mayBeTimed ? unparked : open.in(QUEUED, LEASED)).after(entry.due());
     return earlier.stream().anyMatch(other -> blocks(other, entry, job, now))
-        || unparked.after(entry.due()).stream().anyMatch(other -> blocks(other, entry, job, now));
+        || later.stream().anyMatch(other -> blocks(other, entry, job, now));
   }
 
   private boolean blocks(SlotEntry other, SlotEntry entry, Job job, Instant now) {

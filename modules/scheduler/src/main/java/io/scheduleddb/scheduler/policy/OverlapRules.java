@@ -122,7 +122,11 @@ public final class OverlapRules {
     }
     OpenExecutions running =
         job.spec().target() instanceof Target.Worker ? later.in(QUEUED, LEASED) : later.in(LEASED);
-    return running.isEmpty() ? new DispatchDecision.Deliver() : new DispatchDecision.Wait();
+    SlotEntry retry = entry.isFirst() ? reader.nextRetry(entry.job()) : null;
+    boolean retrying = retry != null && !later.at(retry.due()).isEmpty();
+    return running.isEmpty() && !retrying
+        ? new DispatchDecision.Deliver()
+        : new DispatchDecision.Wait();
   }
 
   private OpenExecutions earlier(SlotEntry entry) {
@@ -159,7 +163,9 @@ public final class OverlapRules {
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
-    if (waits || paused || (all && isBacklog(entry, job, overlap, now))) {
+    if (waits
+        || paused
+        || (all && (isBacklog(entry, job, overlap, now) || awaitsWorker(entry, job)))) {
       return new DispatchDecision.Wait();
     }
     return switch (overlap) {
@@ -190,11 +196,25 @@ public final class OverlapRules {
             && job.spec().policies().queuesTriggeredRuns());
   }
 
+  /// Returns whether a due entry is waiting in memory for an earlier execution.
+  public static boolean isBehindAnother(SlotEntry entry, JobStore.Reader reader) {
+    Job job =
+        entry.isFirst() && reader.hasOpenExecutionBefore(entry.job(), entry.due())
+            ? reader.job(entry.job())
+            : null;
+    return job != null && waitsInMemory(entry, job);
+  }
+
   /// Returns whether every earlier open execution is only waiting for a later retry, possibly hours
   /// away. During its first few quick attempts, an execution still counts as running.
   private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
+    // Under `queue`, nothing else would deliver the payload of a trigger.
+    boolean queues = entry.cause().overlapOr(job.spec().policies().overlap()) == Overlap.QUEUE;
     return earlier(entry).regular().stream()
-        .allMatch(open -> isInLongBackoff(open, now) && !calls.isInFlight(job.id(), open.due()));
+        .allMatch(open ->
+            isInLongBackoff(open, now)
+                && !calls.isInFlight(job.id(), open.due())
+                && !(queues && reader.dependencies().payload(open.job(), open.due()) != null));
   }
 
   private boolean isInLongBackoff(SlotEntry open, Instant now) {
@@ -209,6 +229,12 @@ public final class OverlapRules {
   private boolean hasUsedQuickAttempts(SlotEntry entry) {
     return ShutdownReturns.countedAttempt(reader.dependencies(), entry)
         > RetryPolicy.SHORT.maxAttempts();
+  }
+
+  /// Returns whether earlier executions wait for a worker whose absence counts as an outage.
+  private boolean awaitsWorker(SlotEntry entry, Job job) {
+    return job.spec().policies().workerAbsence() == Policies.WorkerAbsence.MISFIRE
+        && !earlier(entry).regular().in(QUEUED).isEmpty();
   }
 
   private String describeEarlier(SlotEntry entry, Job job) {

@@ -39,7 +39,11 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
       return new Next(at, null);
     }
     Instant fitting = before(following, at, spec, result);
-    Instant chosen = fitting != null ? fitting : soon(following, failures, spec, result);
+    // A policy that the user chose keeps its attempts, even if one could outlast the time that is
+    // left.
+    boolean keeps = spec.retry().untilNext() && at.isBefore(following);
+    Instant chosen =
+        fitting != null ? fitting : keeps ? at : soon(following, failures, spec, result);
     return new Next(chosen, "not retried, because the next execution starts at " + following);
   }
 

@@ -96,7 +96,7 @@ record OpenExecutionLister(
     for (Match match : scan.matches()) {
       SlotEntry entry = match.entry();
       ExecutionProgress progress = Objects.requireNonNull(seen.get(entry));
-      Open open = new Open(entry, ProgressRules.refined(progress, entry, reader.queues()), 0);
+      Open open = new Open(entry, ProgressRules.refined(progress, entry, reader), 0);
       found.add(snapshot(match.id(), open, List.of()));
     }
     return scan.next();

@@ -10,8 +10,10 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
 
 /// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't
@@ -34,10 +36,15 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
     };
   }
 
-  /// Narrows a wait for the queue to a wait for a worker if nothing else can be the cause. This
-  /// reads the store, so [#of] leaves it out for the entries that a search only examines.
+  /// Narrows a wait to one for a worker or an earlier execution, if nothing else can be the cause.
+  /// This reads the store, so [#of] leaves it out for the entries that a search only examines.
   static ExecutionProgress refined(
-      ExecutionProgress progress, SlotEntry entry, QueueStore.Reader queues) {
+      ExecutionProgress progress, SlotEntry entry, JobStore.Reader reader) {
+    QueueStore.Reader queues = reader.queues();
+    if (progress.equals(new Waiting(Obstacle.CAPACITY))
+        && OverlapRules.isBehindAnother(entry, reader)) {
+      return new Waiting(Obstacle.EARLIER_EXECUTION);
+    }
     if (!(progress instanceof Waiting(Obstacle obstacle)) || obstacle != Obstacle.QUEUE) {
       return progress;
     }

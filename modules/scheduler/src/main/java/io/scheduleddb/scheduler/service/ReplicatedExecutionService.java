@@ -81,7 +81,7 @@ public record ReplicatedExecutionService(
     int limit =
         Math.max(entry.cause().before() + job.spec().retry().maxAttempts(), entry.attempt());
     ExecutionProgress progress = rules().of(entry, job.id(), job.status());
-    Open open = new Open(entry, ProgressRules.refined(progress, entry, reader().queues()), limit);
+    Open open = new Open(entry, ProgressRules.refined(progress, entry, reader()), limit);
     return OpenExecutionLister.snapshot(job.id(), open, attempts);
   }
 

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -54,6 +56,12 @@ final class ExecutionTransitions {
   private static boolean mayFollow(Job job, ApplyContext context) {
     return context.has(LogFeature.MISSED_NOT_COUNTED)
         && job.executions() < job.spec().bounds().maxOccurrences();
+  }
+
+  /// Returns whether the log shows that one of a job's open executions has started.
+  static boolean isInProgress(Job job, ApplyContext context) {
+    return context.writer().nextRetry(job.number()) != null
+        || !context.open(job.number()).in(LEASED).isEmpty();
   }
 
   static void markInProgress(Job job, ApplyContext context) {
@@ -149,6 +157,11 @@ final class ExecutionTransitions {
   private static void endOnce(
       Job job, Instant due, Outcome outcome, @Nullable String reason, ApplyContext context) {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
+      if (job.status() == JobStatus.IN_PROGRESS
+          && !isInProgress(job, context)
+          && context.has(LogFeature.EXECUTION_PHASES)) {
+        context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
+      }
       return;
     }
     boolean last = !context.hasOpen(job.number()) && !DependentRuns.isWaiting(job, context);

@@ -1,7 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.job.Job;
@@ -39,14 +37,15 @@ final class PauseTransitions {
           Problem.Kind.CONFLICT, "job \"" + job.id() + "\" has already finished");
     }
     boolean wasRunning = job.status() != JobStatus.PAUSED;
-    if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
-      return new Reply.Changed(job);
-    }
+
     boolean isLegacy = !context.has(LogFeature.EXECUTION_PHASES);
     if (wasRunning && isLegacy) {
       LegacyPauses.suspend(job, pause.inFlight(), context);
-    } else if (wasRunning) {
+    } else if (!isLegacy) {
       PausedExecutions.suspend(job, pause.inFlight(), null, context);
+    }
+    if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
+      return new Reply.Changed(job);
     }
     Job after =
         job.moved(JobStatus.PAUSED, job.nextDue(), context.now())
@@ -110,7 +109,7 @@ final class PauseTransitions {
           ? JobStatus.COMPLETED
           : JobStatus.PENDING;
     }
-    return open.stream().anyMatch(entry -> entry.state() == LEASED || !entry.isFirst())
+    return ExecutionTransitions.isInProgress(job, context)
         ? JobStatus.IN_PROGRESS
         : JobStatus.PENDING;
   }

@@ -42,8 +42,8 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     }
     boolean isDue = !entry.due().isAfter(replace.from());
     return switch (phase(entry)) {
-      case Scheduled _, Waiting _ -> isDue && !postpones(entry);
-      case Released(_, boolean hasProgress) -> hasProgress || !postpones(entry);
+      case Scheduled _, Waiting _ -> isDue && !postpones(entry.due());
+      case Released(_, boolean hasProgress) -> hasProgress || !postpones(entry.due());
       case PossiblyCalled _ -> isDue;
       case Calling _, PossiblyCalling _, Leased _, InBackoff _ -> true;
     };
@@ -51,7 +51,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
 
   /// Returns whether the request moves a one-time job's execution into the future, as opposed to
   /// asking for another execution.
-  private boolean postpones(SlotEntry entry) {
+  boolean postpones(Instant execution) {
     JobSpec spec = replace.job().spec();
     boolean isFuture =
         spec.schedule() instanceof Schedule.Once(var due, var debounce)
@@ -62,7 +62,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     Overlap overlap = spec.policies().overlap();
     return isFuture
         && !job.spec().schedule().recurring()
-        && entry.due().equals(job.nextDue())
+        && execution.equals(job.nextDue())
         && overlap != Overlap.ALLOW
         && overlap != Overlap.QUEUE
         && context.has(LogFeature.EXECUTION_PHASES);

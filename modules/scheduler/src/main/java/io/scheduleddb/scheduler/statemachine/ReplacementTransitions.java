@@ -253,7 +253,10 @@ final class ReplacementTransitions {
   /// recorded the earlier due times of the pause.
   private static void settlePaused(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
-    if (next != null && !next.isAfter(replace.from()) && context.entry(job, next) == null) {
+    if (next != null
+        && !next.isAfter(replace.from())
+        && context.entry(job, next) == null
+        && !new ReplacedExecutions(job, replace, context).postpones(next)) {
       context.executions().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
     }
   }

@@ -58,6 +58,7 @@ public final class SlotTable {
   private static final String IN_STATE =
       UNTIMED + " UNION ALL " + UNTIMED + " ORDER BY due LIMIT ?";
 
+  private static final String TIMED_DUES = "SELECT due FROM slot_entry WHERE job = ? AND at < ?";
   private static final String NEXT_RETRY =
       "SELECT "
           + COLUMNS
@@ -151,13 +152,8 @@ public final class SlotTable {
   }
 
   public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
-    if (filter.starts().first() > filter.starts().last()) {
-      return filter.states().stream()
-          .sorted()
-          .flatMap(state -> inState(job, state, filter, limit).stream())
-          .sorted(Comparator.comparing(SlotEntry::due))
-          .limit(limit)
-          .toList();
+    if (filter.starts().isEmpty()) {
+      return untimed(job, filter, limit);
     }
     SqlStatement query =
         session
@@ -171,6 +167,19 @@ public final class SlotTable {
       query = filter.states().contains(state) ? query.instant(state.encoded()) : query.nothing();
     }
     return query.number(filter.regularOnly() ? 0 : 1).number(limit).all(SlotTable::read);
+  }
+
+  /// Returns the matching entries that have no start time.
+  List<SlotEntry> untimed(long job, OpenExecutions.Filter filter, int limit) {
+    return filter.states().stream()
+        .flatMap(state -> inState(job, state, filter, limit).stream())
+        .sorted(Comparator.comparing(SlotEntry::due))
+        .limit(limit)
+        .toList();
+  }
+
+  List<Long> timedDues(long job) {
+    return session.sql(TIMED_DUES).number(job).instant(QUEUED.encoded()).all(Row::number);
   }
 
   private List<SlotEntry> inState(
@@ -222,7 +231,7 @@ public final class SlotTable {
         || hasEntries(job, before, count + redeliveries);
   }
 
-  private boolean hasEntries(long job, long before, long count) {
+  boolean hasEntries(long job, long before, long count) {
     return session.sql(NTH_BEFORE).number(job).number(before).number(count - 1).first(Row::number)
         != null;
   }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
@@ -41,7 +42,7 @@ final class PausedJobsGetNoLease extends LeasePromise {
       case Reply.Placed(Job job, Instant due, var origin)
           when origin == Origin.TRIGGERED && job.status() == JobStatus.PAUSED ->
           triggeredInPause.add(new ExecutionKey(job.number(), due));
-      case Reply.Changed(Job job) when job.status() != JobStatus.PAUSED ->
+      case Reply.Changed(Job job) when command instanceof PauseCommand ->
           triggeredInPause.removeIf(key -> key.job() == job.number());
       case Reply.Stored(Job job, _) when command instanceof JobCommand.ReplaceJob replace ->
           replace.inFlight().forEach(due -> called.add(new ExecutionKey(job.number(), due)));
