@@ -22,6 +22,7 @@ import io.scheduleddb.scheduler.policy.DispatchDecision;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The first stage of a due entry: asks [DispatchRules] what to do with it, and carries out every
 /// decision except a call.
-
 final class EntryDecider {
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
@@ -122,7 +122,14 @@ final class EntryDecider {
   }
 
   private void enqueue(SlotEntry entry, Job job, Grant grant, long index) {
-    if (jobLocks.isHeld(job.id())) {
+    // A stream of requests keeps a job locked, so an execution to which no policy applies doesn't
+    // wait.
+    boolean isIndependent =
+        job.spec().target() instanceof Target.Worker
+            && !job.spec().schedule().recurring()
+            && !OneTimeOverlapRules.isExclusive(job)
+            && entry.cause().equals(SlotEntry.Cause.SCHEDULE);
+    if (!isIndependent && jobLocks.isHeld(job.id())) {
       // Wait for the pending command, which may be a trigger. The overlap policy must take the
       // trigger into account now, because the policy isn't checked again later.
       entries.lock(entry);
