@@ -65,4 +65,15 @@ class PolicyPatchTest {
     server.advanceHours(1);
     assertHas("is still open", patch("{'delay':'0s'}").getFirst());
   }
+
+  @Test
+  void editingOneFieldOfTheResponseIsLikeAPatch() {
+    server.create("a", HOURLY + DEFAULT_RETRY);
+    String edited = server.get("/jobs/a").replace("'max_attempts':14", "'max_attempts':13");
+    for (int i = 0; i < 2; i++) {
+      server.admin.expect(200, "PUT", "/jobs/a", edited, "'until_next_execution':true");
+    }
+    patch("{'retry':{'until_next_execution':null}}");
+    assertFalse(server.get("/jobs/a").contains("until_next_execution"));
+  }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.receiver.Behavior;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,5 +145,28 @@ class DashboardExecutionsIT {
     browser.click("List").click("transform", "transform").sees("Execution of transform");
     browser.click("Redeliver").confirm("Redeliver").stopsSeeing("Skipped");
     awaitExecution("load", "completed");
+  }
+
+  @Test
+  void aRedeliveryCanResumeFromTheCheckpoint() throws Exception {
+    String poll = "{\"handlers\":[\"run\"]}";
+    assertEquals(
+        201,
+        api.post(
+                "/jobs",
+                "{\"id\":\"rows\",\"delay\":\"0s\",\"queue\":\"rows\",\"handler\":\"run\"}")
+            .status());
+    Object token =
+        Json.objects(api.post("/queues/rows/leases", poll).json(), "leases")
+            .getFirst()
+            .get("token");
+    assertEquals(
+        200, api.post("/leases/" + token + "/fail", "{\"final\":true,\"checkpoint\":90}").status());
+    browser
+        .open("jobs/rows")
+        .click("Redeliver")
+        .confirm("Resume from the last checkpoint instead of starting over");
+    browser.confirm("Redeliver").sees("queued for redelivery");
+    assertTrue(api.post("/queues/rows/leases", poll).body().contains("\"checkpoint\":90"));
   }
 }

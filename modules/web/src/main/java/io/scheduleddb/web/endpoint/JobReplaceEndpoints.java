@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -47,15 +48,35 @@ public final class JobReplaceEndpoints {
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
+    JobDraft kept =
+        PolicyPatch.editsDefaultRetry(draft) && stopsRetrying(id, scheduling)
+            ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
+            : draft;
     if (exchange.query().bool("dry_run")) {
       return review.warned(
           JobWriteEndpoints.preview(
-              scheduling.previewReplacement(draft, expected, JobWriteEndpoints.PREVIEWED)));
+              scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED)));
     }
     IdempotencyKey key = exchange.key(body);
-    Reply.Stored stored = once(scheduling, key, () -> scheduling.replace(draft, key, expected));
+    Reply.Stored stored =
+        once(
+            scheduling,
+            key,
+            () -> replace(kept, draft, each -> scheduling.replace(each, key, expected)));
     review.replaced(stored, scheduling);
     return review.warned(JobWriteEndpoints.stored(scheduling, stored));
+  }
+
+  /// Returns whether the job exists, and its retries stop at its next execution.
+  private static boolean stopsRetrying(JobId id, JobService jobs) {
+    try {
+      return jobs.job(id, Consistency.LINEARIZABLE).spec().retry().stopsAtNextExecution();
+    } catch (ProblemException refusal) {
+      if (refusal.problem().kind() != Problem.Kind.NOT_FOUND) {
+        throw refusal;
+      }
+      return false;
+    }
   }
 
   /// Runs a replacement. A repeated request can fail a check that its first attempt passed, such as

@@ -1,10 +1,13 @@
 package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Handles the policies whose defaults depend on other fields. A job's representation shows them
 /// resolved, so a patch would otherwise take them for the user's choice.
@@ -37,6 +40,18 @@ public final class PolicyPatch {
     return changes.get(JobSchema.RETRIES) instanceof Map<?, ?> && !shortensRetries(changes, before)
         ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
         : draft;
+  }
+
+  /// Returns whether a draft spells out the default retry policy with one field changed, as it does
+  /// if a client has read the job and edited that field.
+  public static boolean editsDefaultRetry(JobDraft draft) {
+    JobValues defaults = new JobValues();
+    defaults.complete(RetryPolicy.DEFAULT);
+    return draft.get(JobSchema.UNTIL_NEXT_EXECUTION) == null
+        && JobSchema.RETRY_TIMING.stream()
+                .filter(field -> !Objects.equals(draft.get(field), defaults.get(field)))
+                .count()
+            == 1;
   }
 
   private static boolean shortensRetries(Map<String, Object> patch, JobSpec spec) {
