@@ -4,13 +4,12 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules the retries of recurring jobs under [RetryPolicy#stopsAtNextExecution]. Retries can
+/// Schedules the retries of recurring jobs under `RetryPolicy.stopsAtNextExecution`. Retries can
 /// continue for hours or days, but are timed to end before the next execution starts, so that the
 /// next execution isn't skipped.
 record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
@@ -47,7 +46,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
     return new Next(chosen, "not retried, because the next execution starts at " + following);
   }
 
-  /// Applies [RetryPolicy#shortened], counting every attempt, even a throttled one. This bounds how
+  /// Applies `RetryPolicy.shortened`, counting every attempt, even a throttled one. This bounds how
   /// long other executions wait for this one.
   private Next quickRetry(JobSpec spec, SlotEntry entry, Attempt.Result result) {
     int made = ShutdownReturns.countedAttempt(followers.reader().dependencies(), entry);
