@@ -1,9 +1,13 @@
-import type { Attempt } from './attempt.js';
+import { type Attempt, STILL_RUNNING } from './attempt.js';
+import type { Report } from './lease-reporter.js';
+import type { GrantedLease } from './schemas.js';
 
 /** A job with this many abandoned handlers gets no further one. */
 const MAX_PER_JOB = 3;
 /** With this margin, one job stays below the limit even if it hangs in all slots at once. */
 const MARGIN = 10;
+/** How long after its abandonment a handler only postpones other attempts. Then they fail. */
+const MAX_POSTPONEMENT_MS = 30_000;
 
 /** A handler that was asked to stop and was still running after the stop timeout. */
 export interface AbandonedHandler {
@@ -19,6 +23,8 @@ export interface AbandonedHandler {
 /** The abandoned handlers of a worker. A limited number of them run without a slot, and the others keep theirs. */
 export class AbandonedHandlers {
   readonly #handlers = new Map<Attempt, AbandonedHandler>();
+  /** The jobs of which no handler has ended in time since one was abandoned. Their running ones may hang too. */
+  readonly #hangingJobs = new Set<string>();
   readonly #limit: number;
 
   constructor(concurrency: number) {
@@ -27,6 +33,7 @@ export class AbandonedHandlers {
 
   add(attempt: Attempt, handler: string): void {
     const { id: jobId, webhookId, attempt: number, signal } = attempt.job;
+    this.#hangingJobs.add(jobId);
     this.#handlers.set(attempt, {
       jobId,
       handler,
@@ -37,18 +44,29 @@ export class AbandonedHandlers {
     });
   }
 
+  /** Records the end of any handler. */
   delete(attempt: Attempt): void {
-    this.#handlers.delete(attempt);
+    if (!this.#handlers.delete(attempt) || ofJob(attempt.job.id, this.#handlers).length === 0) {
+      this.#hangingJobs.delete(attempt.job.id);
+    }
   }
 
   get occupiedSlots(): number {
     return Math.max(0, this.#handlers.size - this.#limit);
   }
 
-  /** Returns the job's oldest abandoned attempt if the job is at its limit. */
-  blocking(jobId: string): Attempt | undefined {
-    const ofJob = this.attempts().filter(({ job }) => job.id === jobId);
-    return ofJob.length < MAX_PER_JOB ? undefined : ofJob[0];
+  /** Returns the report that declines a lease if its job is at its limit. */
+  refusal({ job_id, token }: GrantedLease, running: Map<Attempt, unknown>): Report | undefined {
+    const abandoned = ofJob(job_id, this.#handlers);
+    const atRisk = this.#hangingJobs.has(job_id) ? ofJob(job_id, running).length : 0;
+    const [oldest, newest] = [abandoned[0], abandoned.at(-1)];
+    if (!oldest || !newest || abandoned.length + atRisk < MAX_PER_JOB) {
+      return undefined;
+    }
+    // A released execution keeps its place in the queue. The delay grows, so that a backlog stays out of the way.
+    return abandoned.length < MAX_PER_JOB
+      ? postponement(token, newest.abandonedForMs)
+      : refusalBehind(oldest, token, newest.abandonedForMs);
   }
 
   attempts(): Attempt[] {
@@ -58,4 +76,20 @@ export class AbandonedHandlers {
   list(): AbandonedHandler[] {
     return [...this.#handlers.values()];
   }
+}
+
+/** Returns the report for a lease whose handler doesn't start because an earlier one is in its way. */
+export function refusalBehind(earlier: Attempt, token: string, delayMs = 0): Report {
+  return earlier.abandonedForMs >= MAX_POSTPONEMENT_MS
+    ? { token, action: 'fail', error: STILL_RUNNING }
+    : postponement(token, delayMs);
+}
+
+function postponement(token: string, delayMs: number): Report {
+  const seconds = Math.floor(Math.min(delayMs, MAX_POSTPONEMENT_MS) / 1000);
+  return { token, action: 'release', delay: `${Math.max(1, seconds)}s` };
+}
+
+function ofJob(jobId: string, attempts: Map<Attempt, unknown>): Attempt[] {
+  return [...attempts.keys()].filter(({ job }) => job.id === jobId);
 }

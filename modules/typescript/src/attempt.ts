@@ -63,6 +63,8 @@ export class Attempt {
   #isOver = false;
   /** The last checkpoint request. Each waits for its predecessor, so that an older one can't overwrite a newer one. */
   #saving: Promise<unknown> = Promise.resolve();
+  /** Has been passed to `onError`, and isn't passed again if the handler throws it. */
+  #checkpointError: unknown;
 
   /** Starts the heartbeats and the work timeout. The caller must then call `run` or `release`. */
   constructor(token: string, facts: JobFacts, context: AttemptContext) {
@@ -76,7 +78,7 @@ export class Attempt {
         return stop.signal;
       },
       progress: (fraction, message) => this.#progress(fraction, message),
-      saveCheckpoint: (checkpoint) => this.#save(checkpoint),
+      saveCheckpoint: (checkpoint) => this.#observed(this.#save(checkpoint)),
     };
     this.#fence = facts.fence;
     this.#deadline = performance.now() + context.workTimeoutMs;
@@ -101,8 +103,9 @@ export class Attempt {
     return this.#stopError !== undefined;
   }
 
-  isAbandonedFor(ms: number): boolean {
-    return performance.now() - this.#abandonedAt >= ms;
+  /** Is negative unless the handler was abandoned. */
+  get abandonedForMs(): number {
+    return performance.now() - this.#abandonedAt;
   }
 
   /** Continues the work under the lease of another call, unless that call is older. */
@@ -204,7 +207,8 @@ export class Attempt {
       const result = this.#result(await handler(this.#job));
       return { token: this.#token, action: 'complete', result };
     } catch (error) {
-      if (!(error instanceof JobFailure) && !this.isStopped) {
+      const isReported = error !== undefined && error === this.#checkpointError;
+      if (!(error instanceof JobFailure) && !this.isStopped && !isReported) {
         this.#context.onError(error, this.#job);
       }
       const { final, retryAfter, result } = error instanceof JobFailure ? error.options : {};
@@ -246,6 +250,17 @@ export class Attempt {
       this.#schedule(Math.min(PROGRESS_DELAY_MS, this.#context.heartbeatIntervalMs));
     }
     this.#hasNewStatus = true;
+  }
+
+  /** Handles the failure of a checkpoint, which would end the process if the handler didn't await it. */
+  #observed(saved: Promise<void>): Promise<void> {
+    saved.catch((error: unknown) => {
+      if (!this.isStopped) {
+        this.#checkpointError = error;
+        this.#context.onError(error, this.#job);
+      }
+    });
+    return saved;
   }
 
   async #save(checkpoint: unknown): Promise<void> {

@@ -22,7 +22,7 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly signal: AbortSignal;
   /** Reports progress from 0 to 1, without waiting. The latest value is sent within a second. */
   progress(fraction: number, message?: string): void;
-  /** Stores up to 4,096 bytes of JSON for the next attempt. Rejects if the lease has ended. */
+  /** Stores up to 4,096 bytes of JSON for the next attempt. Rejects if the lease has ended. Awaiting is optional. */
   saveCheckpoint(checkpoint: Checkpoint): Promise<void>;
 }
 

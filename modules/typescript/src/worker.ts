@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { hostname } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
-import { type AbandonedHandler, AbandonedHandlers } from './abandoned-handlers.js';
-import { Attempt, type JobFacts, STILL_RUNNING } from './attempt.js';
+import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
+import { Attempt, type JobFacts } from './attempt.js';
 import { errorListener, type HandlerOptions, stopTimeoutOf } from './handler-options.js';
 import { checkedName, handlersOf } from './handlers.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
@@ -17,8 +17,6 @@ const MAX_LEASES_PER_POLL = 100;
 const MAX_RETRY_PAUSE_MS = 5000;
 /** How long a stopping worker waits for its last poll, and for the last reports. */
 const GRACE_MS = 5000;
-/** How long after its abandonment a handler only postpones other attempts. Then they fail. */
-const MAX_POSTPONEMENT_MS = 30_000;
 
 export interface WorkerOptions extends HandlerOptions {
   /** The maximum number of handlers that run at once. Default: 10. */
@@ -50,6 +48,8 @@ export class Worker {
   readonly #giveUp = new AbortController();
   readonly #polling: Promise<void>;
   #openPoll: Api.PollRequest | undefined;
+  /** How many leases the next poll asks for beyond the free slots, to get past the backlog of a hanging job. */
+  #lookahead = 0;
   #stopped: Promise<void> | undefined;
   #wake = () => {};
   #becomeReady = () => {};
@@ -113,11 +113,14 @@ export class Worker {
     this.#giveUp.abort();
   }
 
+  get #freeSlots(): number {
+    return this.#concurrency - this.#running.size - this.#abandoned.occupiedSlots;
+  }
+
   async #pollUntilStopped(): Promise<void> {
     // The first poll doesn't wait, so that the worker is ready sooner.
     for (let failures = 0, waitMs = 0; !this.#stopping.signal.aborted; ) {
-      const max = Math.min(MAX_LEASES_PER_POLL, this.#concurrency - this.#running.size - this.#abandoned.occupiedSlots);
-      if (max === 0) {
+      if (this.#freeSlots === 0) {
         await new Promise<void>((resolve) => {
           this.#wake = resolve;
         });
@@ -125,6 +128,7 @@ export class Worker {
         await setImmediate();
         continue;
       }
+      const max = Math.min(MAX_LEASES_PER_POLL, this.#freeSlots + this.#lookahead);
       // A failed poll keeps its ID, so that the repeat returns the leases of a lost response.
       this.#openPoll ??= { worker: this.#name, handlers: [...this.#handlers.keys()], max, request_id: randomUUID() };
       try {
@@ -147,15 +151,20 @@ export class Worker {
     this.#openPoll = undefined;
     const starts: (() => void)[] = [];
     const refusals: Promise<unknown>[] = [];
+    this.#lookahead = 0;
     for (const lease of leases) {
       const handler = this.#stopping.signal.aborted ? undefined : this.#handlers.get(lease.handler);
-      const earlier = this.#abandoned.blocking(lease.job_id) ?? Attempt.running(this.#reporter, lease.webhook_id);
-      if (handler && !earlier) {
+      const overLimit = this.#abandoned.refusal(lease, this.#running);
+      const earlier = Attempt.running(this.#reporter, lease.webhook_id);
+      const refusal = overLimit ?? (earlier && refusalBehind(earlier, lease.token));
+      this.#lookahead += overLimit ? 2 : 0;
+      if (handler && !refusal && this.#freeSlots > 0) {
         starts.push(this.#accept(lease, handler));
       } else {
         // The earlier handler may not know yet that its lease has ended.
         earlier?.requestHeartbeat();
-        refusals.push(this.#reporter.deliver(refusal(lease.token, earlier), signal).catch(this.#onError));
+        const report: Report = refusal ?? { token: lease.token, action: 'release' };
+        refusals.push(this.#reporter.deliver(report, signal).catch(this.#onError));
       }
     }
     await Promise.all([this.#reporter.interleave(starts), ...refusals]);
@@ -194,13 +203,6 @@ export class Worker {
       freeSlot();
     };
   }
-}
-
-/** Returns the report for a lease whose handler doesn't start, possibly because an earlier one is in its way. */
-function refusal(token: string, earlier: Attempt | undefined): Report {
-  return earlier?.isAbandonedFor(MAX_POSTPONEMENT_MS)
-    ? { token, action: 'fail', error: STILL_RUNNING }
-    : { token, action: 'release', delay: earlier && '1s' };
 }
 
 function factsOf(lease: Api.GrantedLease): JobFacts {

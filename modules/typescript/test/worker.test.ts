@@ -222,6 +222,38 @@ describe('workers and callbacks', () => {
     assert.equal((await finished('last')).outcome, 'completed');
   });
 
+  it('the backlog of a hanging job gets three handlers, and other jobs pass it in a few polls', async (t) => {
+    const { url, exchanges } = await proxy(t, node().url);
+    await create('hang', { delay: undefined, manual: true, overlap_policy: 'allow', work_timeout: '1s' });
+    await Promise.all(Array.from({ length: 90 }, () => node().client.jobs.trigger('hang')));
+    await node().advance('1s');
+    const others = ['a', 'b', 'c'];
+    await Promise.all(others.map((id) => create(id)));
+    const hanging: (() => void)[] = [];
+    const run: Handler = ({ id }) => id === 'hang' && new Promise<void>((resolve) => hanging.push(resolve));
+    const options = { concurrency: 2, stopTimeoutMs: 1, shutdownTimeoutMs: 0, onError: () => {} };
+    const worker = new ScheduledDb(url).work('q', { run }, options);
+    const attempts = (await Promise.all(others.map(finished))).map((each) => each.attempts.length);
+    await worker.stop();
+    hanging.forEach((resolve) => resolve());
+    assert.deepEqual([hanging.length, attempts], [3, [1, 1, 1]]);
+    const polls = exchanges.filter(({ body }) => body.includes('request_id')).length;
+    assert.ok(polls < 25, `${polls} polls`);
+  });
+
+  it('a failed checkpoint that is not awaited is no unhandled rejection', async () => {
+    const errors: string[] = [];
+    const run: Handler = async (job) => {
+      void job.saveCheckpoint('x'.repeat(5000));
+      await once(job.signal, 'abort');
+      void job.saveCheckpoint(1);
+    };
+    await node().work('q', { run }, { onError: (error) => errors.push((error as Error).name) });
+    await create('a', { work_timeout: '1s' });
+    await finished('a');
+    assert.deepEqual(errors, ['RangeError', 'JobStoppedError']);
+  });
+
   it('a checkpoint that cannot be sent does not outlast the work timeout', async (t) => {
     const outage = { status: 503, detail: 'down' };
     const { url } = await proxy(t, node().url, ({ body }) =>

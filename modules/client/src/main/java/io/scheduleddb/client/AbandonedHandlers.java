@@ -1,9 +1,13 @@
 package io.scheduleddb.client;
 
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The handlers of one pool that ignore their stop signal. A limited number of them run without a
@@ -16,8 +20,17 @@ final class AbandonedHandlers {
   /** With this margin, one job stays below the limit even if it hangs in all slots at once. */
   private static final int MARGIN = 10;
 
+  /** How long after its abandonment a handler only postpones other attempts. Then they fail. */
+  private static final long MAX_POSTPONEMENT_SECONDS = 30;
+
   private final int concurrency;
   private final Map<LeaseState, AbandonedHandler> handlers = new LinkedHashMap<>();
+
+  /**
+   * The jobs of which no handler has ended in time since one was abandoned. Their running ones may
+   * hang too.
+   */
+  private final Set<String> hangingJobs = new HashSet<>();
 
   AbandonedHandlers(int concurrency) {
     this.concurrency = concurrency;
@@ -25,14 +38,19 @@ final class AbandonedHandlers {
 
   /** Adds a handler, and returns whether that frees a slot. */
   synchronized boolean add(LeaseState state, AbandonedHandler handler) {
+    hangingJobs.add(handler.jobId());
     handlers.put(state, handler);
     return occupiedSlots() == 0;
   }
 
   /** Records the end of any handler, and returns whether that frees a slot. */
-  synchronized boolean remove(LeaseState state) {
+  synchronized boolean remove(LeaseState state, String jobId) {
     boolean wasOverLimit = occupiedSlots() > 0;
-    return handlers.remove(state) == null || wasOverLimit;
+    boolean endedInTime = handlers.remove(state) == null;
+    if (endedInTime || ofJob(jobId).isEmpty()) {
+      hangingJobs.remove(jobId);
+    }
+    return endedInTime || wasOverLimit;
   }
 
   private int occupiedSlots() {
@@ -43,17 +61,54 @@ final class AbandonedHandlers {
     return occupiedSlots() >= concurrency;
   }
 
-  /** Returns the job's oldest abandoned handler if the job is at its limit, and otherwise null. */
-  synchronized @Nullable LeaseState blocking(String jobId) {
-    if (handlers.size() < MAX_PER_JOB) {
-      return null;
+  /**
+   * Returns the report that declines a lease if its job is at its limit.
+   *
+   * @param running all handlers that haven't ended, including the abandoned ones
+   */
+  synchronized Optional<LeaseReport> refusal(JsonObject lease, Collection<JobContext> running) {
+    if (handlers.isEmpty()) {
+      return Optional.empty();
     }
-    List<LeaseState> ofJob =
-        handlers.entrySet().stream()
-            .filter(each -> each.getValue().jobId().equals(jobId))
-            .map(Map.Entry::getKey)
-            .toList();
-    return ofJob.size() < MAX_PER_JOB ? null : ofJob.get(0);
+    String jobId = lease.string("job_id").orElse("");
+    List<LeaseState> abandoned = ofJob(jobId);
+    long count =
+        hangingJobs.contains(jobId)
+            ? running.stream().filter(job -> job.jobId().equals(jobId)).count()
+            : abandoned.size();
+    if (count < MAX_PER_JOB) {
+      return Optional.empty();
+    }
+    // A released execution keeps its place in the queue. The delay grows, so that a backlog stays
+    // out of the way.
+    long delaySeconds = abandoned.get(abandoned.size() - 1).overdueSeconds();
+    String token = lease.string("token").orElseThrow();
+    return Optional.of(
+        abandoned.size() < MAX_PER_JOB
+            ? postponement(token, delaySeconds)
+            : refusalBehind(abandoned.get(0), token, delaySeconds));
+  }
+
+  /** Returns the report for a lease that has an earlier handler in its way. */
+  static LeaseReport refusalBehind(LeaseState earlier, String token, long delaySeconds) {
+    return earlier.overdueSeconds() >= MAX_POSTPONEMENT_SECONDS
+        ? LeaseReport.fail(
+            token,
+            new JobFailedException(
+                "not started: an abandoned handler of this job is still running in the worker"))
+        : postponement(token, delaySeconds);
+  }
+
+  private static LeaseReport postponement(String token, long delaySeconds) {
+    long seconds = Math.max(1, Math.min(delaySeconds, MAX_POSTPONEMENT_SECONDS));
+    return LeaseReport.release(token).with("delay", Duration.ofSeconds(seconds).toString());
+  }
+
+  private List<LeaseState> ofJob(String jobId) {
+    return handlers.entrySet().stream()
+        .filter(each -> each.getValue().jobId().equals(jobId))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   synchronized int count() {

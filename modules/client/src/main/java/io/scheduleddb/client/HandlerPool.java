@@ -36,11 +36,6 @@ final class HandlerPool {
    */
   private static final long EXPIRY_WAIT_MS = 3000;
 
-  private static final Duration RELEASE_DELAY = Duration.ofSeconds(1);
-
-  /** How long after its abandonment a handler only postpones other attempts. Then they fail. */
-  private static final Duration MAX_POSTPONEMENT = Duration.ofSeconds(30);
-
   private final int concurrency;
   private final Runnable freeSlot;
   private final RunningExecutions executions;
@@ -106,17 +101,18 @@ final class HandlerPool {
    * @return empty if the handler was started, or else the report with which a worker declines the
    *     lease
    */
-  Optional<LeaseReport> start(
+  synchronized Optional<LeaseReport> start(
       JsonObject lease, LeaseState state, WorkHandler handler, Runnable whenDone) {
-    JobContext job = new LeasedJob(lease, codec, state);
-    LeaseState earlier = abandoned.blocking(job.jobId());
-    if (earlier == null) {
-      earlier = executions.claim(job.webhookId(), state);
+    Optional<LeaseReport> overLimit = refusalOverLimit(lease);
+    if (overLimit.isPresent()) {
+      return overLimit;
     }
+    JobContext job = new LeasedJob(lease, codec, state);
+    LeaseState earlier = executions.claim(job.webhookId(), state);
     if (earlier != null) {
       // The earlier handler may not know yet that its lease has ended.
       earlier.requestHeartbeat();
-      return Optional.of(refusal(state.token(), earlier));
+      return Optional.of(AbandonedHandlers.refusalBehind(earlier, state.token(), 0));
     }
     running.put(state, job);
     held.add(state);
@@ -131,13 +127,9 @@ final class HandlerPool {
     }
   }
 
-  private static LeaseReport refusal(String token, LeaseState earlier) {
-    return earlier.isOverdueBy(MAX_POSTPONEMENT)
-        ? LeaseReport.fail(
-            token,
-            new JobFailedException(
-                "not started: an abandoned handler of this job is still running in the worker"))
-        : LeaseReport.release(token).with("delay", RELEASE_DELAY.toString());
+  /** Returns the report that declines a lease if too many handlers of its job hang. */
+  Optional<LeaseReport> refusalOverLimit(JsonObject lease) {
+    return abandoned.refusal(lease, running.values());
   }
 
   private void run(JobContext job, LeaseState state, WorkHandler handler, Runnable whenDone) {
@@ -167,7 +159,7 @@ final class HandlerPool {
   private synchronized void ended(JobContext job, LeaseState state, LeaseReport report) {
     running.remove(state);
     executions.remove(job.webhookId());
-    updateCapacity(abandoned.remove(state));
+    updateCapacity(abandoned.remove(state, job.jobId()));
     Runnable send = () -> reports.add(report, job.webhookId(), () -> held.remove(state));
     if (report.isFailure() && state.isTimedOut() && !timer.isShutdown()) {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -26,6 +27,7 @@ final class LeasePoller {
   /** This is short, because closing a worker may have to wait for the open poll. */
   private static final Duration WAIT = Duration.ofSeconds(5);
 
+  private static final int MAX_LEASES = 100;
   private static final long RETRY_PAUSE_MS = 1000;
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
@@ -42,6 +44,12 @@ final class LeasePoller {
   private @Nullable CompletableFuture<?> waiting;
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
   private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
+
+  /**
+   * How many leases the next poll asks for beyond its slots, to get past the backlog of a hanging
+   * job.
+   */
+  private int lookahead;
 
   private record Poll(String requestId, int max, Set<String> handlers) {}
 
@@ -67,11 +75,9 @@ final class LeasePoller {
 
   private void run() {
     try {
-      for (int max = slots.take(); max > 0; max = slots.take()) {
-        List<JsonObject> leases =
-            poll(new Poll(UUID.randomUUID().toString(), max, handlers().keySet()));
-        slots.give(max - leases.size());
-        leases.forEach(this::startHandler);
+      for (int free = slots.take(); free > 0; free = slots.take()) {
+        int max = Math.min(MAX_LEASES, free + lookahead);
+        startHandlers(poll(new Poll(UUID.randomUUID().toString(), max, handlers().keySet())), free);
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -161,6 +167,24 @@ final class LeasePoller {
 
   private Map<String, WorkHandler> handlers() {
     return Objects.requireNonNull(settings.handlers().get());
+  }
+
+  private void startHandlers(List<JsonObject> leases, int takenSlots) {
+    int free = takenSlots;
+    lookahead = 0;
+    for (JsonObject lease : leases) {
+      Optional<LeaseReport> overLimit = pool.refusalOverLimit(lease);
+      if (overLimit.isPresent()) {
+        pool.decline(lease, overLimit.get());
+        lookahead += 2;
+      } else if (free == 0) {
+        pool.release(lease);
+      } else {
+        free--;
+        startHandler(lease);
+      }
+    }
+    slots.give(free);
   }
 
   private void startHandler(JsonObject lease) {

@@ -127,15 +127,16 @@ final class LeaseState {
         && stoppedAt - startedAt >= workTimeoutNanos - TRANSIT_NANOS;
   }
 
-  /** Returns whether the stop timeout ended at least this long ago. */
-  synchronized boolean isOverdueBy(Duration time) {
-    return stopReason() != null
-        && System.nanoTime() - stoppedAt - time.toNanos() >= stopTimeoutNanos;
+  /** Returns how long ago the stop timeout ended, or a negative number if it hasn't. */
+  synchronized long overdueSeconds() {
+    return stopReason() == null
+        ? -1
+        : Duration.ofNanos(System.nanoTime() - stoppedAt - stopTimeoutNanos).toSeconds();
   }
 
   /** Enforces both timeouts, and returns true once, when the handler must be abandoned. */
   synchronized boolean abandonIfOverdue() {
-    boolean isDue = !isAbandoned && isOverdueBy(Duration.ZERO);
+    boolean isDue = !isAbandoned && overdueSeconds() >= 0;
     isAbandoned |= isDue;
     return isDue;
   }

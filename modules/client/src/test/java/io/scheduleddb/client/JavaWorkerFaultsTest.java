@@ -245,6 +245,36 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
+  void runningHandlersOfAHangingJobCountTowardItsLimitAndPollsLookPastItsBacklog()
+      throws Exception {
+    Semaphore finish = new Semaphore(0);
+    offer("cron", 0, SHORT_TIMEOUT);
+    offer("cron", 1, SHORT_TIMEOUT);
+    worker =
+        builder()
+            .concurrency(2)
+            .stopTimeout(Duration.ofMillis(1))
+            .handle("h", _ -> finish.acquireUninterruptibly())
+            .start();
+    while (worker.abandonedHandlers().size() < 2) {
+      next("heartbeat");
+    }
+    offer("cron", 2, "");
+    while (worker.running() < 3) {
+      next("heartbeat");
+    }
+    offer("cron", 3, "");
+    assertEquals("cron@3", next("release").value("token"));
+    assertEquals(3, worker.running());
+    offer("cron", 4, "");
+    offer("cron", 5, "");
+    while (polls.take().integer("max").orElseThrow() <= 2) {
+      assertEquals(3, worker.running());
+    }
+    finish.release(3);
+  }
+
+  @Test
   void aHandlerThatRestoresItsInterruptFlagIsReturnedIfTheServerAllowsIt() throws Exception {
     CountDownLatch started = new CountDownLatch(3);
     offer("free", 0, ",\"shutdown_returns\":1");
