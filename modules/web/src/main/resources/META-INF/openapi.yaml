@@ -55,6 +55,9 @@ paths:
       tags: [jobs]
       operationId: createJob
       summary: Create a job
+      description: |
+        With the header `Prefer: return=minimal`, the response is a `JobReceipt` instead of the whole job. Generated
+        clients expect a `Job`, so they shouldn't send that header.
       parameters:
         - name: dry_run
           in: query
@@ -100,6 +103,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Job'}
               x-dry-run: Preview
+              x-minimal: JobReceipt
         '201':
           description: The job was created
           headers:
@@ -109,6 +113,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Job'}
+              x-minimal: JobReceipt
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -242,8 +247,8 @@ paths:
           in: query
           description: |
             For client libraries that combine concurrent calls. Send one object per line, with the fields `job` and
-            `idempotency_key`. Each is processed like a single request with that key, and its result includes the job.
-            At most 1,000 elements and 2 MB
+            `idempotency_key`. Each is processed like a single request with that key, and its result includes the job,
+            unless the request has `Prefer: return=minimal`. The key is optional. At most 1,000 elements and 2 MB
           schema: {type: boolean, default: false}
         - name: Idempotency-Key
           in: header
@@ -3164,6 +3169,14 @@ components:
       properties:
         job: {type: object, description: 'The job, without the fields that only a stored job has'}
         next: {type: array, items: {type: string, format: date-time}}
+    JobReceipt:
+      type: object
+      additionalProperties: true
+      required: [id, revision]
+      properties:
+        id: {type: string}
+        next_due: {type: string, format: date-time}
+        revision: {type: integer, format: int64}
     JobResult:
       type: object
       additionalProperties: true

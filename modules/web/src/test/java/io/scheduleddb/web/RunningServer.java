@@ -271,6 +271,9 @@ public final class RunningServer implements AutoCloseable {
   /// Jobs without a URL were added later, and only clients that create one see them.
   private static List<String> clientIncompatibilities(
       HttpRequest request, HttpResponse<String> response) {
+    if (request.headers().firstValue("Prefer").isPresent()) {
+      return List.of(); // Released clients don't send this header.
+    }
     return RELEASED.clientIncompatibilities(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
         // Only dependent jobs, which the first release can't create, have this reason.

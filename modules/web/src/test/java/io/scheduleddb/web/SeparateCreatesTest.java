@@ -67,4 +67,26 @@ final class SeparateCreatesTest {
     assertEquals(400, server.post(PATH + "&dry_run=true", "[" + ELEMENT + "]").statusCode());
     assertTrue(server.drafts().isEmpty());
   }
+
+  @Test
+  void aMinimalResponseOmitsTheJob() {
+    String receipt = "\"id\":\"a\",\"next_due\":\"2030-01-01T00:00:00.000Z\",\"revision\":1}";
+    HttpResponse<String> single = prefer("return=minimal", "/jobs", JOB);
+    assertEquals(201, single.statusCode());
+    assertEquals("{" + receipt, single.body().strip());
+    assertEquals("\"1\"", single.headers().firstValue("ETag").orElseThrow());
+    String batch = prefer("wait=5, Return = \"minimal\"; a", PATH, "{\"job\":" + JOB + "}").body();
+    assertTrue(batch.contains("\"status\":200," + receipt), batch);
+    assertTrue(prefer("return=representation", "/jobs", JOB).body().contains("webhook_url"));
+    assertTrue(prefer("return=minimal", "/jobs?dry_run=true", JOB).body().contains("webhook_url"));
+  }
+
+  private HttpResponse<String> prefer(String preference, String path, String body) {
+    return server.send(
+        server
+            .request(path)
+            .header("Content-Type", path.equals(PATH) ? "application/x-ndjson" : "application/json")
+            .header("Prefer", preference)
+            .POST(BodyPublishers.ofString(body)));
+  }
 }

@@ -22,7 +22,6 @@ import io.scheduleddb.web.http.RequestPath;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobWriter;
-import org.jspecify.annotations.Nullable;
 
 /// The endpoints that create, cancel and delete a job.
 public final class JobWriteEndpoints {
@@ -40,18 +39,32 @@ public final class JobWriteEndpoints {
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
+    if (dryRun) {
+      return review.warned(preview(scheduling.preview(draft, PREVIEWED)));
+    }
+    Reply.Stored stored = scheduling.create(draft);
     return review.warned(
-        dryRun
-            ? preview(scheduling.preview(draft, PREVIEWED))
-            : stored(scheduling, scheduling.create(draft)));
+        MinimalResponse.isPreferred(exchange) ? receipt(stored) : stored(scheduling, stored));
+  }
+
+  private static ApiResponse receipt(Reply.Stored stored) {
+    JsonBuffer out = new JsonBuffer(128).open('{');
+    JobWriter.writeReceipt(stored.job(), out);
+    return respond(stored, out.close('}'));
   }
 
   /// Builds the response for a job that was stored, by this request or an earlier identical one.
   static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
-    Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
-    PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
-    ApiResponse response = job(stored.job(), outlook(scheduling, stored.job()), retry, status);
-    return response.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
+    JsonBuffer out = new JsonBuffer();
+    write(scheduling, stored, out);
+    return respond(stored, out);
+  }
+
+  private static ApiResponse respond(Reply.Stored stored, JsonBuffer body) {
+    return ApiResponse.json(stored.created() ? Status.CREATED_201 : Status.OK_200, body)
+        .creating(stored.created() ? 1 : 0)
+        .with(etag(stored.job()))
+        .with(location(stored.job().id()));
   }
 
   /// Writes the job as the body of [#stored] has it.
@@ -102,14 +115,9 @@ public final class JobWriteEndpoints {
 
   /// Builds a response with the job and its `ETag`.
   static ApiResponse job(JobService scheduling, Job job) {
-    return job(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), Status.OK_200);
-  }
-
-  private static ApiResponse job(
-      Job job, Outlook outlook, @Nullable PendingRetry retry, Status status) {
     JsonBuffer out = new JsonBuffer();
-    JobWriter.write(job, outlook, retry, out);
-    return ApiResponse.json(status, out).with(etag(job));
+    JobWriter.write(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), out);
+    return ApiResponse.ok(out).with(etag(job));
   }
 
   static Header etag(Job job) {

@@ -9,9 +9,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.body.BatchBody;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
-import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.job.BatchResponse;
-import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.KeyedJob;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,11 +60,16 @@ final class SeparateCreates {
         proposals.add(propose(body, i));
       }
     });
+    boolean isMinimal = MinimalResponse.isPreferred(exchange);
     BatchResponse response = new BatchResponse();
     for (int i = 0; i < proposals.size(); i++) {
       try {
         Reply.Stored stored = proposals.get(i).join();
-        response.stored(i, stored, out -> JobWriteEndpoints.write(scheduling, stored, out));
+        if (isMinimal) {
+          response.stored(i, stored);
+        } else {
+          response.stored(i, stored, out -> JobWriteEndpoints.write(scheduling, stored, out));
+        }
       } catch (CompletionException e) {
         if (!(e.getCause() instanceof ProblemException refusal)) {
           throw e;
@@ -83,9 +86,7 @@ final class SeparateCreates {
 
   private CompletableFuture<Reply.Stored> propose(BatchBody body, int index) {
     try {
-      KeyedJob element = KeyedJob.read(body.text(index));
-      String key = LocalNames.key(element.idempotencyKey(), exchange.namespace());
-      JobDraft draft = exchange.qualified(JobForm.read(element.json(), key));
+      JobDraft draft = exchange.qualified(KeyedJob.read(body.text(index), exchange.namespace()));
       review.check(draft);
       return scheduling.propose(draft);
     } catch (ProblemException refusal) {

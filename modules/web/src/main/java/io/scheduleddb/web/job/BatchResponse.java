@@ -50,11 +50,7 @@ public final class BatchResponse {
       existing++;
     }
     begin(index, stored.created() ? 201 : 200);
-    out.name("id").text(stored.job().id().name());
-    if (stored.job().nextDue() != null) {
-      out.name("next_due").instant(stored.job().nextDue());
-    }
-    out.name("revision").number(stored.job().revision());
+    JobWriter.writeReceipt(stored.job(), out);
   }
 
   /// Adds the result of a dry run. Nothing is stored, so the result has an ID only if the client

@@ -41,6 +41,9 @@ public final class JobForm {
 
   private String interval = "";
 
+  /// Null unless it was computed during parsing.
+  private @Nullable String fingerprint;
+
   /// Whether `timeout` is `PT0S`, which responses show for a job with a handler.
   private boolean hasZeroTimeout;
 
@@ -83,7 +86,16 @@ public final class JobForm {
   public static JobDraft read(String json, @Nullable String idempotencyKey) {
     JobForm form = new JobForm();
     FieldErrors errors = new FieldErrors();
-    JobFields.READER.readBody(json, form, errors);
+    try (JsonInput in = new JsonInput(json)) {
+      in.next();
+      // Only a job with a key or an ID needs a fingerprint. A wrong guess merely costs time.
+      if (idempotencyKey != null || json.contains("\"id\"")) {
+        form.parseWithFingerprint(in, errors);
+      } else {
+        JobFields.READER.readBody(in, form, errors);
+      }
+      in.end();
+    }
     return form.draft(json, idempotencyKey, errors);
   }
 
@@ -102,6 +114,11 @@ public final class JobForm {
     return form.draft(json, null, errors);
   }
 
+  /// Parses the input's current value as a job, and computes its fingerprint in the same pass.
+  void parseWithFingerprint(JsonInput in, FieldErrors errors) {
+    fingerprint = Fingerprint.whileReading(in, () -> JobFields.READER.readBody(in, this, errors));
+  }
+
   /// Builds the draft from the parsed fields. Throws a [io.scheduleddb.api.ProblemException] if
   /// there are errors.
   JobDraft draft(String json, @Nullable String idempotencyKey, FieldErrors errors) {
@@ -116,8 +133,11 @@ public final class JobForm {
         instants.end(JobSchema.LAST_DATE.name(), times.get(JobSchema.LAST_DATE)));
     errors.refuse();
     boolean repeatable = values.get(JobSchema.ID) != null || idempotencyKey != null;
+    if (repeatable && fingerprint == null) {
+      fingerprint = Fingerprint.of(json);
+    }
     return new JobDraft(
-        values, repeatable ? Fingerprint.of(json) : null, idempotencyKey, NamespaceName.DEFAULT);
+        values, repeatable ? fingerprint : null, idempotencyKey, NamespaceName.DEFAULT);
   }
 
   private void resolve(JobField<Instant> field, LocalInstants instants) {

@@ -47,6 +47,15 @@ public final class JobWriter {
     out.close('}');
   }
 
+  /// Writes the fields that acknowledge a create without repeating the job.
+  public static void writeReceipt(Job job, JsonBuffer out) {
+    out.name("id").text(job.id().name());
+    if (job.nextDue() != null) {
+      out.name("next_due").instant(job.nextDue());
+    }
+    out.name("revision").number(job.revision());
+  }
+
   /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, because
   /// version 1.0 rejects it. During a rolling upgrade, a client may read a job from a new node and
   /// `PUT` it to a node that still runs 1.0.

@@ -1,13 +1,9 @@
 package io.scheduleddb.web.json;
 
-import io.scheduleddb.api.JsonBuffer;
-import jakarta.json.stream.JsonParser.Event;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// Computes the digest that identifies a repeated request: the SHA-256 of the body with sorted
 /// member names and no whitespace. Numbers are hashed as written. Outside a payload, null fields
@@ -21,13 +17,10 @@ public final class Fingerprint {
   }
 
   private static String of(String json, boolean keepsNulls) {
-    StringBuilder canonical = new StringBuilder(json.length());
     try (JsonInput in = new JsonInput(json)) {
       in.next();
-      value(in, canonical, keepsNulls);
+      return whileReading(in, keepsNulls, () -> in.skipTo(0));
     }
-    return HexFormat.of()
-        .formatHex(sha256().digest(canonical.toString().getBytes(StandardCharsets.UTF_8)));
   }
 
   /// Returns the fingerprint of a request to `path`. The body may be empty.
@@ -47,34 +40,16 @@ public final class Fingerprint {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /// @param payload whether the value is inside a payload
-  private static void value(JsonInput in, StringBuilder out, boolean payload) {
-    switch (in.event()) {
-      case START_OBJECT -> object(in, out, payload);
-      case START_ARRAY -> {
-        out.append('[');
-        for (int i = 0; in.next() != Event.END_ARRAY; i++) {
-          out.append(i == 0 ? "" : ",");
-          value(in, out, payload);
-        }
-        out.append(']');
-      }
-      default -> out.append(CompactJson.copy(in));
-    }
+  /// Returns the fingerprint of the input's current value, which `reader` must read to its end.
+  public static String whileReading(JsonInput in, Runnable reader) {
+    return whileReading(in, false, reader);
   }
 
-  private static void object(JsonInput in, StringBuilder out, boolean payload) {
-    Map<String, String> members = new TreeMap<>();
-    while (in.next() == Event.KEY_NAME) {
-      String name = in.text();
-      StringBuilder member = new StringBuilder(new JsonBuffer(32).escapedName(name).toString());
-      boolean ignored = in.next() == Event.VALUE_NULL && !payload;
-      value(in, member, payload || name.equals("payload"));
-      if (!ignored || name.equals("payload")) {
-        members.put(name, member.toString());
-      }
-    }
-    out.append('{').append(String.join(",", members.values())).append('}');
+  private static String whileReading(JsonInput in, boolean keepsNulls, Runnable reader) {
+    CanonicalJson canonical = new CanonicalJson(keepsNulls);
+    in.copyTo(canonical, reader);
+    return HexFormat.of()
+        .formatHex(sha256().digest(canonical.text().getBytes(StandardCharsets.UTF_8)));
   }
 
   public static MessageDigest sha256() {

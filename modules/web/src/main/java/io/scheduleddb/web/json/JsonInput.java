@@ -13,6 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
 
 /// A streaming parser for a request body, which must be one JSON value in UTF-8 that is nested no
 /// deeper than [#MAX_DEPTH]. Other input causes a [ProblemException] with the error's position.
@@ -29,6 +30,8 @@ public final class JsonInput implements AutoCloseable {
   private final int length;
   private int depth;
   private Event event = Event.VALUE_NULL;
+  private @Nullable String text;
+  private @Nullable CanonicalJson copy;
 
   public JsonInput(String json) {
     length = json.length();
@@ -64,7 +67,22 @@ public final class JsonInput implements AutoCloseable {
     if (depth > MAX_DEPTH) {
       throw refused("the body is nested deeper than " + MAX_DEPTH + " levels" + position());
     }
+    text = null;
+    if (copy != null) {
+      copy.add(this);
+    }
     return event;
+  }
+
+  /// Adds the current event to `target`, and all that `reader` advances to.
+  void copyTo(CanonicalJson target, Runnable reader) {
+    target.add(this);
+    copy = target;
+    try {
+      reader.run();
+    } finally {
+      copy = null;
+    }
   }
 
   public Event event() {
@@ -78,7 +96,10 @@ public final class JsonInput implements AutoCloseable {
 
   /// Returns the current name or string, or the current number as it was written.
   public String text() {
-    return parser.getString();
+    if (text == null) {
+      text = parser.getString();
+    }
+    return text;
   }
 
   /// Skips the rest of a value that started at `depth`.

@@ -48,12 +48,18 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> re
   /// Parses a whole body, which must be one object, and adds every field error to `errors`.
   public void readBody(String json, T into, FieldErrors errors) {
     try (JsonInput in = new JsonInput(json)) {
-      if (in.next() != Event.START_OBJECT) {
-        throw new ProblemException(Problem.field("", "the body must be a JSON object"));
-      }
-      readMembers(in, errors, name -> readField(in, name, into));
+      in.next();
+      readBody(in, into, errors);
       in.end();
     }
+  }
+
+  /// Parses the input's current value as a body.
+  public void readBody(JsonInput in, T into, FieldErrors errors) {
+    if (in.event() != Event.START_OBJECT) {
+      throw new ProblemException(Problem.field("", "the body must be a JSON object"));
+    }
+    readMembers(in, errors, name -> readField(in, name, into));
   }
 
   /// Parses the object that has just started. Throws one [InvalidFieldException] with all its

@@ -92,14 +92,23 @@ public final class OpenApiValidator {
     } else if (!response.body().isEmpty() && !method.equals("head")) {
       String mediaType = type(response.headers().firstValue("Content-Type").orElse(""));
       String content = resolved(status) + "/content/" + escaped(mediaType);
-      String query = Objects.requireNonNullElse(request.uri().getQuery(), "");
-      String preview = file.at(content + "/x-dry-run").asString("");
-      boolean dry = !preview.isEmpty() && DRY_RUN.matcher(query).matches();
-      String schema = dry ? "/components/schemas/" + preview : content + "/schema";
+      String schema = responseSchema(request, content);
       String what = "response " + response.statusCode() + " to " + method + " " + path;
       check(content, schema, mediaType, response.body(), what, objections);
     }
     return objections;
+  }
+
+  /// Returns the location of the schema of the response that the request has asked for.
+  private String responseSchema(HttpRequest request, String content) {
+    String query = Objects.requireNonNullElse(request.uri().getQuery(), "");
+    String variant = "";
+    if (DRY_RUN.matcher(query).matches()) {
+      variant = file.at(content + "/x-dry-run").asString("");
+    } else if (request.headers().allValues("Prefer").contains("return=minimal")) {
+      variant = file.at(content + "/x-minimal").asString("");
+    }
+    return variant.isEmpty() ? content + "/schema" : "/components/schemas/" + variant;
   }
 
   /// Returns the request's path without its namespace prefix.
