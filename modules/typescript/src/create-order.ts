@@ -2,9 +2,14 @@ import { performance } from 'node:perf_hooks';
 import { UnavailableError } from './errors.js';
 import type { JobRequest } from './schemas.js';
 
-/** Returns the distinct pairs of queue and concurrency key. */
+/** Returns a job's pair of queue and concurrency key, if it has such a key. */
+export function keyOf(job: JobRequest): string | undefined {
+  return job?.concurrency_key ? `${job.queue ?? ''}/${job.concurrency_key}` : undefined;
+}
+
+/** Returns the distinct keys. */
 export function keysOf(jobs: readonly JobRequest[]): string[] {
-  return [...new Set(jobs.flatMap((job) => (job?.concurrency_key ? `${job.queue ?? ''}/${job.concurrency_key}` : [])))];
+  return [...new Set(jobs.flatMap((job) => keyOf(job) ?? []))];
 }
 
 /** Sends the requests that create jobs with the same key one after another, including their retries. */

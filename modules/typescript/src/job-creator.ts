@@ -1,10 +1,11 @@
 import { performance } from 'node:perf_hooks';
 import { Batcher, MAX_CHARACTERS, MAX_ITEMS } from './batcher.js';
-import { CreateOrder, keysOf } from './create-order.js';
+import { CreateOrder, keyOf, keysOf } from './create-order.js';
 import { ApiError, UnavailableError } from './errors.js';
+import { nextJobId } from './job-ids.js';
 import { encode } from './json.js';
 import { type IdempotentOptions, once, type RequestOptions } from './request.js';
-import type { BatchResult, Job, JobRequest } from './schemas.js';
+import type { BatchResult, Job, JobReceipt, JobRequest, JobResult } from './schemas.js';
 import { abortable } from './timing.js';
 import type { Transport } from './transport.js';
 
@@ -12,12 +13,25 @@ import type { Transport } from './transport.js';
 const REFUSAL_PAUSE_MS = 60_000;
 /** The keys that need no escaping in JSON or in a header. */
 const PLAIN_KEY = /^[\w.:@/+=~-]{1,255}$/;
+const SCHEDULES = [
+  'delay',
+  'timestamp',
+  'cron_expression',
+  'interval',
+  'fixed_delay',
+  'rrule',
+  'after',
+  'manual',
+] as const;
 
 interface PendingCreate {
   json: string;
-  idempotencyKey: string;
+  /** Undefined if the job has an ID that identifies a retry. */
+  idempotencyKey: string | undefined;
+  /** Whether the caller needs only a receipt instead of the whole job. */
+  minimal: boolean;
   signal: AbortSignal | undefined;
-  resolve(job: Job): void;
+  resolve(job: JobReceipt): void;
   reject(error: unknown): void;
 }
 
@@ -31,10 +45,15 @@ export function encodeJob(job: JobRequest): string {
   return encode(job, Boolean(job?.handler));
 }
 
+/** Returns the part of a batch's result that answers a call, or undefined if the call must be sent again. */
+function answerTo({ minimal }: PendingCreate, result: JobResult | undefined): JobReceipt | undefined {
+  return minimal && result?.id !== undefined ? (result as JobReceipt) : result?.job;
+}
+
 /**
- * Creates jobs, and combines concurrent calls into batches. Each job keeps its own idempotency key in a batch, so a job
- * that the batch didn't store can safely be sent again by itself. That gives it the error or the retries of a single
- * request.
+ * Creates jobs, and combines concurrent calls into batches. Each job keeps its own idempotency key or ID in a batch, so
+ * a job that the batch didn't store can safely be sent again by itself. That gives it the error or the retries of a
+ * single request.
  */
 export class JobCreator {
   readonly #transport: Transport;
@@ -48,18 +67,30 @@ export class JobCreator {
   }
 
   async create(job: JobRequest, options: IdempotentOptions = {}): Promise<Job> {
+    return this.#submit(job, once(options), false) as Promise<Job>;
+  }
+
+  enqueue(job: JobRequest, options: IdempotentOptions = {}): Promise<JobReceipt> {
+    // With the caller's key, a repeated call must have the same body.
+    const id = job.id ?? (options.idempotencyKey === undefined ? nextJobId() : undefined);
+    const delay = SCHEDULES.some((field) => (job[field] ?? false) !== false) ? job.delay : '0s';
+    // Adding fields after a spread is several times slower.
+    return this.#submit(Object.assign({}, job, { id, delay }), options, true);
+  }
+
+  #submit(job: JobRequest, options: IdempotentOptions, minimal: boolean): Promise<JobReceipt> {
     const json = encodeJob(job);
-    const { idempotencyKey, signal, timeoutMs } = once(options);
+    const { idempotencyKey, signal, timeoutMs } = options;
     const isRefused = performance.now() - this.#refusedAt < REFUSAL_PAUSE_MS;
-    if (isRefused || timeoutMs !== undefined || !PLAIN_KEY.test(idempotencyKey)) {
+    if (isRefused || timeoutMs !== undefined || (idempotencyKey !== undefined && !PLAIN_KEY.test(idempotencyKey))) {
       return this.inOrder([job], options, () =>
-        this.#transport.send('POST', '/jobs', { json, idempotencyKey, signal, timeoutMs }),
+        this.#transport.send('POST', '/jobs', { json, idempotencyKey, minimal, signal, timeoutMs, repeatable: true }),
       );
     }
     signal?.throwIfAborted();
-    const [key] = keysOf([job]);
-    const created = new Promise<Job>((resolve, reject) => {
-      const create = { json, idempotencyKey, signal, resolve, reject };
+    const key = keyOf(job);
+    const created = new Promise<JobReceipt>((resolve, reject) => {
+      const create = { json, idempotencyKey, minimal, signal, resolve, reject };
       key === undefined ? this.#batcher.add(create) : this.#addToGroup(key, create);
     });
     return abortable(created, signal);
@@ -96,9 +127,7 @@ export class JobCreator {
 
   /** Rejects if the cluster is unavailable. A group of one shares a batch with the creates of other keys. */
   async #sendGroup(creates: PendingCreate[]): Promise<void> {
-    const results = creates.length > 1 ? await this.#sendBatch(creates) : [];
-    creates.forEach(({ resolve }, index) => results[index]?.job && resolve(results[index].job));
-    for (const create of creates.filter((_, index) => !results[index]?.job)) {
+    for (const create of creates.length > 1 ? await this.#sendBatch(creates) : creates) {
       try {
         create.resolve(await new Promise((resolve, reject) => this.#batcher.add({ ...create, resolve, reject })));
       } catch (error) {
@@ -114,25 +143,28 @@ export class JobCreator {
     all.forEach(({ signal, reject }) => signal?.aborted && reject(signal.reason));
     const creates = all.filter(({ signal }) => !signal?.aborted);
     try {
-      const results = creates.length > 1 ? await this.#sendBatch(creates) : [];
-      await Promise.all(
-        creates.map((create, index) => {
-          const job = results[index]?.job;
-          return job ? create.resolve(job) : this.#sendAlone(create);
-        }),
-      );
+      const unanswered = creates.length > 1 ? await this.#sendBatch(creates) : creates;
+      await Promise.all(unanswered.map((create) => this.#sendAlone(create)));
     } catch (error) {
       creates.forEach(({ reject }) => reject(error));
     }
   }
 
-  /** Returns no results if the batch as a whole was rejected. */
-  async #sendBatch(creates: PendingCreate[]): Promise<BatchResult['results']> {
-    const elements = creates.map(({ idempotencyKey, json }) => `{"idempotency_key":"${idempotencyKey}","job":${json}}`);
-    const json = elements.join('\n');
-    const request = { query: { separate: true }, json, contentType: 'application/x-ndjson', repeatable: true };
+  /** Resolves the calls that the batch answers, and returns the others. */
+  async #sendBatch(creates: PendingCreate[]): Promise<PendingCreate[]> {
+    const elements = creates.map(({ idempotencyKey, json }) =>
+      idempotencyKey === undefined ? `{"job":${json}}` : `{"idempotency_key":"${idempotencyKey}","job":${json}}`,
+    );
+    const minimal = creates.every((create) => create.minimal);
+    const request = { json: elements.join('\n'), contentType: 'application/x-ndjson', minimal, repeatable: true };
     try {
-      return (await this.#transport.send<BatchResult>('POST', '/jobs/batch', request)).results;
+      const { results } = await this.#transport.send<BatchResult>('POST', '/jobs/batch?separate=true', request);
+      const unanswered: PendingCreate[] = [];
+      creates.forEach((create, index) => {
+        const answer = answerTo(create, results[index]);
+        answer ? create.resolve(answer) : unanswered.push(create);
+      });
+      return unanswered;
     } catch (error) {
       if (!(error instanceof ApiError)) {
         throw error;
@@ -140,11 +172,12 @@ export class JobCreator {
       if (error.status === 403 || (error.status === 400 && error.message.includes('separate'))) {
         this.#refusedAt = performance.now();
       }
-      return [];
+      return creates;
     }
   }
 
-  #sendAlone({ json, idempotencyKey, signal, resolve, reject }: PendingCreate): Promise<void> {
-    return this.#transport.send<Job>('POST', '/jobs', { json, idempotencyKey, signal }).then(resolve, reject);
+  #sendAlone({ json, idempotencyKey, minimal, signal, resolve, reject }: PendingCreate): Promise<void> {
+    const request = { json, idempotencyKey, minimal, signal, repeatable: true };
+    return this.#transport.send<JobReceipt>('POST', '/jobs', request).then(resolve, reject);
   }
 }

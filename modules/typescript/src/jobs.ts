@@ -16,6 +16,11 @@ export interface BatchOptions extends IdempotentOptions {
 
 export interface ReplaceOptions extends IdempotentOptions, RevisionOptions {}
 
+/** A job that `enqueue` has stored. */
+export interface EnqueuedJob {
+  readonly id: string;
+}
+
 /** The operations on jobs. */
 export class Jobs extends Resource {
   readonly #creator = new JobCreator(this.transport);
@@ -23,6 +28,15 @@ export class Jobs extends Resource {
   /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
   create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job> {
     return this.#creator.create(job, options);
+  }
+
+  /**
+   * Creates a job that runs now, unless it has a schedule such as `delay`. It costs less than `create`, and returns only
+   * the ID. Retries create one job, provided that nobody deletes or replaces the job before the promise resolves.
+   */
+  async enqueue(job: Api.JobRequest, options?: IdempotentOptions): Promise<EnqueuedJob> {
+    const { id } = await this.#creator.enqueue(job, options);
+    return { id };
   }
 
   /** Creates up to 10,000 jobs in one request. Unless it is `atomic`, check `refused` in the result. */

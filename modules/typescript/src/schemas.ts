@@ -6,6 +6,12 @@ export interface Preview {
   next: string[];
 }
 
+export interface JobReceipt {
+  id: string;
+  next_due?: string;
+  revision: number;
+}
+
 /** The default body of a call */
 export interface Envelope {
   job_id: string;

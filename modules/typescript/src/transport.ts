@@ -42,6 +42,8 @@ export interface TransportRequest extends ApiRequest {
   /** The body, if it is already encoded. */
   json?: string;
   contentType?: string;
+  /** Lets the response omit the created jobs. Release 1.1 includes them anyway. */
+  minimal?: boolean;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
   /** Doesn't wait for one of the connections that the application's requests share. Implied by `waitMs`. */
@@ -131,6 +133,9 @@ export class Transport {
     if (body !== undefined) {
       headers['content-type'] = request.contentType ?? 'application/json';
       headers['content-length'] = String(Buffer.byteLength(body));
+    }
+    if (request.minimal) {
+      headers.prefer = 'return=minimal';
     }
     const target = (request.global ? '' : this.#prefix) + route + queryString(request.query);
     const urgent = request.urgent ?? request.waitMs !== undefined;

@@ -7,6 +7,7 @@ import { SDK_OPERATIONS } from './support/schema-types.js';
 import { closedUrl, firstOnly, proxy, receiver, START, suiteNode } from './support/servers.js';
 
 const LATER = { delay: '1h' };
+const WORK = { queue: 'mail', handler: 'send' };
 
 describe('ScheduledDb', () => {
   const node = suiteNode();
@@ -129,6 +130,56 @@ describe('ScheduledDb', () => {
     assert.equal((await node().client.jobs.get(id)).next_due, '2030-01-01T02:00:00.000Z');
     await (await losing()).delete(id);
     assert.equal(await stored(), 0);
+  });
+
+  it('enqueue runs a job now unless it has a schedule, and keeps an ID or key of the caller', async () => {
+    const { jobs } = node().client;
+    const due = async (job: sdk.JobRequest) => (await jobs.get((await jobs.enqueue({ ...WORK, ...job })).id)).timestamp;
+    assert.deepEqual(await Promise.all([{}, { manual: false }, LATER, { manual: true }].map(due)), [
+      START,
+      START,
+      '2030-01-01T01:00:00.000Z',
+      undefined,
+    ]);
+    const keyed = () => jobs.enqueue(WORK, { idempotencyKey: 'order-1' });
+    assert.deepEqual(await keyed(), await keyed());
+    assert.deepEqual(await jobs.enqueue({ id: 'a', ...WORK }), { id: 'a' });
+    await Promise.all([
+      assert.rejects(jobs.enqueue({ id: 'a', ...LATER }), sdk.ConflictError),
+      assert.rejects(jobs.enqueue({ ...WORK, delay: '' }), sdk.InvalidRequestError),
+    ]);
+  });
+
+  it('enqueue creates each job once without a key, and reports warnings, if a response is lost', async (t) => {
+    const job = { ...LATER, webhook_url: await closedUrl(), signing_secret: 'absent' };
+    const ids: string[] = [];
+    for (const length of [1, 20]) {
+      const { url, exchanges } = await proxy(t, node().url, firstOnly('lose'));
+      const warnings: string[] = [];
+      const { jobs } = new ScheduledDb({ url, onWarning: (text) => warnings.push(text) });
+      ids.push(...(await Promise.all(Array.from({ length }, async () => (await jobs.enqueue(job)).id))));
+      assert.deepEqual(
+        exchanges.map(({ body }) => body.includes('idempotency_key')),
+        [false, false],
+      );
+      assert.match(warnings.join(), /absent/);
+    }
+    assert.equal(await stored(), 21);
+    assert.deepEqual(ids, [...ids].sort());
+    ids.forEach((id) => assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/));
+  });
+
+  it('enqueue and create keep their own results and their common order for a concurrency key', async () => {
+    const { jobs } = node().client;
+    const job = { ...WORK, ...LATER, concurrency_key: 'k' };
+    const results = await Promise.all(
+      Array.from({ length: 30 }, (_, i) => (i % 3 ? jobs.enqueue(job) : jobs.create(job))),
+    );
+    results.forEach((result, i) => assert.equal('handler' in result, i % 3 === 0));
+    assert.deepEqual(
+      (await jobs.list().toArray()).map(({ id }) => id),
+      results.map(({ id }) => id),
+    );
   });
 
   it('a replacement or an update whose response is lost takes effect once', async (t) => {

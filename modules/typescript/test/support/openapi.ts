@@ -18,6 +18,7 @@ export interface Schema {
   'x-extensible-enum'?: string[];
   'x-also-accepts'?: Schema;
   'x-dry-run'?: string;
+  'x-minimal'?: string;
 }
 
 export interface Parameter {
@@ -31,7 +32,7 @@ export interface Parameter {
 
 export interface Body {
   $ref?: string;
-  content?: Record<string, { schema: Schema; 'x-dry-run'?: string }>;
+  content?: Record<string, { schema: Schema; 'x-dry-run'?: string; 'x-minimal'?: string }>;
 }
 
 export interface Operation {

@@ -22,6 +22,7 @@ const QUERIES = [
 ];
 const OTHER_SCHEMAS = [
   'Preview',
+  'JobReceipt',
   'Envelope',
   'Notification',
   'PollRequest',

@@ -76,9 +76,9 @@ export async function proxy(test: TestContext, target: string, fault: (exchange:
       const upstream = http.request(target + url, { method, headers }, async (answer) => {
         const text = (await buffer(answer).catch(() => '')).toString();
         const described = operation?.responses[answer.statusCode ?? 0];
-        const dryRun =
-          /dry_run/.test(url) && described && resolve(described).content?.['application/json']?.['x-dry-run'];
-        const schema = dryRun ? schemas[dryRun] : jsonSchema(described);
+        const content = described && resolve(described).content?.['application/json'];
+        const variant = /dry_run/.test(url) ? content?.['x-dry-run'] : headers.prefer && content?.['x-minimal'];
+        const schema = variant ? schemas[variant] : jsonSchema(described);
         violations.push(...(described ? [] : [`${method} ${url} doesn't document status ${answer.statusCode}`]));
         violations.push(...(schema && text ? differences(JSON.parse(text), schema, `${method} ${url} `) : []));
         action === 'lose' ? response.destroy() : response.writeHead(answer.statusCode ?? 0, answer.headers).end(text);

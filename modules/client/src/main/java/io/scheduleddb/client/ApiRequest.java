@@ -35,6 +35,7 @@ public final class ApiRequest {
   private byte @Nullable [] bytes;
   private boolean isRepeatable;
   private boolean isMaybeMissing;
+  private boolean isMinimal;
   private boolean mayHaveArrived;
   private @Nullable Duration timeLimit;
 
@@ -187,6 +188,21 @@ public final class ApiRequest {
     return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
   }
 
+  /** Returns the idempotency key, or null if there is none. */
+  @Nullable String key() {
+    return headers.get("Idempotency-Key");
+  }
+
+  /** Sets whether the response may omit the created jobs. Release 1.1 includes them anyway. */
+  ApiRequest minimal(boolean isPreferred) {
+    isMinimal = isPreferred;
+    return this;
+  }
+
+  boolean isMinimal() {
+    return isMinimal;
+  }
+
   /** Treats status 404 as a normal response. */
   ApiRequest maybeMissing() {
     isMaybeMissing = true;
@@ -205,7 +221,7 @@ public final class ApiRequest {
 
   /** Returns whether no option other than the idempotency key has changed the request. */
   boolean hasOnlyIdempotencyKey() {
-    return query.length() == 0 && timeLimit == null && headers.size() == 1;
+    return query.length() == 0 && timeLimit == null && headers.size() == (key() == null ? 0 : 1);
   }
 
   /** Records whether a node may already have applied the request as part of a batch. */
@@ -238,6 +254,9 @@ public final class ApiRequest {
     Map<String, String> all = new LinkedHashMap<>(headers);
     if (body != null || !fields.isEmpty()) {
       all.putIfAbsent("Content-Type", "application/json");
+    }
+    if (isMinimal) {
+      all.putIfAbsent("Prefer", "return=minimal");
     }
     return all;
   }

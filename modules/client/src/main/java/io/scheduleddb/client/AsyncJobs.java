@@ -3,7 +3,9 @@ package io.scheduleddb.client;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,27 @@ public final class AsyncJobs {
     var fields = job.fields(requests.codec());
     ApiRequest request = ApiRequest.post(JOBS).body(fields).with(options).once();
     return order.create(CreateOrder.keys(List.of(fields)), request, isAwaited);
+  }
+
+  /** Runs {@link Jobs#enqueue} asynchronously. */
+  public CompletableFuture<EnqueuedJob> enqueue(NewJob job, RequestOption... options) {
+    return enqueue(job, /* isAwaited= */ false, options);
+  }
+
+  CompletableFuture<EnqueuedJob> enqueue(NewJob job, boolean isAwaited, RequestOption... options) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(job.fields(requests.codec()));
+    ApiRequest request =
+        ApiRequest.post(JOBS).body(fields).with(options).minimal(true).repeatable();
+    // With the caller's key, a repeated call must have the same body.
+    if (request.key() == null && fields.get("id") == null) {
+      fields.put("id", JobIds.next());
+    }
+    if (!Schedules.isIn(fields)) {
+      fields.putAll(Schedules.in(Duration.ZERO));
+    }
+    return Requests.map(
+        order.create(CreateOrder.keys(List.of(fields)), request, isAwaited),
+        stored -> new EnqueuedJob(stored.id()));
   }
 
   /** Runs {@link Jobs#preview} asynchronously. */

@@ -20,9 +20,10 @@ import java.util.concurrent.TimeUnit;
  * or enough other calls have arrived, and is then sent together with them. A timer bounds the wait,
  * so that one slow request does not delay unrelated calls.
  *
- * <p>Each call keeps its idempotency key within a batch. A call that the batch does not answer with
- * a job is therefore simply resent as a single request. That gives it the error and the retries
- * that it would have had without batching, and also covers servers that lack this kind of batch.
+ * <p>Each call keeps its idempotency key or job ID within a batch. A call that the batch does not
+ * answer with a job is therefore simply resent as a single request. That gives it the error and the
+ * retries that it would have had without batching, and also covers servers that lack this kind of
+ * batch.
  */
 // Each callback completes the futures of its calls, so the futures that callbacks return can be
 // ignored.
@@ -140,6 +141,7 @@ final class CreateBatcher {
         ApiRequest.post("/jobs/batch")
             .parameter("separate", true)
             .body("application/x-ndjson", content(calls))
+            .minimal(calls.stream().allMatch(PendingCreate::isMinimal))
             .repeatable();
     return requests
         .exchange(batch)
@@ -158,7 +160,8 @@ final class CreateBatcher {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (PendingCreate call : calls) {
       // The key of a combinable call has no character that needs escaping.
-      String start = "{\"idempotency_key\":\"" + call.key() + "\",\"job\":";
+      String start =
+          call.key() == null ? "{\"job\":" : "{\"idempotency_key\":\"" + call.key() + "\",\"job\":";
       out.writeBytes(start.getBytes(StandardCharsets.US_ASCII));
       out.writeBytes(call.content());
       out.write('}');
@@ -175,12 +178,15 @@ final class CreateBatcher {
       calls.forEach(call -> call.resend(requests, !isRejected));
       return;
     }
+    requests.warnings().log(new ApiResponse(response));
     for (int i = 0; i < calls.size(); i++) {
-      Optional<JsonObject> job = results.get(i).object("job");
+      JsonObject result = results.get(i);
+      Optional<JsonObject> job =
+          calls.get(i).isMinimal() ? result.string("id").map(id -> result) : result.object("job");
       if (job.isPresent()) {
         calls.get(i).complete(new Job(job.get()));
       } else {
-        boolean isRejected = results.get(i).integer("status").orElse(0L) / 100 == 4;
+        boolean isRejected = result.integer("status").orElse(0L) / 100 == 4;
         calls.get(i).resend(requests, !isRejected || response.followsLostResponse());
       }
     }

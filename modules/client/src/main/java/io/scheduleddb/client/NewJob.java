@@ -30,6 +30,11 @@ public final class NewJob extends JobSettings<NewJob> {
     return this;
   }
 
+  /** Defines a one-time job that is due as soon as it is created. */
+  public static NewJob now() {
+    return in(Duration.ZERO);
+  }
+
   /** Defines a one-time job that is due at this instant. */
   public static NewJob at(Instant instant) {
     return new NewJob().schedule(Schedules.at(instant));

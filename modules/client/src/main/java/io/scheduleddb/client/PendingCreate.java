@@ -4,8 +4,11 @@ import io.scheduleddb.client.http.HttpResult;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** One call of {@link Jobs#create}, which may be sent alone or in a batch. */
+/**
+ * One call of {@link Jobs#create} or {@link Jobs#enqueue}, which may be sent alone or in a batch.
+ */
 // The callbacks complete `result`, so the futures that they return can be ignored.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class PendingCreate {
@@ -38,8 +41,13 @@ final class PendingCreate {
     return content;
   }
 
-  String key() {
-    return request.headers().getOrDefault("Idempotency-Key", "");
+  @Nullable String key() {
+    return request.key();
+  }
+
+  /** Returns whether the result needs only the job's ID. */
+  boolean isMinimal() {
+    return request.isMinimal();
   }
 
   /** Returns whether the request means the same as an element of a batch. */
@@ -47,14 +55,24 @@ final class PendingCreate {
     String key = key();
     return content.length <= maxBytes
         && request.hasOnlyIdempotencyKey()
-        && !key.isEmpty()
+        && (key == null || isPlain(key));
+  }
+
+  private static boolean isPlain(String key) {
+    return !key.isEmpty()
         && key.length() <= MAX_KEY_LENGTH
         && key.chars().allMatch(c -> c > ' ' && c < 0x7f && c != '"' && c != '\\');
   }
 
   /** Sends the call alone, and returns a future that completes when the request has ended. */
   CompletableFuture<?> send(Requests requests) {
-    CompletableFuture<Job> sent = requests.send(request, response -> new Job(response.json()));
+    CompletableFuture<Job> sent =
+        requests.send(
+            request,
+            response -> {
+              requests.warnings().log(response);
+              return new Job(response.json());
+            });
     result.whenComplete((job, thrown) -> {
       if (result.isCancelled()) {
         sent.cancel(true);

@@ -22,6 +22,7 @@ final class Requests {
   private final NodeClient nodes;
   private final Duration timeLimit;
   private final PayloadCodec codec;
+  private final ServerWarnings warnings = new ServerWarnings();
 
   Requests(NodeClient nodes, Duration timeLimit, PayloadCodec codec) {
     this.nodes = nodes;
@@ -35,6 +36,10 @@ final class Requests {
 
   List<URI> nodes() {
     return nodes.nodes();
+  }
+
+  ServerWarnings warnings() {
+    return warnings;
   }
 
   PayloadCodec codec() {
@@ -63,19 +68,27 @@ final class Requests {
     return send(request, timeLimit.multipliedBy(BULK_TIME_FACTOR), reader);
   }
 
-  // The futures that the callbacks return can be ignored, because both callbacks complete `result`.
-  @SuppressWarnings("FutureReturnValueIgnored")
   private <T> CompletableFuture<T> send(
       ApiRequest request, Duration standard, Function<ApiResponse, T> reader) {
     CompletableFuture<HttpResult> exchange =
         exchange(request, standard, request.isBatch() ? BatchResult::isOpen : received -> false);
+    return map(exchange, result -> reader.apply(response(request, result)));
+  }
+
+  /**
+   * Converts a future's value. Unlike {@code thenApply}, it passes cancellation on and doesn't wrap
+   * failures.
+   */
+  // The futures that the callbacks return can be ignored, because the callbacks cannot fail.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  static <S, T> CompletableFuture<T> map(CompletableFuture<S> source, Function<S, T> converter) {
     CompletableFuture<T> value = new CompletableFuture<>();
-    exchange.whenComplete((result, thrown) -> {
+    source.whenComplete((result, thrown) -> {
       try {
         if (thrown != null) {
           value.completeExceptionally(thrown);
         } else {
-          value.complete(reader.apply(response(request, result)));
+          value.complete(converter.apply(result));
         }
       } catch (RuntimeException e) {
         value.completeExceptionally(e);
@@ -83,7 +96,7 @@ final class Requests {
     });
     value.whenComplete((done, thrown) -> {
       if (value.isCancelled()) {
-        exchange.cancel(true);
+        source.cancel(true);
       }
     });
     return value;

@@ -4,13 +4,36 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the schedule fields of a job. */
 final class Schedules {
   private static final String ZONE = "time_zone";
+  private static final List<String> FIELDS =
+      List.of(
+          "delay",
+          "timestamp",
+          "cron_expression",
+          "interval",
+          "fixed_delay",
+          "rrule",
+          "after",
+          "manual");
 
   private Schedules() {}
+
+  /** Returns whether a job's fields say when it runs. */
+  static boolean isIn(Map<String, @Nullable Object> fields) {
+    for (String name : FIELDS) {
+      Object value = fields.get(name);
+      if (value != null && !value.equals(false)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   static Map<String, String> at(Instant instant) {
     return Map.of("timestamp", instant.toString());

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -196,5 +197,20 @@ class CreateBatchingTest {
     CompletableFuture<Job> last = results.get(CALLS / 2).thenApply(_ -> results.getLast().join());
     registered.complete(null);
     assertEquals("j" + (CALLS - 1), last.join().id());
+  }
+
+  @Test
+  void anEnqueueIsRetriedWithTheSameIdAndNoKey() throws Exception {
+    node =
+        new ScriptedNode(request ->
+            node.requests().size() < 2 ? ScriptedNode.response(503, "{}") : single(request));
+    String id = ScheduledDbClient.of(node.url()).jobs().enqueue(NewJob.now()).id();
+    assertEquals(7, UUID.fromString(id).version());
+    assertTrue(node.requests().size() > 1);
+    for (Request request : node.requests()) {
+      assertEquals(Map.of("delay", "PT0S", "id", id), JsonObject.parse(request.body()).asMap());
+      assertEquals("return=minimal", request.headers().get("prefer"));
+      assertEquals(null, request.headers().get("idempotency-key"));
+    }
   }
 }

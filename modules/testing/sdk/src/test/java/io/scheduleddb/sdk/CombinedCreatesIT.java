@@ -1,12 +1,16 @@
 package io.scheduleddb.sdk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.AsyncJobs;
+import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.Jobs;
+import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
@@ -18,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +68,40 @@ class CombinedCreatesIT {
             CALLS / 6, combined.stream().filter(each -> each.startsWith(status)).count(), status);
       }
       assertTrue(combined.get(1).contains("\"next\":["), combined.get(1));
+
+      assertEnqueuesInOrder(client.jobs());
+      assertEnqueueLogsWarnings(team.apiKey(ADMIN).build().jobs());
+    }
+  }
+
+  private static void assertEnqueuesInOrder(Jobs jobs) {
+    NewJob job =
+        NewJob.fromJson(JsonObject.parse("{}"))
+            .queue("mail")
+            .handler("h")
+            .concurrencyKey("k")
+            .label("via", "enqueue");
+    var calls = IntStream.range(0, 50).mapToObj(_ -> jobs.async().enqueue(job)).toList();
+    List<String> ids = calls.stream().map(call -> call.join().id()).toList();
+    assertEquals(ids, jobs.list(new JobFilter().label("via", "enqueue")).map(Job::id).toList());
+
+    RequestOption key = RequestOption.idempotencyKey("own");
+    assertEquals(jobs.enqueue(job, key).id(), jobs.enqueue(job, key).id());
+    assertEquals("own", jobs.enqueue(job.id("own")).id());
+    assertEquals(
+        409, assertThrows(ApiException.class, () -> jobs.enqueue(job.payload(1))).status());
+  }
+
+  private static void assertEnqueueLogsWarnings(Jobs jobs) throws Exception {
+    CompletableFuture<String> logged = new CompletableFuture<>();
+    Logger logger = Logger.getLogger("io.scheduleddb.client");
+    logger.setFilter(
+        line -> !(line.getMessage().contains("absent") && logged.complete(line.getMessage())));
+    try {
+      jobs.enqueue(job(0).set("signing_secret", "absent"));
+      assertTrue(logged.get().startsWith("A job was stored with a warning: "), logged.get());
+    } finally {
+      logger.setFilter(null);
     }
   }
 
