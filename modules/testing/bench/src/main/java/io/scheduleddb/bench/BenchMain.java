@@ -51,6 +51,7 @@ public final class BenchMain {
       case "recurring" -> scenarios.recurring();
       case "fairness" -> new FairnessScenario(options).measure();
       case "compare" -> new ComparisonScenario(options).measure();
+      case "copies" -> new CopiesScenario(options).measure();
       case "courier" -> CallSenderBenchmark.measure(options);
       case "chart" -> new ChartScenario(options).draw();
       default -> throw new IllegalArgumentException("no such scenario: " + scenario);

@@ -41,7 +41,7 @@ final class GrowthScenario {
   private final BenchOptions options;
 
   @FunctionalInterface
-  private interface Step {
+  interface Step {
     void run() throws IOException, InterruptedException;
   }
 
@@ -55,7 +55,7 @@ final class GrowthScenario {
     Map<String, String> settings =
         Map.of("QUEUE_JOB_LIMIT", "1000000000", "EXECUTION_HISTORY_RETENTION", "1m");
     try (BenchCluster nodes = BenchCluster.start(options, settings)) {
-      report.accept(seconds("create", () -> fill(nodes)));
+      report.accept(seconds("create", () -> fill(nodes, options.number("jobs", 1_000_000))));
       new BenchScenarios(options).warmUp(nodes, PURGED_JOBS);
       report.accept(outcome(() -> "lateness    " + lateness(nodes)));
       report.accept(outcome(() -> purge(nodes)));
@@ -83,8 +83,8 @@ final class GrowthScenario {
   }
 
   /// Creates jobs that are due over the course of a day, starting tomorrow.
-  private void fill(BenchCluster nodes) throws IOException, InterruptedException {
-    int jobs = options.number("jobs", 1_000_000);
+  static void fill(BenchCluster nodes, int jobs) throws IOException, InterruptedException {
+
     Instant later = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS);
     nodes.create(
         jobs,
@@ -141,7 +141,7 @@ final class GrowthScenario {
   }
 
   /// Downloads a backup and discards it. The command would share the node's memory limit.
-  private static void backUp(ServerProcess node) throws IOException, InterruptedException {
+  static void backUp(ServerProcess node) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(node.url() + "/backup"))
             .header("Authorization", "Bearer " + ServerCluster.TOKEN)
@@ -163,7 +163,7 @@ final class GrowthScenario {
     return String.format(Locale.ROOT, "%-11s %.1f s", name, time(step));
   }
 
-  private static double time(Step step) throws IOException, InterruptedException {
+  static double time(Step step) throws IOException, InterruptedException {
     long begin = System.nanoTime();
     step.run();
     return (System.nanoTime() - begin) / 1e9;
