@@ -94,8 +94,8 @@ spec:
             limits:
               cpu: 500m
               memory: 512Mi
-          # Allows 30 minutes. Startup normally takes seconds, but the first start after an upgrade may migrate the
-          # store, which takes 20 s per million jobs, or longer on a small pod.
+          # Allows 30 minutes. Startup normally takes seconds, but a damaged node first waits for the leader to verify
+          # its store. A node that is migrating its store passes this probe.
           startupProbe:
             httpGet:
               path: /health/started

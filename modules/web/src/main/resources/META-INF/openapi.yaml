@@ -2138,7 +2138,7 @@ paths:
     get:
       tags: [node]
       operationId: getStarted
-      summary: Check that the store is open
+      summary: Check that the store is open or being migrated
       responses:
         '200': {$ref: '#/components/responses/Probe'}
         '503': {$ref: '#/components/responses/Probe'}
@@ -2307,6 +2307,9 @@ paths:
       tags: [cluster]
       operationId: getSnapshot
       summary: Download a consistent copy of this node's store
+      description: |
+        The node first verifies its whole store. With the header `Scheduled-Db-Verifier: receiver`, it verifies only the
+        structure of the pages, and leaves the rest to the receiver.
       security: [{apiKey: []}]
       responses:
         '200':
@@ -2328,8 +2331,8 @@ paths:
       description: |
         Any node can create a backup while it keeps serving, one backup at a time. By default, the backup contains every
         write that was acknowledged before the request. It includes all jobs and their secrets, so the request needs the
-        scope `admin` or the cluster token. The file records its origin (in the table `backup_label`) and a digest of
-        its content. `scheduled-db restore FILE` creates a new cluster from it. A `HEAD` request only checks whether a
+        scope `admin` or the cluster token. The file records its origin (in the table `backup_label`) and a hash of
+        its bytes. `scheduled-db restore FILE` creates a new cluster from it. A `HEAD` request only checks whether a
         backup could be requested.
       security: [{apiKey: []}]
       parameters:
@@ -4402,7 +4405,7 @@ components:
         status: {type: string, x-extensible-enum: [ok, degraded, unhealthy], description: '`ok`, `degraded` or `unhealthy`'}
         node_id: {type: string}
         version: {type: string}
-        waiting_for: {type: string, description: What this node is waiting for before it can join or form a cluster}
+        waiting_for: {type: string, description: What this node is waiting for before it can join or form a cluster. Also reports the progress of a store migration}
         role: {$ref: '#/components/schemas/Role'}
         leader: {type: string, description: The leader's name}
         trouble: {type: string}

@@ -52,6 +52,11 @@ public final class LocatedLink implements PeerLink {
   }
 
   @Override
+  public LogPosition downloadUnverified(String address, Path into) {
+    return link.downloadUnverified(names.located(address), into);
+  }
+
+  @Override
   public void close() {
     link.close();
   }

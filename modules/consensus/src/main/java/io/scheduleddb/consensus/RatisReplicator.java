@@ -134,7 +134,9 @@ public final class RatisReplicator implements Replicator {
     RemovalSignal removal = new RemovalSignal(builder.removed);
     RoleReport roles = new RoleReport(leadership);
     PeerNames names = PeerNames.registered();
-    installer = new SnapshotInstaller(options, stateMachine, link, applier);
+    installer =
+        new SnapshotInstaller(
+            options, stateMachine, link, applier, builder.copyPreparation, fatalErrors);
     LeaderChangeListener leaderChanges = new LeaderChangeListener(builder.telemetry::leaderChanged);
     raft =
         new RaftNode(

@@ -32,6 +32,7 @@ public final class RatisReplicatorBuilder {
   Consumer<NoRoomForCopyException> noRoom = _ -> {};
   Supplier<@Nullable String> notReadyReason = () -> null;
   Runnable removed = () -> {};
+  Consumer<Path> copyPreparation = _ -> {};
 
   /// @param link the client for requests to other nodes
   public RatisReplicatorBuilder(
@@ -76,6 +77,13 @@ public final class RatisReplicatorBuilder {
   /// disk space for it. If `handler` returns, the download is retried later.
   public RatisReplicatorBuilder onNoRoom(Consumer<NoRoomForCopyException> handler) {
     noRoom = handler;
+    return this;
+  }
+
+  /// Sets the function that verifies and migrates a downloaded copy before the applier installs it.
+  /// It throws if the copy is unusable.
+  public RatisReplicatorBuilder prepareCopiesWith(Consumer<Path> preparation) {
+    copyPreparation = preparation;
     return this;
   }
 

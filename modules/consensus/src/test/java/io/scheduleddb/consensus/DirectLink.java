@@ -30,6 +30,8 @@ public final class DirectLink implements PeerLink {
   /// The number of completed downloads.
   final AtomicInteger downloads = new AtomicInteger();
 
+  final AtomicInteger unverifiedDownloads = new AtomicInteger();
+
   /// The number of attempted downloads.
   final AtomicInteger attempts = new AtomicInteger();
 
@@ -151,6 +153,13 @@ public final class DirectLink implements PeerLink {
     LogPosition position = store.copyTo(into);
     downloads.incrementAndGet();
     onTheWay.run();
+    return position;
+  }
+
+  @Override
+  public LogPosition downloadUnverified(String address, Path into) {
+    LogPosition position = download(address, into);
+    unverifiedDownloads.incrementAndGet();
     return position;
   }
 

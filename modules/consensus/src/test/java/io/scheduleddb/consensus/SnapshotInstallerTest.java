@@ -41,6 +41,29 @@ class SnapshotInstallerTest {
   }
 
   @Test
+  void aDamagedCopyIsDownloadedAgainAfterTheLeaderHasVerifiedItsStore() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
+      cluster.form("n1~a");
+      cluster.write(0, 50);
+      restart(cluster, "n1~a");
+      cluster.write(50, 100);
+      TestCluster.Node joining = cluster.node("n2~a");
+      joining.copyPreparation =
+          _ -> {
+            if (cluster.link.downloads.get() == 1) {
+              throw new IllegalStateException("damaged");
+            }
+          };
+      joining.start(false, false);
+      cluster.add("n2~a", null);
+      cluster.awaitWritten("n2~a", 100);
+      assertEquals(2, cluster.link.downloads.get());
+      assertEquals(1, cluster.link.unverifiedDownloads.get());
+      assertFalse(joining.failed.isDone());
+    }
+  }
+
+  @Test
   void aNodeThatWasDownTooLongInstallsASnapshotAndRestarts() throws Exception {
     try (TestCluster cluster = new TestCluster(directory, TestCluster.tiny())) {
       cluster.form("n1~a", "n2~a", "n3~a");

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class TestCluster implements AutoCloseable {
     public final FileStateMachine machine = new FileStateMachine();
     final CompletableFuture<String> removed = new CompletableFuture<>();
     public final CompletableFuture<String> failed = new CompletableFuture<>();
+    Consumer<Path> copyPreparation = _ -> {};
     final AtomicInteger leaderChanges = new AtomicInteger();
     private final int port;
 
@@ -99,6 +101,7 @@ public final class TestCluster implements AutoCloseable {
       RatisReplicator started =
           new RatisReplicatorBuilder(options(founder, listens), machine, link, failStop)
               .telemetry(countingLeaders())
+              .prepareCopiesWith(copyPreparation)
               .onRemoved(() -> removed.complete(self.id()))
               .start();
       link.connect(self.httpAddress(), started.linkHandler());

@@ -81,7 +81,18 @@ public final class HttpPeerLink implements PeerLink {
 
   @Override
   public LogPosition download(String address, Path into) {
-    HttpRequest request = request(address, "/cluster/snapshot", HttpRequest.Builder::GET);
+    return requestCopy(address, into, HttpRequest.Builder::GET);
+  }
+
+  /// Uses a header, which older releases ignore. They would reject a query parameter.
+  @Override
+  public LogPosition downloadUnverified(String address, Path into) {
+    return requestCopy(
+        address, into, request -> request.header("Scheduled-Db-Verifier", "receiver").GET());
+  }
+
+  private LogPosition requestCopy(String address, Path into, Method method) {
+    HttpRequest request = request(address, "/cluster/snapshot", method);
     try (Download download = Download.begin(into, address, options.limits())) {
       LogPosition position = download.finish(client.sendAsync(request, download));
       telemetry.asked(RequestResult.OK);

@@ -95,6 +95,15 @@ final class DownloadTest {
       assertEquals(new LogPosition(3, 4711), link.download(server.address(), into));
       assertArrayEquals(COPY, Files.readAllBytes(into));
       assertTrue(server.heads.getFirst().startsWith("GET /cluster/snapshot "));
+      assertFalse(server.heads.getFirst().contains("Scheduled-Db-Verifier"));
+    }
+  }
+
+  @Test
+  void offersToVerifyTheCopy() {
+    try (ScriptedPeer server = sending(head("3/4711", hash(), COPY.length), COPY)) {
+      assertEquals(new LogPosition(3, 4711), link.downloadUnverified(server.address(), into));
+      assertTrue(server.heads.getFirst().contains("Scheduled-Db-Verifier: receiver"));
     }
   }
 

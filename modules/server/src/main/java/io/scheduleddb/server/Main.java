@@ -1,6 +1,7 @@
 package io.scheduleddb.server;
 
 import io.scheduleddb.api.Event;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.cli.CommandLineClient;
 import io.scheduleddb.server.command.AuditCommand;
 import io.scheduleddb.server.command.BackupCommand;
@@ -213,9 +214,10 @@ public final class Main {
       Logger log = Logger.getLogger("scheduled-db");
       configuration.warnings().forEach(log::warning);
       CompletableFuture<Node> started = new CompletableFuture<>();
+      MigrationProgress migration = new MigrationProgress();
       // Installed first, so that a shutdown requested during startup is graceful too.
-      ShutdownHook.set(started, log);
-      Node node = Node.start(configuration, version(), failStop);
+      ShutdownHook.set(started, migration, log);
+      Node node = Node.start(configuration, version(), failStop, migration);
       started.complete(node);
       // Installed after startup, because Ratis installs a handler that only logs.
       Thread.setDefaultUncaughtExceptionHandler(

@@ -12,6 +12,7 @@ import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.cluster.ClusterFormation;
@@ -100,7 +101,7 @@ final class Node implements AutoCloseable {
   private volatile boolean stopping;
   private volatile @Nullable ClusterMember member;
 
-  private Node(ModuleOptionsFactory options, FailStop exit) {
+  private Node(ModuleOptionsFactory options, FailStop exit, MigrationProgress migration) {
     this.options = options;
     Configuration configuration = options.configuration();
     TlsSettings tls = configuration.tls();
@@ -114,6 +115,7 @@ final class Node implements AutoCloseable {
     // Started first, so that probes get a response from the beginning.
     tracing = options.tracing();
     web = RestServer.start(options.web(), tracing);
+    web.watch(migration);
     port = PortWatch.start(configuration.http().host(), web.port(), failStop);
     web.telemetry().store().watchQuarantine(found.quarantine()::bytes);
     link =
@@ -122,7 +124,7 @@ final class Node implements AutoCloseable {
                 LinkOptions.of(configuration.cluster().token()).over(configuration.link()),
                 web.telemetry().link()));
     replica =
-        new ReplicaStartup(options, link, web.port(), failStop, web.telemetry().store())
+        new ReplicaStartup(options, link, web.port(), failStop, web.telemetry().store(), migration)
             .open(found);
     directory = replica.directory();
     store = replica.store();
@@ -157,8 +159,9 @@ final class Node implements AutoCloseable {
 
   /// Starts a node. On return it serves requests about itself; it serves all other requests once it
   /// is a member of a cluster.
-  static Node start(Configuration configuration, String version, FailStop failStop) {
-    Node node = new Node(new ModuleOptionsFactory(configuration, version), failStop);
+  static Node start(
+      Configuration configuration, String version, FailStop failStop, MigrationProgress migration) {
+    Node node = new Node(new ModuleOptionsFactory(configuration, version), failStop, migration);
     node.formation.start();
     node.watch.start();
     node.zoneWatch.start();
@@ -321,6 +324,7 @@ final class Node implements AutoCloseable {
         .tracing(tracing)
         .capacity(disk)
         .onNoRoom(this::makeRoom)
+        .prepareCopiesWith(store::prepare)
         .notReadyReason(clusterService::notReadyReason)
         .onRemoved(this::logRemoval)
         .start();

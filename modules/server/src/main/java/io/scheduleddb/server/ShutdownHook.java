@@ -1,6 +1,7 @@
 package io.scheduleddb.server;
 
 import io.scheduleddb.api.Event;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.process.ProcessHalt;
 import java.util.concurrent.CompletableFuture;
@@ -18,21 +19,39 @@ final class ShutdownHook {
   private ShutdownHook() {}
 
   /// @param started completes with the node once it is running
-  static void set(CompletableFuture<Node> started, Logger log) {
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(started, log), "stop"));
+  static void set(CompletableFuture<Node> started, MigrationProgress migration, Logger log) {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(started, migration, log), "stop"));
   }
 
-  private static void stop(CompletableFuture<Node> started, Logger log) {
+  private static void stop(
+      CompletableFuture<Node> started, MigrationProgress migration, Logger log) {
     LoggingSetup.outliveTheJvm();
     try {
-      started.get(START_SECONDS, TimeUnit.SECONDS).close();
-      Event.of("stopped").info("the node shut down cleanly");
+      if (isStillMigrating(started, migration)) {
+        Event.of("stopped").info("the node shut down; the migration resumes at the next start");
+      } else {
+        started.get(0, TimeUnit.SECONDS).close();
+        Event.of("stopped").info("the node shut down cleanly");
+      }
       // After SIGTERM the JVM would exit with 143, which looks like a failure.
       Runtime.getRuntime().halt(0);
     } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
       log.log(
           Level.SEVERE, "shutdown failed; the node will recover from its log at the next start", e);
       Runtime.getRuntime().halt(ProcessHalt.EXIT_CODE);
+    }
+  }
+
+  /// Waits for the startup, and returns whether a migration keeps it from finishing. Nothing has to
+  /// be closed then, because the log isn't open and a migration is resumable.
+  private static boolean isStillMigrating(
+      CompletableFuture<Node> started, MigrationProgress migration)
+      throws InterruptedException, ExecutionException {
+    try {
+      started.get(migration.describe() == null ? START_SECONDS : 0, TimeUnit.SECONDS);
+      return false;
+    } catch (TimeoutException _) {
+      return migration.hasBegun();
     }
   }
 }

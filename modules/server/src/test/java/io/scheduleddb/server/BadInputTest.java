@@ -3,6 +3,7 @@ package io.scheduleddb.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.testkit.checker.OpenApiValidator;
@@ -53,7 +54,8 @@ class BadInputTest {
             "test",
             (what, cause) -> {
               throw new IllegalStateException(what, cause);
-            });
+            },
+            new MigrationProgress());
     client = HttpClient.newHttpClient();
     awaitReady();
     contract =

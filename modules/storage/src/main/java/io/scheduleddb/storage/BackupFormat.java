@@ -5,8 +5,6 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.storage.image.PageUsage;
-import io.scheduleddb.storage.image.PinnedImage;
-import io.scheduleddb.storage.image.StagedImage;
 import io.scheduleddb.storage.image.StoreImage;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Schema;
@@ -16,6 +14,10 @@ import io.scheduleddb.storage.table.ContentHash;
 import io.scheduleddb.storage.table.DigestLayout;
 import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.StatusCountTable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,27 +27,20 @@ import java.util.UUID;
 
 /// Turns a copy of the store into a backup, and reads backups. A backup has one row in the table
 /// `backup_label`; in a node's own database, that table is empty. The row records where the backup
-/// comes from. It also holds a digest of all content, because SQLite's pages have no checksums.
+/// comes from. It also holds a digest, because SQLite's pages have no checksums: a [BackupHash], or
+/// a [ContentHash] in the backups of releases up to 1.1.
 public final class BackupFormat {
   private static final String DEFINITION =
       "SELECT sql FROM sqlite_schema WHERE name = 'backup_label'";
   private static final String ROOT_PAGE =
       "SELECT rootpage FROM sqlite_schema WHERE name = 'backup_label'";
 
-  /// Generates a `SELECT` statement that has the label's values as literals. That statement can run
-  /// in a database without the label row, so that the label can be hashed together with that
-  /// database's content.
-  private static final String AS_LITERALS =
-      """
-      SELECT concat('SELECT ', concat_ws(', ',
-        quote(cluster), quote(cluster_name), slot_gap, quote(node), created_at))
-      FROM backup_label\
-      """;
+  /// Distinguishes a [BackupHash] from a [ContentHash].
+  private static final String HASH_PREFIX = "sha256:";
 
-  private static final String FILL = "INSERT INTO backup_label VALUES (?, ?, ?, ?, ?, NULL)";
-  private static final String SIGN = "UPDATE backup_label SET digest = ?";
+  private static final String FILL = "INSERT INTO backup_label VALUES (?, ?, ?, ?, ?, ?)";
   private static final String COLUMNS = "cluster, cluster_name, slot_gap, node, created_at";
-  private static final String LOAD = "SELECT " + COLUMNS + ", digest FROM backup_label";
+  private static final String DIGEST = "SELECT coalesce(digest, '') FROM backup_label";
   private static final String LABEL = "SELECT " + COLUMNS + " FROM backup_label";
   private static final String HAS_LABEL =
       "SELECT count(*) FROM sqlite_schema WHERE name = 'backup_label'";
@@ -64,46 +59,40 @@ public final class BackupFormat {
     }
   }
 
-  private record Found(BackupLabel label, String digest) {
-    static Found read(Row row) {
-      BackupLabel label =
-          new BackupLabel(
-              UUID.fromString(row.text()),
-              row.text(),
-              Duration.ofMillis(row.number()),
-              row.text(),
-              row.instant());
-      return new Found(label, row.text());
-    }
+  private static BackupLabel readLabel(Row row) {
+    return new BackupLabel(
+        UUID.fromString(row.text()),
+        row.text(),
+        Duration.ofMillis(row.number()),
+        row.text(),
+        row.instant());
   }
 
-  /// Turns a copy of the store into a backup, after verifying every page of the copy.
-  static void label(StoreImage image, BackupLabel label) {
-    switch (image) {
-      case StagedImage staged -> label(staged.file(), label);
-      case PinnedImage pinned -> {
-        byte[] page = pinned.query(session -> labelPage(pinned.path(), session, label));
-        pinned.replace(Integer.parseInt(pinned.query(session -> session.ask(ROOT_PAGE))), page);
-      }
-    }
+  /// Turns a copy of the store into a backup, and verifies it. The hash is computed first, so that
+  /// it can't include damage that occurred after the verification.
+  static void label(StoreImage image, BackupLabel label) throws IOException {
+    int number = image.query(BackupFormat::labelPageNumber);
+    byte[] page = image.query(session -> labelPage(session, label));
+    image.replace(number, page);
+    BackupHash hash = new BackupHash(number, page.length);
+    image.writeTo(hash);
+    ByteBuffer.wrap(page)
+        .put(page.length - BackupHash.LENGTH, hash.finish().getBytes(StandardCharsets.US_ASCII));
+    image.replace(number, page);
+    image.query(session -> {
+      DatabaseFiles.requireSound(image.path(), session);
+      return true;
+    });
   }
 
-  private static void label(Path copy, BackupLabel label) {
-    try (Session session = privateWriter(copy)) {
-      session.use(_ -> {
-        DatabaseFiles.requireSound(copy, session);
-        fill(session, label);
-        return session.sql(SIGN).text(ContentHash.of(session, LABEL)).run();
-      });
-    }
-    DatabaseFiles.sync(copy);
+  private static int labelPageNumber(Session session) {
+    return Integer.parseInt(session.ask(ROOT_PAGE));
   }
 
-  /// Returns the single page of a `backup_label` table that holds the label and digest for
-  /// `content`. The table is built in an in-memory database, because the live database must not be
+  /// Returns the single page of a `backup_label` table that holds the label, with zeros for the
+  /// hash. The table is built in an in-memory database, because the live database must not be
   /// changed.
-  private static byte[] labelPage(Path file, Session content, BackupLabel label) {
-    DatabaseFiles.requireSound(file, content);
+  private static byte[] labelPage(Session content, BackupLabel label) {
     int pageSize = PageUsage.of(content).pageSize();
     try (Session memory = Session.writer(Path.of(":memory:"))) {
       byte[] pages =
@@ -111,7 +100,6 @@ public final class BackupFormat {
             memory.run("PRAGMA page_size = " + pageSize);
             memory.run(content.ask(DEFINITION));
             fill(memory, label);
-            memory.sql(SIGN).text(ContentHash.of(content, memory.ask(AS_LITERALS))).run();
             return memory.serialize();
           });
       Invariant.check(pages.length == 2 * pageSize, "a label larger than a page", label);
@@ -127,6 +115,7 @@ public final class BackupFormat {
         .number(label.slotGap().toMillis())
         .text(label.node())
         .instant(label.createdAt())
+        .text(HASH_PREFIX + "0".repeat(BackupHash.LENGTH))
         .run();
   }
 
@@ -135,27 +124,49 @@ public final class BackupFormat {
   /// a newer version.
   public static Contents verify(Path file) {
     FileHeader.require(file);
-    return DatabaseFiles.inside(file, session -> contents(file, session));
+    return DatabaseFiles.inside(file, session -> contents(file, session, true));
   }
 
-  private static Contents contents(Path file, Session session) {
+  /// Like [#verify], for a backup that a node has just made. If the hash shows that these are the
+  /// bytes that the node verified, the rows and indexes aren't verified again.
+  public static void verifyDownload(Path file) {
+    FileHeader.require(file);
+    DatabaseFiles.inside(file, session -> contents(file, session, false));
+  }
+
+  private static Contents contents(Path file, Session session, boolean alwaysVerifyRows) {
     new Schema(file, session).check();
     if (session.ask(HAS_LABEL).equals("0") || session.ask(LABEL).isEmpty()) {
       throw SqliteStorageException.unsuitable(
           file, "has no label: it is a node's own database or a snapshot, not a backup");
     }
-    DatabaseFiles.requireSound(file, session);
-    Found found = Objects.requireNonNull(session.sql(LOAD).first(Found::read), "no label");
-    int schema = Schema.version(session);
-    if (DigestLayout.isDefined(schema) && !found.digest.equals(ContentHash.of(session, LABEL))) {
+    String digest = session.ask(DIGEST);
+    if (alwaysVerifyRows || !digest.startsWith(HASH_PREFIX)) {
+      DatabaseFiles.requireSound(file, session);
+    }
+    if (!matches(file, session, digest)) {
       throw SqliteStorageException.unsuitable(
           file, "is damaged: its content doesn't match its digest");
     }
     return new Contents(
-        found.label,
+        Objects.requireNonNull(session.sql(LABEL).first(BackupFormat::readLabel), "no label"),
         Objects.requireNonNull(MetaTable.position(session), "meta is empty"),
-        schema,
+        Schema.version(session),
         StatusCountTable.totals(session));
+  }
+
+  private static boolean matches(Path file, Session session, String digest) {
+    if (!digest.startsWith(HASH_PREFIX)) {
+      return !DigestLayout.isDefined(Schema.version(session))
+          || digest.equals(ContentHash.of(session, LABEL));
+    }
+    BackupHash hash = new BackupHash(labelPageNumber(session), PageUsage.of(session).pageSize());
+    try {
+      Files.copy(file, hash);
+    } catch (IOException e) {
+      throw SqliteStorageException.of("read", file, e);
+    }
+    return digest.equals(HASH_PREFIX + hash.finish());
   }
 
   /// Durably converts a verified backup into a node's own database, in place.

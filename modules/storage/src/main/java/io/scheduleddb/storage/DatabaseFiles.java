@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,6 +30,18 @@ final class DatabaseFiles {
       if (!succeeded) {
         file.toFile().delete();
       }
+    }
+  }
+
+  /// Deletes what an interrupted migration of an earlier file with this name left behind. SQLite
+  /// would apply those pages to the new file.
+  static void deleteJournals(Path file) {
+    try {
+      for (String suffix : List.of("-wal", "-shm", "-journal")) {
+        Files.deleteIfExists(file.resolveSibling(file.getFileName() + suffix));
+      }
+    } catch (IOException e) {
+      throw SqliteStorageException.of("delete the journal of", file, e);
     }
   }
 

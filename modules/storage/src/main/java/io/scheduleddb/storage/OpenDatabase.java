@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore.Size;
 import io.scheduleddb.api.store.JobStore.Writer;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.image.PageFile;
 import io.scheduleddb.storage.sqlite.LongReads;
@@ -56,12 +57,12 @@ final class OpenDatabase {
     applied = session.use(_ -> writer.commit());
   }
 
-  /// The listeners for failures and timings.
-  record Listeners(FailStop failStop, Telemetry.Store telemetry) {}
+  /// The listeners for failures, timings and migrations.
+  record Listeners(FailStop failStop, Telemetry.Store telemetry, MigrationProgress migration) {}
 
   static OpenDatabase open(StorageOptions options, Listeners listeners) {
     SessionFactory sessions = new SessionFactory(options);
-    Session session = sessions.writer();
+    Session session = sessions.writer(listeners.migration);
     try {
       OpenDatabase database = new OpenDatabase(options, sessions, session, listeners);
       database.checkpoint();

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.oldspec.OldSpecMigration;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
@@ -20,6 +21,11 @@ final class SessionFactory {
 
   /// Opens the writer session, after creating or migrating the database.
   Session writer() {
+    return writer(new MigrationProgress());
+  }
+
+  /// Like [#writer()], and reports a migration to `progress`.
+  Session writer(MigrationProgress progress) {
     Path file = options.file().toAbsolutePath();
     try {
       Files.createDirectories(file.getParent());
@@ -28,7 +34,7 @@ final class SessionFactory {
     }
     Session session = Session.writer(file);
     try {
-      prepare(file, session);
+      prepare(file, session, progress);
       return session;
     } catch (RuntimeException e) {
       session.close();
@@ -36,7 +42,7 @@ final class SessionFactory {
     }
   }
 
-  private void prepare(Path file, Session session) {
+  private void prepare(Path file, Session session, MigrationProgress progress) {
     Schema schema = new Schema(file, session);
     schema.check();
     if (session.ask("PRAGMA page_count").equals("0")) {
@@ -52,8 +58,17 @@ final class SessionFactory {
     session.ask("PRAGMA wal_autocheckpoint = 0");
     session.ask("PRAGMA journal_size_limit = " + options.walPages() * 4096L);
     session.useTransactions();
-    schema.migrate(OldSpecMigration::run, UsageMigration::run);
-    session.use(IntegrityCheck::backfill);
+    int version = Schema.version(session);
+    if (version > 0 && (version < Schema.CURRENT || IntegrityCheck.isBackfillPending(session))) {
+      progress.track(version, Schema.CURRENT, () -> migrate(schema, session, progress));
+    } else {
+      migrate(schema, session, progress);
+    }
+  }
+
+  private static void migrate(Schema schema, Session session, MigrationProgress progress) {
+    schema.migrate(_ -> OldSpecMigration.run(session, progress), UsageMigration::run);
+    session.use(_ -> IntegrityCheck.backfill(session, progress));
   }
 
   /// Opens a read-only session.

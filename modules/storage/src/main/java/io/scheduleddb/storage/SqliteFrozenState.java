@@ -56,6 +56,14 @@ final class SqliteFrozenState implements FrozenState {
   }
 
   @Override
+  public void verifyPages() {
+    read.use(session -> {
+      IntegrityCheck.verifyPages(session);
+      return true;
+    });
+  }
+
+  @Override
   public void close() {
     if (!closed) {
       closed = true;

@@ -5,6 +5,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.image.PageUsage;
 import io.scheduleddb.storage.image.PinnedImage;
@@ -37,6 +38,9 @@ public final class SqliteJobStore implements JobStore {
 
   private volatile OpenDatabase database;
 
+  /// The copy that has passed [#prepare] and isn't installed yet.
+  private volatile @Nullable Path prepared;
+
   private SqliteJobStore(StorageOptions options, OpenDatabase.Listeners listeners) {
     this.options = options;
     this.listeners = listeners;
@@ -53,7 +57,16 @@ public final class SqliteJobStore implements JobStore {
   /// @param telemetry receives the durations of commits and checkpoints
   public static SqliteJobStore open(
       StorageOptions options, FailStop failStop, Telemetry.Store telemetry) {
-    return new SqliteJobStore(options, new OpenDatabase.Listeners(failStop, telemetry));
+    return open(options, failStop, telemetry, new MigrationProgress());
+  }
+
+  /// Opens the store, and reports its migration and those of received copies to `migration`.
+  public static SqliteJobStore open(
+      StorageOptions options,
+      FailStop failStop,
+      Telemetry.Store telemetry,
+      MigrationProgress migration) {
+    return new SqliteJobStore(options, new OpenDatabase.Listeners(failStop, telemetry, migration));
   }
 
   @Override
@@ -99,13 +112,25 @@ public final class SqliteJobStore implements JobStore {
     return longReads.pass(() -> OnlineCopier.tryCopy(database, file));
   }
 
-  @Override
-  public void replaceWith(Path file) {
+  /// Does the slow part of [#replaceWith] in advance, without affecting the store: verifies a copy,
+  /// and migrates it if necessary. The caller must not change the file afterward.
+  public void prepare(Path file) {
+    prepared = null;
+    DatabaseFiles.deleteJournals(file);
     if (DatabaseFiles.check(file) < Schema.CURRENT) {
       // Migrate the copy before replacing the store. A migration can take minutes or fail, and this
       // way the existing store remains usable in both cases.
       OpenDatabase.open(options.with(file), listeners).closeWhole();
     }
+    prepared = file;
+  }
+
+  @Override
+  public void replaceWith(Path file) {
+    if (!file.equals(prepared)) {
+      prepare(file);
+    }
+    prepared = null;
     longReads.alone(() -> reads.alone(() -> exchange(file)));
   }
 

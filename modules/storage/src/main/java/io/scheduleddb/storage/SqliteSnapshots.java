@@ -168,6 +168,10 @@ public final class SqliteSnapshots implements Snapshots {
       }
       made = new SharedImage(image, hash(image), clock.instant());
       return made;
+    } catch (PinnedImage.DiskFullException e) {
+      throw new ProblemException(Problem.Kind.CAPACITY, String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       if (made == null) {
         image.close();
@@ -214,16 +218,10 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  private static String hash(StoreImage image) {
+  private static String hash(StoreImage image) throws IOException {
     MessageDigest digest = ContentHash.sha256();
-    try {
-      image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (PinnedImage.DiskFullException e) {
-      throw new ProblemException(Problem.Kind.CAPACITY, String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   private void closeImage(SharedImage made) {

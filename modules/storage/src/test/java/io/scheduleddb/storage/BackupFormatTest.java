@@ -16,11 +16,15 @@ import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
+import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,5 +195,35 @@ class BackupFormatTest {
     String[] left = directory.resolve("copies").toFile().list();
     assertEquals(0, left == null ? -1 : left.length);
     shelf.backup(LABEL).close();
+  }
+
+  @Test
+  void theHashAloneDetectsAFlippedBitInAnyPage() throws Exception {
+    BackupFormat.verifyDownload(backup);
+    byte[] intact = Files.readAllBytes(backup);
+    Random random = new Random(1);
+    for (int page = 0; page < intact.length; page += 4096) {
+      assertFlipRefused(intact, page + random.nextInt(4096));
+    }
+    int digest = new String(intact, StandardCharsets.ISO_8859_1).indexOf("sha256:");
+    for (int offset : new int[] {-1, 0, 6, 7, 70, 71}) {
+      assertFlipRefused(intact, digest + offset);
+    }
+  }
+
+  private void assertFlipRefused(byte[] intact, int offset) throws IOException {
+    byte[] bytes = intact.clone();
+    bytes[offset] ^= 1;
+    Files.write(backup, bytes);
+    assertThrows(
+        SqliteStorageException.class, () -> BackupFormat.verifyDownload(backup), "byte " + offset);
+  }
+
+  @Test
+  void theHashCoversAllOtherBytesOfTheFile() throws Exception {
+    String hash = RawDatabase.ask(backup, "SELECT substr(digest, 8) FROM backup_label").strip();
+    String others = Files.readString(backup, StandardCharsets.ISO_8859_1).replace(hash, "");
+    byte[] expected = ContentHash.sha256().digest(others.getBytes(StandardCharsets.ISO_8859_1));
+    assertEquals(HexFormat.of().formatHex(expected), hash);
   }
 }

@@ -45,6 +45,7 @@ import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Schema;
@@ -387,7 +388,9 @@ class CopyTest {
     store.close();
     OpenDatabase closing =
         OpenDatabase.open(
-            options, new OpenDatabase.Listeners(StoreSamples.NO_FAILURE, Telemetry.Store.NONE));
+            options,
+            new OpenDatabase.Listeners(
+                StoreSamples.NO_FAILURE, Telemetry.Store.NONE, new MigrationProgress()));
     closing.write(writer -> {
       writer.applied(new LogPosition(3, 10));
       return true;

@@ -1,7 +1,9 @@
 package io.scheduleddb.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.TraceContext;
@@ -11,6 +13,8 @@ import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.MigrationProgress;
+import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.Schema;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,6 +85,38 @@ class OlderSchemaTest {
       assertEquals(new LogPosition(3, 17), store.applied());
       assertEquals("{\"n\":1}", old(store).spec().target().payload());
     }
+  }
+
+  @Test
+  void onlyAnOlderStoreOrCopyReportsAMigration() {
+    MigrationProgress progress = new MigrationProgress();
+    Path file = directory.resolve("new.db");
+    open(file, progress).close();
+    try (SqliteJobStore store = open(file, progress)) {
+      assertFalse(progress.hasBegun());
+      store.prepare(old);
+      assertTrue(progress.hasBegun());
+      assertNull(progress.describe());
+      assertEquals(LogPosition.START, store.applied());
+    }
+  }
+
+  private static SqliteJobStore open(Path file, MigrationProgress progress) {
+    return SqliteJobStore.open(
+        StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE, progress);
+  }
+
+  @Test
+  void theWriteAheadLogOfAnInterruptedMigrationIsNotAppliedToTheNextCopy() throws IOException {
+    try (SqliteJobStore earlier =
+        StoreSamples.open(Files.copy(old, directory.resolve("earlier.db")))) {
+      earlier.write(writer -> {
+        writer.applied(new LogPosition(9, 99));
+        return true;
+      });
+      Files.copy(directory.resolve("earlier.db-wal"), directory.resolve("old.db-wal"));
+    }
+    aCopyWithAnOlderSchemaReplacesAStore();
   }
 
   /// The backup has the old label, whose digest the current code can't reproduce.

@@ -82,12 +82,27 @@ class ReleasedBackupTest {
     assertRefused("1.1", "UPDATE job SET revision = revision + 1", "checksum");
   }
 
+  @Test
+  void everyTableOfAnEarlierReleaseKeepsItsChecksums() throws Exception {
+    String tables =
+        "SELECT t.name FROM pragma_table_list t, pragma_table_info(t.name) c WHERE c.name = 'checksum'";
+    int altered = 0;
+    for (String table : RawDatabase.ask(unpack("1.1"), tables).lines().toList()) {
+      if (!RawDatabase.ask(unpack("1.1"), "SELECT 1 FROM " + table).isEmpty()) {
+        assertRefused("1.1", "UPDATE " + table + " SET checksum = checksum + 1", "checksum");
+        altered++;
+      }
+    }
+    assertTrue(altered >= 8, "tables with rows: " + altered);
+  }
+
   private void assertRefused(String release, String change, String reason) throws Exception {
     Path backup = unpack(release);
     RawDatabase.run(backup, change);
     var refusal =
         assertThrows(SqliteStorageException.class, () -> BackupFormat.verify(backup), change);
     assertTrue(String.valueOf(refusal.getMessage()).contains(reason), change + ": " + refusal);
+    assertThrows(SqliteStorageException.class, () -> BackupFormat.verifyDownload(backup), change);
   }
 
   private Path unpack(String release) throws IOException {

@@ -7,6 +7,7 @@ import io.scheduleddb.api.cluster.ClusterService;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.TestClock;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.web.access.AccessControl;
@@ -175,6 +176,11 @@ public final class RestServer implements AutoCloseable {
   /// Signals that the store is open, so the node can report its identity and startup progress.
   public void introduce(ClusterService cluster) {
     lifecycle.introduced(cluster);
+  }
+
+  /// Makes the health endpoints report migrations of the store.
+  public void watch(MigrationProgress migration) {
+    lifecycle.watch(migration);
   }
 
   /// Sets the link over which this node asks the other members for their workers.

@@ -1,9 +1,11 @@
 package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +28,31 @@ final class RestServerTest {
       server.serve();
       assertEquals(200, server.get("/health/ready").statusCode());
       assertEquals(200, server.get("/health/started").statusCode());
+    }
+  }
+
+  @Test
+  void aMigratingNodePassesTheProbesThatWouldRestartIt() {
+    try (RunningServer server = RunningServer.starting()) {
+      MigrationProgress progress = new MigrationProgress();
+      server.rest.watch(progress);
+      assertEquals(503, server.get("/health/started").statusCode());
+      progress.track(
+          30,
+          31,
+          () -> {
+            progress.step("job specs", 10);
+            progress.advance(3);
+            progress.advance(4);
+            assertEquals(200, server.get("/health/started").statusCode());
+            assertEquals(200, server.get("/health/live").statusCode());
+            assertEquals(503, server.get("/health/ready").statusCode());
+            String expected = "migrating the store from schema 30 to 31: job specs, 7 of 10 rows";
+            assertTrue(server.get("/health").body().contains(expected));
+            assertTrue(server.create(BODY).body().contains("is starting: " + expected));
+          });
+      assertEquals(200, server.get("/health/started").statusCode());
+      assertFalse(server.get("/health").body().contains("migrating"));
     }
   }
 

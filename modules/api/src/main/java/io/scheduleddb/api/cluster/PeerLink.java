@@ -32,9 +32,16 @@ public interface PeerLink extends AutoCloseable {
   /// response.
   CompletableFuture<byte[]> send(String address, Topic topic, byte[] message, Duration timeout);
 
-  /// Downloads a consistent copy of the store from the node at `address`, verifies the copy, and
+  /// Downloads a consistent copy of the store from the node at `address`, checks its hash, and
   /// returns the copy's log position. Blocks for as long as data keeps arriving.
   LogPosition download(String address, Path into);
+
+  /// Like [#download], but lets the other node skip the verification of its rows and indexes. The
+  /// caller must verify the copy, and use [#download] if it is damaged, so that a damaged node
+  /// stops.
+  default LogPosition downloadUnverified(String address, Path into) {
+    return download(address, into);
+  }
 
   @Override
   void close();

@@ -18,6 +18,9 @@ public interface FrozenState extends AutoCloseable {
   /// proportional to the size of the store. An in-memory store has nothing to verify.
   default void verify() {}
 
+  /// Like [#verify], but only for the structure of the file, which is much faster.
+  default void verifyPages() {}
+
   @Override
   void close();
 }

@@ -19,6 +19,12 @@ public interface Snapshots {
   /// [#STILL_PREPARING].
   Copy open();
 
+  /// Like [#open], for a receiver that verifies the copy and falls back to [#open] if it is
+  /// damaged. The rows and indexes of the store needn't be verified first.
+  default Copy openUnverified() {
+    return open();
+  }
+
   /// Returns a new, labeled copy of the store. The copy isn't shared with other callers, and every
   /// page of it has been verified. Blocks and fails like [#open], and also throws `UNAVAILABLE`
   /// while another backup is in progress.

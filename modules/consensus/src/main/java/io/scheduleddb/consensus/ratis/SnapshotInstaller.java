@@ -12,6 +12,7 @@ import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.InstallMark;
+import io.scheduleddb.consensus.replication.FatalErrors;
 import io.scheduleddb.consensus.replication.LogApplier;
 import io.scheduleddb.consensus.replication.LogApplier.Step;
 import java.io.IOException;
@@ -39,6 +40,12 @@ import org.slf4j.LoggerFactory;
 /// durable first. The order is therefore: write the [InstallMark], replace the store, notify Ratis.
 /// Entries that Ratis has queued for the applier in the meantime are older than the copy and are
 /// skipped.
+///
+/// ## Who verifies
+///
+/// This node verifies the copy, so the leader is first asked not to verify its store. If the copy
+/// is unusable, the next request lets the leader verify, and a damaged leader stops. An unusable
+/// copy of a verified store stops this node instead.
 ///
 /// ## When no download is needed
 ///
@@ -75,10 +82,13 @@ public final class SnapshotInstaller implements AutoCloseable {
   private final InstallMark mark;
   private final CopyMark copied;
   private final Path incoming;
+  private final Consumer<Path> preparation;
+  private final FatalErrors failure;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile Requester requester = _ -> {};
   private volatile Consumer<NoRoomForCopyException> noRoom = _ -> {};
   private volatile boolean inProgress;
+  private volatile boolean leaderMustVerify;
 
   /// Sends Ratis a snapshot request, as the leader does.
   public interface Requester {
@@ -86,11 +96,19 @@ public final class SnapshotInstaller implements AutoCloseable {
     void ask(long first) throws IOException;
   }
 
+  /// @param preparation verifies and migrates a copy, and throws if it is unusable
   public SnapshotInstaller(
-      ConsensusOptions options, StateMachine stateMachine, PeerLink link, LogApplier applier) {
+      ConsensusOptions options,
+      StateMachine stateMachine,
+      PeerLink link,
+      LogApplier applier,
+      Consumer<Path> preparation,
+      FatalErrors failure) {
     this.stateMachine = stateMachine;
     this.link = link;
     this.applier = applier;
+    this.preparation = preparation;
+    this.failure = failure;
     this.mark = new InstallMark(options.raftDirectory());
     this.copied = new CopyMark(options.raftDirectory());
     this.incoming = options.raftDirectory().resolveSibling("incoming.db");
@@ -204,6 +222,7 @@ public final class SnapshotInstaller implements AutoCloseable {
       throw new IllegalStateException(
           "the snapshot ends at " + copy + ", but the leader's log begins at " + first);
     }
+    prepareCopy(leader);
     LogPosition now = onApplier(() -> installCopy(copy));
     if (!now.equals(copy)) {
       // The copy is from a stale leader. Never roll back: applied entries were acknowledged.
@@ -218,11 +237,27 @@ public final class SnapshotInstaller implements AutoCloseable {
     return copy;
   }
 
+  private void prepareCopy(String leader) throws IOException {
+    try {
+      preparation.accept(incoming);
+      leaderMustVerify = false;
+    } catch (RuntimeException e) {
+      Files.deleteIfExists(incoming);
+      if (leaderMustVerify) {
+        failure.fail("cannot install the snapshot from " + leader, e);
+      }
+      leaderMustVerify = true;
+      throw e;
+    }
+  }
+
   /// Downloads the leader's store, however long the leader needs to verify and copy it.
   private LogPosition download(String leader) {
     while (true) {
       try {
-        return link.download(leader, incoming);
+        return leaderMustVerify
+            ? link.download(leader, incoming)
+            : link.downloadUnverified(leader, incoming);
       } catch (ProblemException e) {
         boolean preparing = e.problem().detail().equals(Snapshots.STILL_PREPARING.detail());
         if (!preparing || closed.getCount() == 0) {

@@ -89,7 +89,15 @@ class LogApplierTest {
     ConsensusOptions options = TestNodes.options(directory, ConsensusOptions.Limits.DEFAULT);
     Files.createDirectories(options.raftDirectory());
     try (SnapshotInstaller installer =
-        new SnapshotInstaller(options, machine, new DirectLink(), applier)) {
+        new SnapshotInstaller(
+            options,
+            machine,
+            new DirectLink(),
+            applier,
+            _ -> {},
+            new FatalErrors((what, cause) -> {
+              throw new AssertionError(what, cause);
+            }))) {
       assertEquals(TermIndex.valueOf(1, 1), installer.install("nobody", 2).join());
     }
   }

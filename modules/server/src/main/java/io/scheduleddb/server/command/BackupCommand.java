@@ -32,7 +32,7 @@ public final class BackupCommand {
   private static final String OUTPUT = "--output";
   private static final String PIPE = "-";
 
-  /// How long the node may take to create the copy. It first verifies its whole store, which can
+  /// How long the node may take to create the copy. It first verifies the whole copy, which can
   /// take hours with tens of millions of jobs and a fraction of a CPU.
   private static final Duration CREATION_TIMEOUT = Duration.ofHours(6);
 
@@ -106,7 +106,7 @@ public final class BackupCommand {
     try (PartialFile partial = PartialFile.in(folder)) {
       BackupClient.Received received = download(partial.channel());
       partial.finish();
-      BackupFormat.verify(partial.file());
+      BackupFormat.verifyDownload(partial.file());
       Path file = named ? wanted : wanted.resolve(received.name());
       partial.keepAs(file);
       report(received, file.toString());

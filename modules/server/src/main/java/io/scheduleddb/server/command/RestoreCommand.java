@@ -66,6 +66,11 @@ public final class RestoreCommand {
     String file = words.objects().getFirst();
     SettingSource settings = new SettingSource(words.settings(), System.getenv());
     if (words.has(CHECK)) {
+      // The check migrates a copy of an old backup, which logs its progress.
+      LoggingSetup.setUp(
+          new Configuration.Logging(Configuration.Level.INFO, Configuration.Format.TEXT),
+          "",
+          System.err);
       return file.equals(PIPE) ? checkPipe(settings) : check(Path.of(file), settings);
     }
     Configuration configuration = Configuration.of(settings);

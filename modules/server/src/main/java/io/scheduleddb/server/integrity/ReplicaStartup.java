@@ -6,6 +6,7 @@ import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.cluster.RebuildSourceSearch;
 import io.scheduleddb.cluster.RebuildSourceSearch.Result;
@@ -55,6 +56,7 @@ public final class ReplicaStartup {
   private final int httpPort;
   private final FailStop failStop;
   private final Telemetry.Store telemetry;
+  private final MigrationProgress migration;
 
   /// The data that a node runs with.
   ///
@@ -68,12 +70,14 @@ public final class ReplicaStartup {
       PeerLink link,
       int httpPort,
       FailStop failStop,
-      Telemetry.Store telemetry) {
+      Telemetry.Store telemetry,
+      MigrationProgress migration) {
     this.options = options;
     this.link = link;
     this.httpPort = httpPort;
     this.failStop = failStop;
     this.telemetry = telemetry;
+    this.migration = migration;
   }
 
   /// Returns data that the node may run with. Blocks while a damaged node searches for a node to
@@ -124,7 +128,8 @@ public final class ReplicaStartup {
   private Replica verified(DataDirectory directory) throws IOException {
     Quarantine quarantine = directory.quarantine();
     SqliteJobStore store =
-        SqliteJobStore.open(StorageOptions.of(directory.database()), failStop, telemetry);
+        SqliteJobStore.open(
+            StorageOptions.of(directory.database()), failStop, telemetry, migration);
     try {
       boolean now =
           quarantine.isDamaged() || store.reader().size().total() <= VERIFIED_BEFORE_START_BYTES;

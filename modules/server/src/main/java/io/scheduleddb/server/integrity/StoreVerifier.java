@@ -9,6 +9,7 @@ import io.scheduleddb.api.store.StorageException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -61,7 +62,7 @@ public final class StoreVerifier {
       if (passed <= before && start - validUntilNanos >= 0) {
         long number = begun + 1;
         begun = number;
-        scan();
+        scan(FrozenState::verify);
         passed = number;
         long end = nanoTime.getAsLong();
         validUntilNanos = end - start < LONG_SCAN.toNanos() ? end : end + (end - start);
@@ -71,9 +72,25 @@ public final class StoreVerifier {
     }
   }
 
-  private void scan() {
+  /// Verifies only the structure of the pages. A copy is rebuilt from the rows that can be read, so
+  /// verifying the copy wouldn't find all such damage.
+  void verifyPages() {
+    scan(FrozenState::verifyPages);
+  }
+
+  /// Stops reusing the result of the last scan, because a new failure may contradict it.
+  void invalidate() {
+    scanning.lock();
+    try {
+      validUntilNanos = nanoTime.getAsLong();
+    } finally {
+      scanning.unlock();
+    }
+  }
+
+  private void scan(Consumer<FrozenState> check) {
     try (FrozenState frozen = freeze.get()) {
-      frozen.verify();
+      check.accept(frozen);
     } catch (StorageException e) {
       if (e.isCorrupt()) {
         failStop.fail("the store failed verification", e);

@@ -3,7 +3,10 @@ package io.scheduleddb.server.integrity;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
+import io.scheduleddb.api.store.StorageException;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -11,7 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Verifies the store before each snapshot or backup. Thread-safe.
+/// Ensures that a damaged node stops instead of providing a snapshot or backup. Thread-safe.
+///
+/// Rows and indexes are verified once, in the copy. Only the store's pages are verified before it
+/// is copied. The whole store is verified if the copy fails, or if the receiver asks for that, as
+/// older releases always do.
 ///
 /// Verifying and copying are native code, so they run on a platform thread. A node with one CPU has
 /// one carrier thread, and on a virtual thread they would stop all other requests and calls.
@@ -25,34 +32,50 @@ public final class VerifiedSnapshots implements Snapshots {
   private static final Duration WAIT = Duration.ofMinutes(1);
 
   private final Snapshots snapshots;
-  private final Runnable verification;
+  private final StoreVerifier verifier;
   private final Duration wait;
   private final Executor afterWait;
 
-  /// The snapshot that is being prepared, or that no request has claimed yet.
-  private @Nullable CompletableFuture<Copy> unclaimed;
+  /// The snapshots that are being prepared, or that no request has claimed yet.
+  private final Map<Check, CompletableFuture<Copy>> unclaimed = new EnumMap<>(Check.class);
+
+  /// What is verified before the store is copied.
+  private enum Check {
+    PAGES,
+    WHOLE_STORE
+  }
 
   public VerifiedSnapshots(Snapshots snapshots, StoreVerifier verifier) {
     this(
         snapshots,
-        verifier::verify,
+        verifier,
         WAIT,
         CompletableFuture.delayedExecutor(WAIT.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   /// @param afterWait runs a task once a finished snapshot has waited long enough for a request
-  VerifiedSnapshots(Snapshots snapshots, Runnable verification, Duration wait, Executor afterWait) {
+  VerifiedSnapshots(
+      Snapshots snapshots, StoreVerifier verifier, Duration wait, Executor afterWait) {
     this.snapshots = snapshots;
-    this.verification = verification;
+    this.verifier = verifier;
     this.wait = wait;
     this.afterWait = afterWait;
   }
 
   @Override
   public Copy open() {
+    return snapshot(Check.WHOLE_STORE);
+  }
+
+  @Override
+  public Copy openUnverified() {
+    return snapshot(Check.PAGES);
+  }
+
+  private Copy snapshot(Check check) {
     long deadline = System.nanoTime() + wait.toNanos();
     while (true) {
-      CompletableFuture<Copy> preparation = preparation();
+      CompletableFuture<Copy> preparation = preparation(check);
       awaitEnd(preparation, deadline);
       if (claim(preparation)) {
         return result(preparation);
@@ -62,26 +85,38 @@ public final class VerifiedSnapshots implements Snapshots {
 
   @Override
   public Copy backup(BackupLabel label) {
-    return result(prepare(() -> snapshots.backup(label)));
+    return result(prepare(Check.PAGES, () -> snapshots.backup(label)));
   }
 
-  private synchronized CompletableFuture<Copy> preparation() {
-    if (unclaimed != null) {
-      return unclaimed;
+  private synchronized CompletableFuture<Copy> preparation(Check check) {
+    CompletableFuture<Copy> running = unclaimed.get(check);
+    if (running != null) {
+      return running;
     }
-    CompletableFuture<Copy> started = prepare(snapshots::open);
-    unclaimed = started;
+    CompletableFuture<Copy> started = prepare(check, snapshots::open);
+    unclaimed.put(check, started);
     var _ = started.whenCompleteAsync((copy, _) -> discard(started, copy), afterWait);
     return started;
   }
 
-  private CompletableFuture<Copy> prepare(Supplier<Copy> copy) {
+  private CompletableFuture<Copy> prepare(Check check, Supplier<Copy> copy) {
     return CompletableFuture.supplyAsync(
-        () -> {
-          verification.run();
-          return copy.get();
-        },
+        () -> verifyAndCopy(check, copy),
         task -> Thread.ofPlatform().name("store-copier").daemon().start(task));
+  }
+
+  private Copy verifyAndCopy(Check check, Supplier<Copy> copy) {
+    switch (check) {
+      case PAGES -> verifier.verifyPages();
+      case WHOLE_STORE -> verifier.verify();
+    }
+    try {
+      return copy.get();
+    } catch (StorageException e) {
+      verifier.invalidate();
+      verifier.verify();
+      throw e;
+    }
   }
 
   private static void awaitEnd(CompletableFuture<Copy> preparation, long deadline) {
@@ -97,13 +132,8 @@ public final class VerifiedSnapshots implements Snapshots {
   }
 
   /// Returns whether the caller gets the result of `preparation`, which only one caller does.
-  @SuppressWarnings("ReferenceEquality")
   private synchronized boolean claim(CompletableFuture<Copy> preparation) {
-    boolean first = preparation == unclaimed;
-    if (first) {
-      unclaimed = null;
-    }
-    return first;
+    return unclaimed.values().remove(preparation);
   }
 
   private void discard(CompletableFuture<Copy> preparation, @Nullable Copy copy) {

@@ -9,23 +9,32 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
 import io.scheduleddb.storage.StorageOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,11 +43,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 class VerifiedSnapshotsTest {
   private static final Duration LONG_ENOUGH = Duration.ofMinutes(1);
+  private static final BackupLabel LABEL =
+      new BackupLabel(new UUID(0, 1), "c", Duration.ofSeconds(10), "n1", Instant.EPOCH);
 
   private final CompletableFuture<Void> verified = new CompletableFuture<>();
   private final AtomicInteger verifications = new AtomicInteger();
   private final BlockingQueue<Runnable> afterWait = new LinkedBlockingQueue<>();
 
+  private final List<String> stops = new CopyOnWriteArrayList<>();
+  private final AtomicLong nanos = new AtomicLong();
   @TempDir private Path directory;
   private SqliteJobStore store;
 
@@ -110,17 +123,71 @@ class VerifiedSnapshotsTest {
                       + " virtual: "
                       + Thread.currentThread().isVirtual());
             });
-    BackupLabel label =
-        new BackupLabel(new UUID(0, 1), "c", Duration.ofSeconds(10), "n1", Instant.EPOCH);
+
     assertEquals("1 virtual: false", refusal(snapshots::open));
     assertEquals("2 virtual: false", refusal(snapshots::open));
-    assertEquals("3 virtual: false", refusal(() -> snapshots.backup(label)));
+    assertEquals("3 virtual: false", refusal(() -> snapshots.backup(LABEL)));
+  }
+
+  @Test
+  void aSnapshotWithoutVerificationIsNotGivenToAReceiverThatNeedsIt() throws Exception {
+    Snapshots snapshots = snapshots(Duration.ZERO, this::slowVerification);
+    assertThrows(ProblemException.class, snapshots::openUnverified);
+    assertStillPreparing(snapshots);
+    verified.complete(null);
+    afterWait.take().run();
+    afterWait.take().run();
+    assertEquals(2, verifications.get());
+    assertEquals(0, copies().length);
+  }
+
+  @Test
+  void damagedRowsAreLeftToTheReceiverOnlyIfItAsksForThat() throws Exception {
+    Snapshots snapshots = snapshots(LONG_ENOUGH, () -> {});
+    addDamagedRow();
+    snapshots.openUnverified().close();
+    assertEquals(List.of(), stops);
+    assertThrows(ProblemException.class, snapshots::open);
+    assertEquals(List.of("the store failed verification"), stops);
+  }
+
+  @Test
+  void aDamagedBackupStopsTheNodeEvenAfterARecentLongScan() throws Exception {
+    Snapshots snapshots =
+        snapshots(LONG_ENOUGH, () -> nanos.compareAndSet(0, Duration.ofHours(1).toNanos()));
+    snapshots.open().close();
+    addDamagedRow();
+    assertThrows(ProblemException.class, () -> snapshots.backup(LABEL));
+    assertEquals(List.of("the store failed verification"), stops);
+    assertEquals(0, copies().length);
+  }
+
+  /// Replaces the store with that of release 1.1, and flips a bit in the name of a namespace.
+  private void addDamagedRow() throws IOException {
+    Path copy = directory.resolve("released.db");
+    Path packed = Path.of("../testing/system/src/test/resources/released/1.1/backup.db.gz");
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(packed))) {
+      Files.copy(in, copy);
+    }
+    BackupFormat.unlabel(copy);
+    store.replaceWith(copy);
+    Path file = directory.resolve("scheduled.db");
+    String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+    Files.writeString(file, bytes.replace("billing", "billinf"), StandardCharsets.ISO_8859_1);
   }
 
   private Snapshots snapshots(Duration wait, Runnable verification) {
     Snapshots copies =
         new SqliteSnapshots(store, directory.resolve("copies"), InstantSource.system());
-    return new VerifiedSnapshots(copies, verification, wait, afterWait::add);
+    StoreVerifier verifier =
+        new StoreVerifier(
+            () -> {
+              verification.run();
+              return store.freeze();
+            },
+            (what, _) -> stops.add(what),
+            nanos::get);
+    return new VerifiedSnapshots(copies, verifier, wait, afterWait::add);
   }
 
   private void slowVerification() {

@@ -80,16 +80,17 @@ public final class PinnedImage implements StoreImage {
     }
   }
 
+  @Override
   public Path path() {
     return file.path();
   }
 
-  /// Runs queries on exactly the content of this image. One thread at a time.
+  @Override
   public <T> T query(Function<Session, T> queries) {
     return read.use(queries);
   }
 
-  /// Replaces a page in the image, not in the database. Call it before the image is shared.
+  @Override
   public void replace(int number, byte[] page) {
     replacements.put(number, page);
   }

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.oldspec;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.SpecTable;
@@ -38,14 +39,17 @@ public final class OldSpecMigration {
   }
 
   /// Moves all remaining specs. The caller commits the last page.
-  public static void run(Session session) {
-    new OldSpecMigration(session, 10_000, 8 << 20).moveAll();
+  public static void run(Session session, MigrationProgress progress) {
+    progress.step("job specs", Long.parseLong(session.ask("SELECT count(*) FROM old_spec")));
+    new OldSpecMigration(session, 10_000, 8 << 20).moveAll(progress);
   }
 
-  private void moveAll() {
+  private void moveAll(MigrationProgress progress) {
     while (session.use(_ -> movePage())) {
       session.use(_ -> commit());
+      progress.advance(jobs);
     }
+    progress.advance(jobs);
   }
 
   private boolean commit() {

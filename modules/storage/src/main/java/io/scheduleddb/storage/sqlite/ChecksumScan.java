@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.sqlite;
 
+import io.scheduleddb.api.store.MigrationProgress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -88,11 +89,15 @@ public final class ChecksumScan {
 
   /// Computes the checksum of every row that has none. Commits after each page, so an interrupted
   /// backfill resumes at the next start.
-  public void backfill() {
+  public void backfill(MigrationProgress progress) {
+    progress.step(
+        "checksums of " + table.name(),
+        Long.parseLong(session.ask("SELECT count(*) FROM " + table.name())));
     for (List<Scanned> page = page(null); !page.isEmpty(); page = page(page.getLast())) {
       page.stream().filter(row -> row.stored == null).forEach(this::accept);
       session.commit();
       session.checkpoint();
+      progress.advance(page.size());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.sqlite;
 
 import io.scheduleddb.api.Invariant;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -245,15 +246,11 @@ public final class SqlStatement {
     }
   }
 
+  /// Reads the bytes and decodes them here. The driver's `column_text` takes twice as long, because
+  /// it creates a direct buffer for each value.
   @Nullable String readText(int column) {
-    try {
-      synchronized (database) {
-        checkOpen();
-        return database.column_text(address, column);
-      }
-    } catch (SQLException e) {
-      throw failure(e);
-    }
+    byte[] utf8 = readBytes(column);
+    return utf8 == null ? null : new String(utf8, StandardCharsets.UTF_8);
   }
 
   byte @Nullable [] readBytes(int column) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.ChecksumScan;
 import io.scheduleddb.storage.sqlite.Row;
@@ -23,10 +24,7 @@ public final class IntegrityCheck {
   /// indexes match their tables. Changes nothing; the session must be entered. At the first
   /// problem, throws a `SqliteStorageException` that reports corruption.
   public static void verify(Session session) {
-    String verdict = session.ask("PRAGMA quick_check(1)");
-    if (!verdict.equals("ok")) {
-      throw session.damaged(verdict.replace("*** in database main ***\n", ""));
-    }
+    verifyPages(session);
     List<CheckedTable> checked =
         Schema.version(session) == Schema.CURRENT
             ? CheckedTables.ALL
@@ -41,15 +39,26 @@ public final class IntegrityCheck {
     others.forEach(table -> new TableCheck(session, table, null).verify());
   }
 
+  /// Like [#verify], but only for the structure of the pages, which takes a fraction of the time.
+  public static void verifyPages(Session session) {
+    String verdict = session.ask("PRAGMA quick_check(1)");
+    if (!verdict.equals("ok")) {
+      throw session.damaged(verdict.replace("*** in database main ***\n", ""));
+    }
+  }
+
+  public static boolean isBackfillPending(Session session) {
+    return !session.ask("SELECT 1 FROM sqlite_schema WHERE name = '" + PENDING + "'").isEmpty();
+  }
+
   /// Completes a pending backfill. The session must be entered, and the schema must be the current
   /// version.
-  public static boolean backfill(Session session) {
-    boolean pending =
-        !session.ask("SELECT 1 FROM sqlite_schema WHERE name = '" + PENDING + "'").isEmpty();
+  public static boolean backfill(Session session, MigrationProgress progress) {
+    boolean pending = isBackfillPending(session);
     if (pending) {
       CheckedTables.ALL.stream()
           .filter(CheckedTable::required)
-          .forEach(table -> new ChecksumScan(session, table).backfill());
+          .forEach(table -> new ChecksumScan(session, table).backfill(progress));
       session.run("DROP TABLE " + PENDING);
     }
     session.commit();

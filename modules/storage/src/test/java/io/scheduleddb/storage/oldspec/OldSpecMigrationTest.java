@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.schema.JobSpecCodec;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.ChildJvm;
 import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SpecSamples;
@@ -133,7 +134,7 @@ class OldSpecMigrationTest {
           file,
           session -> {
             before.addAll(session.use(OldSpecMigrationTest::old));
-            OldSpecMigration.run(session);
+            OldSpecMigration.run(session, new MigrationProgress());
           });
       assertTrue(before.size() > 15, "jobs are missing");
       assertEquals(before, specs(file));

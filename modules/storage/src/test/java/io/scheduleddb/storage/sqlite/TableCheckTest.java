@@ -1,15 +1,18 @@
 package io.scheduleddb.storage.sqlite;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.table.IntegrityCheck;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,9 +71,10 @@ class TableCheckTest {
   }
 
   @Test
-  void intactTablesPass() {
+  void intactTablesPass() throws IOException {
     assertTrue(sqliteAccepts(file));
     verify(file);
+    verifyPagesAndCopy(file);
   }
 
   @Test
@@ -90,10 +94,36 @@ class TableCheckTest {
         if (!sqliteAccepts(damaged)) {
           found++;
           assertThrows(SqliteStorageException.class, () -> verify(damaged), tree + " " + offset);
+          assertThrows(
+              SqliteStorageException.class, () -> verifyPagesAndCopy(damaged), tree + " " + offset);
         }
       }
     }
     assertTrue(found > 170, "found " + found);
+  }
+
+  /// Backups and snapshots rely on this: `VACUUM INTO` must not hide damage by rebuilding an index.
+  private void verifyPagesAndCopy(Path database) throws IOException {
+    Path copy = directory.resolve("copy.db");
+    Files.deleteIfExists(copy);
+    try (Session session = Session.reader(database)) {
+      session.enter();
+      session.run("PRAGMA synchronous = OFF");
+      IntegrityCheck.verifyPages(session);
+      session.vacuumInto(copy);
+    }
+    verify(copy);
+  }
+
+  @Test
+  void textIsReadAsItWasWritten() {
+    try (Session session = Session.reader(file)) {
+      session.enter();
+      for (String text : Arrays.asList(null, "", "a\0b", "é😀")) {
+        assertEquals(text, session.sql("SELECT ?").text(text).first(Row::textOrNull));
+      }
+      assertEquals("7", session.sql("SELECT 7").first(Row::text));
+    }
   }
 
   @Test
@@ -108,6 +138,7 @@ class TableCheckTest {
       SqliteStorageException failure =
           assertThrows(SqliteStorageException.class, () -> verify(damaged), tree);
       assertTrue(failure.isCorrupt() && failure.getMessage().contains("order"), tree);
+      assertThrows(SqliteStorageException.class, () -> verifyPagesAndCopy(damaged), tree);
     }
   }
 
@@ -124,6 +155,7 @@ class TableCheckTest {
       SqliteStorageException failure =
           assertThrows(SqliteStorageException.class, () -> verify(damaged), index);
       assertTrue(failure.isCorrupt() && failure.getMessage().contains(index), index);
+      assertThrows(SqliteStorageException.class, () -> verifyPagesAndCopy(damaged), index);
     }
   }
 }

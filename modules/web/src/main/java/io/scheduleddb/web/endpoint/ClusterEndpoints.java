@@ -205,7 +205,12 @@ public final class ClusterEndpoints {
     if (exchange.isHead()) {
       return ApiResponse.octets(new byte[0]);
     }
-    Snapshots.Copy copy = snapshots.open();
+    boolean receiverVerifies =
+        exchange
+            .request()
+            .headers()
+            .contains(HeaderValues.create("Scheduled-Db-Verifier", "receiver"));
+    Snapshots.Copy copy = receiverVerifies ? snapshots.openUnverified() : snapshots.open();
     return ApiResponse.file(copy)
         .with(
             HeaderValues.create(

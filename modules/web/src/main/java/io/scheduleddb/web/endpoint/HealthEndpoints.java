@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.helidon.health.HealthCheck;
 import io.helidon.health.HealthCheckType;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
@@ -15,6 +16,7 @@ import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.observe.NodeChecks;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,22 +35,23 @@ public record HealthEndpoints(
 
   /// Reports whether the process is functioning.
   public ApiResponse live(ApiRequest exchange) {
-    return probe(HealthCheckType.LIVENESS);
+    return probe(checks.of(HealthCheckType.LIVENESS));
   }
 
-  /// Reports whether the store is open. The node may still be looking for its cluster.
+  /// Reports whether the store is open or being migrated. The node may still be looking for its
+  /// cluster.
   public ApiResponse started(ApiRequest exchange) {
-    return probe(HealthCheckType.STARTUP);
+    return probe(checks.startup());
   }
 
   /// Reports whether the node is ready for requests ([NodeChecks#isReady]).
   public ApiResponse ready(ApiRequest exchange) {
-    return probe(HealthCheckType.STARTUP, HealthCheckType.READINESS);
+    return probe(checks.of(HealthCheckType.STARTUP, HealthCheckType.READINESS));
   }
 
-  private ApiResponse probe(HealthCheckType... types) {
+  private static ApiResponse probe(List<HealthCheck> selected) {
     Map<String, Boolean> results = new LinkedHashMap<>();
-    checks.of(types).forEach(check -> results.put(check.name(), NodeChecks.passes(check)));
+    selected.forEach(check -> results.put(check.name(), NodeChecks.passes(check)));
     boolean healthy = !results.containsValue(false);
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("status").text(healthy ? "ok" : "unhealthy").name("checks").open('{');

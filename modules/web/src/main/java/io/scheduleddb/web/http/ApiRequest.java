@@ -76,7 +76,9 @@ public record ApiRequest(
           Problem.Kind.UNAVAILABLE,
           waiting == null
               ? "this node is starting"
-              : "this node is still forming a cluster: " + waiting);
+              : lifecycle.cluster() == null
+                  ? "this node is starting: " + waiting
+                  : "this node is still forming a cluster: " + waiting);
     }
     Services all = node.services();
     Services seen = BoundServices.of(all, rights.qualified(queue -> qualified(queue, all)));

@@ -36,6 +36,14 @@ public record NodeChecks(NodeLifecycle lifecycle, long readyLag) {
     return new Check("store", HealthCheckType.STARTUP, () -> lifecycle.cluster() != null);
   }
 
+  /// Returns the checks of the startup probe. A migration passes it, because it can take longer
+  /// than any probe allows, and a restart would only delay it.
+  public List<HealthCheck> startup() {
+    return lifecycle.isMigratingAtStartup()
+        ? List.of(new Check("migration", HealthCheckType.STARTUP, () -> true))
+        : of(HealthCheckType.STARTUP);
+  }
+
   /// The node isn't shutting down.
   HealthCheck staying() {
     return new Check("staying", HealthCheckType.READINESS, () -> !lifecycle.isStopping());

@@ -2,6 +2,7 @@ package io.scheduleddb.web.observe;
 
 import io.scheduleddb.api.cluster.ClusterService;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.store.MigrationProgress;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the node's startup and shutdown, which determine the requests that it can serve.
@@ -10,6 +11,16 @@ public final class NodeLifecycle {
   private volatile @Nullable ClusterService cluster;
   private volatile @Nullable NodeServices parts;
   private volatile boolean stopping;
+  private volatile MigrationProgress migration = new MigrationProgress();
+
+  public void watch(MigrationProgress migration) {
+    this.migration = migration;
+  }
+
+  /// Returns whether the store isn't open yet because it needed a migration.
+  boolean isMigratingAtStartup() {
+    return cluster == null && migration.hasBegun();
+  }
 
   /// Records that the store is open. The node may not belong to a cluster yet.
   public void introduced(ClusterService cluster) {
@@ -41,6 +52,10 @@ public final class NodeLifecycle {
   /// Returns what the node is waiting for before it can join a cluster, or null if it isn't
   /// waiting.
   public @Nullable String waitingFor() {
+    String migrating = migration.describe();
+    if (migrating != null) {
+      return migrating;
+    }
     ClusterService known = cluster;
     return known == null ? null : known.waitingFor();
   }
