@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The only job of a simulation, with a receiver or worker that records what it is given. Attempts
-/// succeed at once, unless they are told to fail. The backoff is 30 seconds.
+/// succeed at once, unless the test makes them fail. The backoff is 30 seconds.
 final class ObservedJob {
   static final JobId ID = new JobId("job");
 

@@ -13,7 +13,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Tells whether a data source's current transaction has ended. While Spring runs {@code
+ * Tracks whether a data source's current transaction has ended. While Spring runs {@code
  * afterCommit} callbacks and transactional event listeners, it reports the transaction as active
  * and even lets methods join it, although nothing will commit their writes.
  */

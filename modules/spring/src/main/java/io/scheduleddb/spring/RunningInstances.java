@@ -55,7 +55,7 @@ record RunningInstances(List<JsonObject> workers) {
     }
   }
 
-  /** Tells the other instances that a worker has stopped. */
+  /** Notifies the other instances that a worker has stopped. */
   static void announceStop(ScheduledDbClient client, ApplicationQueue queue, String worker) {
     try {
       client.send(

@@ -109,7 +109,7 @@ final class SyncRound {
     return jobs;
   }
 
-  /** Applies an action to a job, and repeats it if somebody has changed the job in between. */
+  /** Applies an action to a job, and repeats it if the job has changed in between. */
   private void update(String id, @Nullable Job listed, Consumer<Optional<Job>> action) {
     for (int conflicts = 0; ; conflicts++) {
       try {
@@ -186,7 +186,7 @@ final class SyncRound {
     };
   }
 
-  /** Pauses a job that nobody runs, so that enabling its method starts no stale execution. */
+  /** Pauses a job that no worker runs, so that enabling its method starts no stale execution. */
   private void disable(Job job) {
     if (!isActive(job) || !sees(all -> !all.canRun(job)) || !confirmOrphaned(job)) {
       return;

@@ -20,7 +20,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells an absent worker from a busy one, for jobs with `worker_absence: misfire`.
+/// Distinguishes an absent worker from a busy one, for jobs with `worker_absence: misfire`.
 ///
 /// An idle worker takes a waiting execution at once. So if one keeps waiting although its queue
 /// allows a lease, its handler has a worker only if that worker holds a lease, or is between two
@@ -55,7 +55,7 @@ final class WorkerPresence {
     Worker worker = new Worker(active.queue(), active.worker());
     Activity before = workers.get(worker);
     List<String> handlers = merged(before == null ? null : before.handlers, active.handlers());
-    // Workers without a name can't be told apart.
+    // Workers without a name can't be distinguished.
     workers.putLast(worker, new Activity(now, worker.name == null ? null : handlers));
     if (workers.size() > MAX_WORKERS) {
       forgottenUntil = Objects.requireNonNull(workers.pollFirstEntry()).getValue().at;

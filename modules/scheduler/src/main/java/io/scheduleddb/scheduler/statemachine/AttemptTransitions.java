@@ -41,7 +41,7 @@ final class AttemptTransitions {
       context.writer().statistics().count(job.number(), context.now(), attempt);
     }
     if (attempt.result().errorType() != null) {
-      Checkpoints.attemptEnded(entry, context);
+      LeaseCheckpoints.attemptEnded(entry, context);
     }
     String pause = pauseReason(job, command, context);
     if (pause == null) {

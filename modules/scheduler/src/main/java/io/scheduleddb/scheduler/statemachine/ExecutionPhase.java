@@ -32,7 +32,7 @@ sealed interface ExecutionPhase {
   ///   done
   record Released(StoredLease lease, boolean hasProgress) implements ExecutionPhase {}
 
-  /// The log can't tell whether its call is in flight, for example after a failover.
+  /// The log doesn't show whether its call is in flight, for example after a failover.
   record PossiblyCalling() implements ExecutionPhase {}
 
   /// It waits again, but a call may have been made that was never recorded.

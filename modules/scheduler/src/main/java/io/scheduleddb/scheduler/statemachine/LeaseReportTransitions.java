@@ -133,7 +133,7 @@ final class LeaseReportTransitions {
     Leases.free(lease, context);
     Instant until = context.now().plus(delay).plusMillis(1);
     context.writer().leases().put(lease.released(until));
-    Checkpoints.attemptEnded(entry, context);
+    LeaseCheckpoints.attemptEnded(entry, context);
     context.putNote(entry, ExecutionNote.AT_MOST_ONCE, null);
     if (lease.phase().stop() != null) {
       context.executions().remove(entry);

@@ -108,8 +108,8 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
         !running.isEmpty()
             || replace.inFlight().stream().anyMatch(due -> context.entry(job, due) != null));
     if (hasNewTime && !Objects.equals(before.target().payload(), after.target().payload())) {
-      Checkpoints.clear(job, context);
-      running.forEach(entry -> Checkpoints.outdate(job, entry, context));
+      LeaseCheckpoints.clear(job, context);
+      running.forEach(entry -> LeaseCheckpoints.outdate(job, entry, context));
     }
     if (before.target().lease() != null
         && before.policies().delivery() == Guarantee.AT_MOST_ONCE

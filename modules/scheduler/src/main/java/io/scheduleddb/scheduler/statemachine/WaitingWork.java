@@ -110,7 +110,7 @@ final class WaitingWork {
     }
   }
 
-  /// Returns whether the tickets stay as they are, so that a backlog needn't be read.
+  /// Returns whether the tickets stay as they are, so that a backlog isn't read.
   private static boolean hasSameWork(JobSpec before, JobSpec after) {
     return Objects.equals(JobSchema.HANDLER.of(before), JobSchema.HANDLER.of(after))
         && before.policies().equals(after.policies())

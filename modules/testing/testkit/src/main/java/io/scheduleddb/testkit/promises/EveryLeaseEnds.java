@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
 import io.scheduleddb.testkit.model.SeenLease;
@@ -26,11 +27,22 @@ final class EveryLeaseEnds extends LeasePromise {
       check(open.isEmpty(), "an execution never ended", job.id(), open);
     }
     model.latest.forEach((key, lease) -> {
-      if (model.jobs.containsKey(key.job()) && !model.redelivered.contains(key)) {
+      if (model.jobs.containsKey(key.job())
+          && !model.redelivered.contains(key)
+          && !wasPostponed(lease, store)) {
         checkOutcome(
             lease, store.outcome(key.job(), key.due()), store.attempts(key.job(), key.due()));
       }
     });
+  }
+
+  /// Returns whether work that was released without progress has ended at a new time instead.
+  private boolean wasPostponed(SeenLease lease, JobStore.Reader store) {
+    return lease.state == State.RELEASED
+        && lease.checkpoint == null
+        && model.job(lease.id.job()).spec().schedule() instanceof Schedule.Once(var due, _)
+        && due.isAfter(lease.id.due())
+        && store.outcome(lease.id.job(), due) != null;
   }
 
   private void checkOutcome(SeenLease lease, @Nullable Outcome outcome, List<Attempt> attempts) {

@@ -11,8 +11,8 @@ import io.scheduleddb.api.store.LeaseStore;
 import java.time.Instant;
 
 /// Keeps a checkpoint from accompanying the payload of another request.
-final class Checkpoints {
-  private Checkpoints() {}
+final class LeaseCheckpoints {
+  private LeaseCheckpoints() {}
 
   /// Clears the checkpoints that were saved for the job's own payload.
   static void clear(Job job, ApplyContext context) {

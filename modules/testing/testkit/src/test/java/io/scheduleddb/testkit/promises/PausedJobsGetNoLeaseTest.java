@@ -19,6 +19,7 @@ import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.JobCommand.CreateJob;
 import io.scheduleddb.api.log.LeaseCommand.TakeLeases;
 import io.scheduleddb.api.log.LogEntry;
@@ -29,7 +30,6 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.testkit.model.LeaseModel;
 import io.scheduleddb.testkit.model.SeenLease;
-import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// A worker leases the first attempt of an execution while its recurring job is paused.
-class LeasesFollowPoliciesTest {
+class PausedJobsGetNoLeaseTest {
   private static final JobId ID = new JobId("job");
   private static final long NUMBER = 1;
   private static final Instant DUE = Instant.parse("2026-06-01T12:00:00Z");
@@ -54,19 +54,20 @@ class LeasesFollowPoliciesTest {
           Duration.ofMinutes(1));
 
   private final LeaseModel model = new LeaseModel();
+  private final PausedJobsGetNoLease promise = new PausedJobsGetNoLease(model, true);
 
   @Test
   void acceptsTheRepeatOfACallThatWasInFlightAtThePause() {
     store(HTTP, JobStatus.PENDING);
     pause(HTTP, List.of(DUE));
-    store(WORKER, JobStatus.PAUSED);
+    giveToWorker(JobStatus.PAUSED, DUE);
     assertDoesNotThrow(this::checkLease);
   }
 
   @Test
   void acceptsTheRepeatIfTheTargetChangedBeforeThePause() {
     store(HTTP, JobStatus.PENDING);
-    store(WORKER, JobStatus.PENDING);
+    giveToWorker(JobStatus.PENDING, DUE);
     pause(WORKER, List.of(DUE));
     assertDoesNotThrow(this::checkLease);
   }
@@ -75,7 +76,7 @@ class LeasesFollowPoliciesTest {
   void rejectsAnExecutionThatWasNotInFlight() {
     store(HTTP, JobStatus.PENDING);
     pause(HTTP, List.of(DUE.minusSeconds(5)));
-    store(WORKER, JobStatus.PAUSED);
+    giveToWorker(JobStatus.PAUSED, DUE.minusSeconds(5));
     assertRejected();
   }
 
@@ -96,6 +97,19 @@ class LeasesFollowPoliciesTest {
     model.change(new CreateJob(job.spec(), DUE, null, null, null), new Reply.Stored(job, false));
   }
 
+  private void giveToWorker(JobStatus status, Instant inFlight) {
+    Job job = job(WORKER, status);
+    store(WORKER, status);
+    promise.changed(
+        new JobCommand.ReplaceJob(
+            new CreateJob(job.spec(), DUE, null, null, null),
+            DUE,
+            List.of(inFlight),
+            List.of(),
+            List.of()),
+        new Reply.Stored(job, false));
+  }
+
   private void pause(Target target, List<Instant> inFlight) {
     model.change(
         new PauseJob(ID, null, inFlight), new Reply.Changed(job(target, JobStatus.PAUSED)));
@@ -107,7 +121,7 @@ class LeasesFollowPoliciesTest {
     LeaseId id = new LeaseId(NUMBER, DUE, 1, position.index());
     LeaseRequest request = new LeaseRequest("default", List.of("resize"), null, 1, null);
     model.now = DUE.plusSeconds(6);
-    model.latest.put(ExecutionKey.of(id), new SeenLease(id, job.spec(), TERMS, request, model.now));
+    promise.leased(new SeenLease(id, job.spec(), TERMS, request, model.now), null);
     try (MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files())) {
       store.write(writer -> {
         writer.insert(job, null);
@@ -116,7 +130,7 @@ class LeasesFollowPoliciesTest {
         return position;
       });
       LogEntry poll = new LogEntry(position, model.now, List.of(new TakeLeases(request, "n1")), 18);
-      new LeasesFollowPolicies(model).afterEntry(poll, List.of(new Reply.Done()), store.reader());
+      promise.afterEntry(poll, List.of(new Reply.Done()), store.reader());
     }
   }
 
