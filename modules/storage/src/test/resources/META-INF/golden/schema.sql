@@ -3,18 +3,21 @@ CREATE TABLE api_key (
   body BLOB NOT NULL
 , namespace TEXT NOT NULL DEFAULT 'default', checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE attempt (
-  job           INTEGER NOT NULL,
-  due           INTEGER NOT NULL,
-  number        INTEGER NOT NULL,
-  node          TEXT NOT NULL,
-  fence         INTEGER NOT NULL,
-  lateness_ms   INTEGER NOT NULL,
-  started_at    INTEGER NOT NULL,
-  ended_at      INTEGER NOT NULL,
-  http_status   INTEGER NOT NULL,
-  excerpt       TEXT,
-  error_type    INTEGER,
-  error_message TEXT, waited_ms INTEGER, retry_after_ms INTEGER, checksum INTEGER,
+  job            INTEGER NOT NULL,
+  due            INTEGER NOT NULL,
+  number         INTEGER NOT NULL,
+  node           TEXT NOT NULL,
+  fence          INTEGER NOT NULL,
+  lateness_ms    INTEGER NOT NULL,
+  started_at     INTEGER NOT NULL,
+  ended_at       INTEGER NOT NULL,
+  http_status    INTEGER NOT NULL,
+  excerpt        TEXT,
+  error_type     INTEGER,
+  error_message  TEXT,
+  waited_ms      INTEGER,
+  retry_after_ms INTEGER,
+  checksum       INTEGER,
   PRIMARY KEY (job, due, number)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE audit (
@@ -147,17 +150,6 @@ CREATE TABLE job_label (
   job   INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (key, value, job)
 ) STRICT, WITHOUT ROWID;
-CREATE TABLE lease (
-  job        INTEGER NOT NULL,
-  due        INTEGER NOT NULL,
-  queue      TEXT NOT NULL,
-  request_id TEXT,
-  of_worker  INTEGER NOT NULL,
-  expires_at INTEGER,
-  body       BLOB NOT NULL,
-  checksum   INTEGER,
-  PRIMARY KEY (job, due)
-) STRICT, WITHOUT ROWID;
 CREATE TABLE lease_key (
   one      INTEGER PRIMARY KEY CHECK (one = 1),
   key      TEXT NOT NULL,
@@ -173,7 +165,7 @@ CREATE TABLE ledger (
   due         INTEGER NOT NULL,
   outcome     INTEGER NOT NULL,
   recorded_at INTEGER NOT NULL,
-  reason      TEXT, origin INTEGER NOT NULL DEFAULT 0, checksum INTEGER,
+  reason      TEXT, origin INTEGER NOT NULL DEFAULT 0, checksum INTEGER, number INTEGER, node TEXT, fence INTEGER, lateness_ms INTEGER, started_before_ms INTEGER, ended_before_ms INTEGER, http_status INTEGER, excerpt TEXT, error_type INTEGER, error_message TEXT, waited_ms INTEGER, retry_after_ms INTEGER,
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE meta (
@@ -285,7 +277,7 @@ CREATE TABLE slot_entry (
   at      INTEGER NOT NULL,
   job     INTEGER NOT NULL,
   due     INTEGER NOT NULL,
-  attempt INTEGER NOT NULL, origin INTEGER NOT NULL DEFAULT 0, wanted_overlap INTEGER, tried INTEGER NOT NULL DEFAULT 0, wanted_reason TEXT, checksum INTEGER,
+  attempt INTEGER NOT NULL, origin INTEGER NOT NULL DEFAULT 0, wanted_overlap INTEGER, tried INTEGER NOT NULL DEFAULT 0, wanted_reason TEXT, checksum INTEGER, queue TEXT, key TEXT, priority INTEGER, since INTEGER, asked INTEGER, stage INTEGER, maybe_called INTEGER, rank INTEGER, handler TEXT, deadline INTEGER, lease BLOB, lease_queue TEXT, request_id TEXT, lease_kind INTEGER, expires_at INTEGER,
   PRIMARY KEY (slot, at, job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE slot_grant (
@@ -297,32 +289,22 @@ CREATE TABLE slot_grant (
 , checksum INTEGER, claims_after INTEGER) STRICT;
 CREATE TABLE spec (
   number      INTEGER PRIMARY KEY,
-  fingerprint TEXT,
+  checksum    INTEGER,
+  size        INTEGER NOT NULL,
+  fingerprint BLOB,
   trace       TEXT,
   zone        TEXT,
   queue       TEXT,
   name        TEXT,
   url         TEXT,
+  handler     TEXT,
   body        BLOB NOT NULL
-, checksum INTEGER) STRICT;
+) STRICT;
 CREATE TABLE status_count (
   namespace INTEGER NOT NULL,
   status    INTEGER NOT NULL,
   jobs      INTEGER NOT NULL,
   PRIMARY KEY (namespace, status)
-) STRICT, WITHOUT ROWID;
-CREATE TABLE turn (
-  job      INTEGER NOT NULL,
-  due      INTEGER NOT NULL,
-  queue    TEXT NOT NULL,
-  key      TEXT,
-  priority INTEGER NOT NULL,
-  since    INTEGER NOT NULL,
-  asked    INTEGER NOT NULL,
-  stage    INTEGER NOT NULL,
-  tried    INTEGER NOT NULL,
-  rank     INTEGER NOT NULL, checksum INTEGER, handler TEXT, deadline INTEGER,
-  PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE zone_data (
   one     INTEGER PRIMARY KEY CHECK (one = 1),
@@ -341,9 +323,9 @@ CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT
 CREATE INDEX job_by_state ON job (status, recurring);
 CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10;
 CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until IS NOT NULL;
-CREATE INDEX lease_by_expiry ON lease (expires_at) WHERE expires_at IS NOT NULL;
-CREATE INDEX lease_by_queue ON lease (queue, request_id) WHERE expires_at IS NOT NULL;
-CREATE INDEX lease_of_worker ON lease (job) WHERE expires_at IS NOT NULL AND of_worker;
+CREATE INDEX lease_by_expiry ON slot_entry (expires_at, job, due) WHERE expires_at IS NOT NULL;
+CREATE INDEX lease_by_kind ON slot_entry (lease_kind, job, due) WHERE lease_kind IS NOT NULL;
+CREATE INDEX lease_by_queue ON slot_entry (lease_queue, request_id, job, due) WHERE expires_at IS NOT NULL;
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
@@ -354,7 +336,7 @@ CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);
 CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
 CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;
 CREATE INDEX spec_by_queue ON spec (queue) WHERE queue IS NOT NULL;
-CREATE INDEX turn_by_deadline ON turn (deadline) WHERE deadline IS NOT NULL;
-CREATE INDEX turn_by_key ON turn (queue, key, stage, since) WHERE key IS NOT NULL;
-CREATE INDEX turn_by_stage ON turn (stage, queue, rank);
-CREATE INDEX turn_ready ON turn (queue, handler, rank) WHERE stage = 5;
+CREATE INDEX ticket_by_deadline ON slot_entry (deadline, job, due) WHERE deadline IS NOT NULL;
+CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, since, job, due) WHERE key IS NOT NULL;
+CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, rank, job, due) WHERE stage IS NOT NULL;
+CREATE INDEX ticket_ready ON slot_entry (queue, handler, rank, job, due) WHERE stage = 5;

@@ -44,7 +44,7 @@ record DamagedEntry(Scanned row, @Nullable Long job, @Nullable String id) {
       for (long replacement = 0; replacement <= 0xFF; replacement++) {
         long job = kept | (replacement << shift);
         candidate[column] = job;
-        if (Long.valueOf(row.table().checksum(candidate)).equals(row.stored())) {
+        if (row.wasWrittenAs(candidate)) {
           return job;
         }
       }

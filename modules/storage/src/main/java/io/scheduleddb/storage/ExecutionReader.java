@@ -8,12 +8,12 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.storage.table.ExecutionRows;
 import io.scheduleddb.storage.table.JobStatisticsQuery;
 import io.scheduleddb.storage.table.NamespaceSlots;
 import io.scheduleddb.storage.table.OpenExecutionSearch;
 import io.scheduleddb.storage.table.PastSpecTable;
 import io.scheduleddb.storage.table.RollupTable;
-import io.scheduleddb.storage.table.SlotTable;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,8 @@ record ExecutionReader(SqliteJobStore store)
   @Override
   public @Nullable SlotEntry entry(long job, Instant due) {
     return store.<@Nullable SlotEntry>read(open ->
-        open.readers().<@Nullable SlotEntry>ask(session -> new SlotTable(session).entry(job, due)));
+        open.readers()
+            .<@Nullable SlotEntry>ask(session -> new ExecutionRows(session).entry(job, due)));
   }
 
   @Override

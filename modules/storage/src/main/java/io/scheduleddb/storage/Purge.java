@@ -22,7 +22,8 @@ final class Purge {
       """
       SELECT number FROM job INDEXED BY job_finished
       WHERE status >= 10 AND updated_at < ?
-        AND NOT EXISTS (SELECT 1 FROM lease WHERE lease.job = number AND +expires_at IS NOT NULL)
+        AND NOT EXISTS (SELECT 1 FROM slot_entry INDEXED BY lease_by_kind
+          WHERE lease_kind IN (0, 1) AND slot_entry.job = number)
       ORDER BY updated_at, number LIMIT ?\
       """;
 

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.ExecutionRows;
 import io.scheduleddb.storage.table.QueueTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
 import java.time.Instant;
@@ -16,15 +17,9 @@ final class QueueWriter implements QueueStore.Writer {
   private final QueueTable queues;
   private final QueueTicketTable tickets;
 
-  /// Whether any ticket may exist. If not, the ticket lookup is skipped when an entry is removed.
-  /// This saves time in most stores, because they have no queues.
-  private boolean mayHaveTickets;
-
-  /// The session must be entered.
-  QueueWriter(Session session) {
+  QueueWriter(Session session, ExecutionRows rows) {
     queues = new QueueTable(session);
-    tickets = new QueueTicketTable(session);
-    mayHaveTickets = !tickets.isEmpty();
+    tickets = new QueueTicketTable(session, rows);
   }
 
   @Override
@@ -74,12 +69,11 @@ final class QueueWriter implements QueueStore.Writer {
 
   @Override
   public @Nullable QueueTicket ticket(long job, Instant due) {
-    return mayHaveTickets ? tickets.ticket(job, due) : null;
+    return tickets.ticket(job, due);
   }
 
   @Override
   public void put(QueueTicket ticket) {
-    mayHaveTickets = true;
     tickets.put(ticket);
   }
 
@@ -96,13 +90,6 @@ final class QueueWriter implements QueueStore.Writer {
   @Override
   public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
     return tickets.first(queue, key, stage, limit);
-  }
-
-  /// Removes all tickets of a job.
-  void removeAll(long job) {
-    if (mayHaveTickets) {
-      tickets.removeAll(job);
-    }
   }
 
   @Override

@@ -1,15 +1,13 @@
 package io.scheduleddb.storage;
 
 import io.scheduleddb.api.store.MigrationProgress;
-import io.scheduleddb.storage.oldspec.OldSpecMigration;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
-import io.scheduleddb.storage.table.IntegrityCheck;
-import io.scheduleddb.storage.table.UsageMigration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
 
 /// Opens sessions on one database. `DESIGN.md` explains the SQLite settings.
 final class SessionFactory {
@@ -20,12 +18,17 @@ final class SessionFactory {
   }
 
   /// Opens the writer session, after creating or migrating the database.
-  Session writer() {
-    return writer(new MigrationProgress());
+  Session writer(MigrationProgress progress) {
+    return writer((schema, session) -> new StoreMigration(schema, session, progress).run());
   }
 
-  /// Like [#writer()], and reports a migration to `progress`.
-  Session writer(MigrationProgress progress) {
+  /// Opens a writer session on a database that may be damaged.
+  Session repairer() {
+    return writer((schema, session) ->
+        new StoreMigration(schema, session, new MigrationProgress()).runForRepair());
+  }
+
+  private Session writer(BiConsumer<Schema, Session> migration) {
     Path file = options.file().toAbsolutePath();
     try {
       Files.createDirectories(file.getParent());
@@ -34,7 +37,10 @@ final class SessionFactory {
     }
     Session session = Session.writer(file);
     try {
-      prepare(file, session, progress);
+      Schema schema = new Schema(file, session);
+      schema.check();
+      prepare(session);
+      migration.accept(schema, session);
       return session;
     } catch (RuntimeException e) {
       session.close();
@@ -42,9 +48,7 @@ final class SessionFactory {
     }
   }
 
-  private void prepare(Path file, Session session, MigrationProgress progress) {
-    Schema schema = new Schema(file, session);
-    schema.check();
+  private void prepare(Session session) {
     if (session.ask("PRAGMA page_count").equals("0")) {
       // Lets the file shrink in place. It can be set only before the first page is written.
       session.run("PRAGMA auto_vacuum = INCREMENTAL");
@@ -58,17 +62,6 @@ final class SessionFactory {
     session.ask("PRAGMA wal_autocheckpoint = 0");
     session.ask("PRAGMA journal_size_limit = " + options.walPages() * 4096L);
     session.useTransactions();
-    int version = Schema.version(session);
-    if (version > 0 && (version < Schema.CURRENT || IntegrityCheck.isBackfillPending(session))) {
-      progress.track(version, Schema.CURRENT, () -> migrate(schema, session, progress));
-    } else {
-      migrate(schema, session, progress);
-    }
-  }
-
-  private static void migrate(Schema schema, Session session, MigrationProgress progress) {
-    schema.migrate(_ -> OldSpecMigration.run(session, progress), UsageMigration::run);
-    session.use(_ -> IntegrityCheck.backfill(session, progress));
   }
 
   /// Opens a read-only session.

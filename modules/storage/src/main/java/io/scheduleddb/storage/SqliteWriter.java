@@ -29,13 +29,14 @@ import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.table.ApiKeyTable;
+import io.scheduleddb.storage.table.AttemptTable;
 import io.scheduleddb.storage.table.AuditTable;
 import io.scheduleddb.storage.table.BacklogIndex;
 import io.scheduleddb.storage.table.CalendarTable;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
-import io.scheduleddb.storage.table.ExecutionCache;
 import io.scheduleddb.storage.table.ExecutionInputTable;
+import io.scheduleddb.storage.table.ExecutionRows;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.HistoryTable;
@@ -72,7 +73,8 @@ final class SqliteWriter implements JobStore.Writer {
   private final JobCache recent = new JobCache();
   private final SlotTable slots;
   private final BacklogIndex backlogs;
-  private final ExecutionCache<SlotEntry> recentEntries = new ExecutionCache<>();
+  private final ExecutionRows executions;
+  private final AttemptTable attempts;
   private final GrantTable grants;
   private final HistoryTable history;
   private final RedeliveryTable redeliveries;
@@ -94,6 +96,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final DependencyWriter dependencies;
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
+  private @Nullable DeliveryState deliveryState;
 
   /// Loads the store's current state. The session must be entered.
   ///
@@ -104,15 +107,17 @@ final class SqliteWriter implements JobStore.Writer {
     meta = new MetaTable(session);
     jobs = new JobTable(session);
     slots = new SlotTable(session);
+    executions = ExecutionRows.forWriter(session);
+    attempts = new AttemptTable(session);
     backlogs = new BacklogIndex(slots);
     grants = new GrantTable(session);
     history = new HistoryTable(session);
     usage = new UsageTable(session);
     rollups = new RollupTable(session);
-    pastSpecs = new PastSpecTable(session, usage);
+    pastSpecs = new PastSpecTable(session, usage, attempts);
     ExecutionInputTable inputs = new ExecutionInputTable(session, usage);
     dependencies = new DependencyWriter(session, inputs);
-    historyRows = new HistoryRows(session, usage, pastSpecs, inputs);
+    historyRows = new HistoryRows(session, usage, pastSpecs, inputs, attempts);
     redeliveries = new RedeliveryTable(session, historyRows);
     keys = new IdempotencyKeyTable(session);
     calendars = new CalendarTable(session);
@@ -123,8 +128,8 @@ final class SqliteWriter implements JobStore.Writer {
     zones = new ZoneDataTable(session);
     counts = new StatusCountTable(session);
     namespaces = new NamespaceTable(session, meta, counts, usage, historyRows);
-    queues = new QueueWriter(session);
-    leases = LeaseTable.forWriter(session);
+    queues = new QueueWriter(session, executions);
+    leases = new LeaseTable(session, executions);
     earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, historyRows);
     purge = new Purge(session, this, keys, historyRows);
   }
@@ -162,9 +167,10 @@ final class SqliteWriter implements JobStore.Writer {
     notifications.forget();
     meta.forget();
     recent.forgetAll();
-    recentEntries.forgetAll();
+    executions.forget();
+    attempts.forget();
+    deliveryState = null;
     backlogs.forgetAll();
-    leases.forget();
     audit.forget();
     grants.forget();
     session.rollback();
@@ -217,11 +223,15 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public DeliveryState deliveryState() {
-    return new DeliveryStateTable(session).load();
+    if (deliveryState == null) {
+      deliveryState = new DeliveryStateTable(session).load();
+    }
+    return deliveryState;
   }
 
   @Override
   public void put(DeliveryState state) {
+    deliveryState = null;
     new DeliveryStateTable(session).store(state);
   }
 
@@ -260,8 +270,9 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public void insert(Job job, @Nullable String fingerprint) {
-    jobs.insert(job, fingerprint, zones.current());
-    usage.addJob(job);
+    usage.addJob(job.number(), jobs.insert(job, fingerprint, zones.current()));
+    executions.created(job.number());
+    recent.inserted(job);
     counts.add(job.number(), job.status(), 1);
   }
 
@@ -286,9 +297,8 @@ final class SqliteWriter implements JobStore.Writer {
     boolean stays = Objects.equals(before.nextDue(), after.nextDue());
     String zoneData = stays ? zones.of(before.number()) : zones.current();
     usage.removeJob(before.number());
-    usage.addJob(after);
     jobs.delete(before);
-    jobs.insert(after, fingerprint, zoneData);
+    usage.addJob(after.number(), jobs.insert(after, fingerprint, zoneData));
     counts.add(before.number(), before.status(), -1);
     counts.add(after.number(), after.status(), 1);
   }
@@ -302,12 +312,9 @@ final class SqliteWriter implements JobStore.Writer {
   /// Removes a job but keeps its history.
   void forget(Job job) {
     recent.forget(job.number());
-    recentEntries.forget(job.number());
     backlogs.forget(job.number());
-    slots.removeAll(job.number());
-    queues.removeAll(job.number());
+    executions.removeAll(job.number());
     pastSpecs.removeAll(job.number());
-    leases.removeAll(job.number());
     dependencies.removeAll(job.number());
     usage.removeJob(job.number());
     jobs.delete(job);
@@ -316,17 +323,13 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public void put(SlotEntry entry) {
-    slots.put(entry);
+    executions.put(entry);
     backlogs.added(entry);
-    if (SlotTable.isStoredUnchanged(entry)) {
-      recentEntries.put(entry.job(), entry.due(), entry);
-    }
   }
 
   @Override
   public boolean remove(SlotEntry entry) {
-    recentEntries.forget(entry.job());
-    boolean removed = slots.remove(entry);
+    boolean removed = executions.remove(entry);
     if (removed) {
       backlogs.removed(entry);
     }
@@ -335,8 +338,7 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public @Nullable SlotEntry entry(long job, Instant due) {
-    SlotEntry known = recentEntries.get(job, due);
-    return known != null ? known : slots.entry(job, due);
+    return executions.entry(job, due);
   }
 
   @Override
@@ -391,9 +393,9 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public void record(long job, Instant due, Attempt attempt) {
-    if (!history.record(job, due, attempt)) {
-      historyRows.attempt(job, due, attempt.number());
-      history.record(job, due, attempt);
+    Long replacedBytes = attempts.record(job, due, attempt);
+    if (replacedBytes != null) {
+      usage.addHistory(job, -1, -replacedBytes);
     }
     usage.addHistory(job, 1, StoredSize.of(attempt));
   }
@@ -407,7 +409,7 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public boolean record(
       SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason) {
-    boolean added = history.record(entry, outcome, recordedAt, reason);
+    boolean added = attempts.recordOutcome(entry, outcome, recordedAt, reason);
     if (added) {
       usage.addHistory(entry.job(), 1, StoredSize.ofOutcome(reason));
     }

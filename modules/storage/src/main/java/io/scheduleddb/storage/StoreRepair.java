@@ -25,11 +25,11 @@ public final class StoreRepair {
   private static final int MAX_ROWS_PER_TABLE = 10_000;
 
   /// The tables whose key is the job number.
-  private static final List<CheckedTable> JOBS = List.of(CheckedTables.JOB, CheckedTables.SPEC);
+  private static final List<String> JOBS = List.of("job", "spec");
 
-  /// The tables that schedule jobs. A job that loses such a row might never run again.
-  private static final List<CheckedTable> ENTRIES =
-      List.of(CheckedTables.QUEUE_TICKET, CheckedTables.SLOT_ENTRY, CheckedTables.LEASE);
+  /// The tables that schedule jobs. A job that loses such a row might never run again. The last two
+  /// exist only in a store that hasn't been migrated.
+  private static final List<String> ENTRIES = List.of("slot_entry", "turn", "lease");
 
   /// Tables whose rows many jobs can depend on. Damaged rows in these tables are kept instead of
   /// deleted, and the operator is asked to correct them.
@@ -73,7 +73,7 @@ public final class StoreRepair {
   /// Repairs the store and returns the changes, one line each. Throws a `StorageException` and
   /// changes nothing if the damage goes beyond single rows and indexes.
   public static List<String> discardDamaged(StorageOptions options) {
-    try (Session session = new SessionFactory(options).writer()) {
+    try (Session session = new SessionFactory(options).repairer()) {
       StoreRepair repair = new StoreRepair(session);
       List<String> changes = session.use(_ -> repair.run());
       UsageMigration.run(session);
@@ -87,7 +87,7 @@ public final class StoreRepair {
 
   private List<String> run() {
     List<CheckedTable> damaged =
-        CheckedTables.ALL.stream()
+        CheckedTables.storedIn(session).stream()
             .filter(table -> !new ChecksumScan(session, table).damaged(1).isEmpty())
             .toList();
     if (damaged.contains(CheckedTables.META)) {
@@ -98,7 +98,7 @@ public final class StoreRepair {
       List<DamagedEntry> found = damagedEntries(table);
       entries.addAll(found);
       // `spec` is the largest table, so rewrite it only if one of its keys is damaged.
-      if (!table.equals(CheckedTables.SPEC) || !found.isEmpty()) {
+      if (!table.name().equals("spec") || !found.isEmpty()) {
         rewrite(table, found);
       }
     }
@@ -116,12 +116,12 @@ public final class StoreRepair {
 
   /// Returns the damaged rows in which the damage may have changed the job number.
   private List<DamagedEntry> damagedEntries(CheckedTable table) {
-    if (!ENTRIES.contains(table) && !JOBS.contains(table)) {
+    if (!ENTRIES.contains(table.name()) && !JOBS.contains(table.name())) {
       return List.of();
     }
     return new ChecksumScan(session, table)
         .damaged(MAX_ROWS_PER_TABLE, DamagedEntry::of).stream()
-            .filter(entry -> ENTRIES.contains(table) || entry.isRenumbered())
+            .filter(entry -> ENTRIES.contains(table.name()) || entry.isRenumbered())
             .toList();
   }
 
@@ -159,7 +159,7 @@ public final class StoreRepair {
   }
 
   private void repair(ChecksumScan scan, Scanned row) {
-    if (JOBS.contains(row.table()) && row.key().getFirst() instanceof Long job) {
+    if (JOBS.contains(row.table().name()) && row.key().getFirst() instanceof Long job) {
       deleteJob(job);
     } else if (KEPT.contains(row.table())) {
       requireReadable(row);
@@ -193,7 +193,10 @@ public final class StoreRepair {
   private void deleteJob(long number, @Nullable String id) {
     deleted.add(number);
     for (String table : TABLES_BY_JOB) {
-      session.sql("DELETE FROM " + table + " WHERE job = ?").number(number).run();
+      if (session.sql("SELECT 1 FROM sqlite_schema WHERE name = ?").text(table).first(Row::number)
+          != null) {
+        session.sql("DELETE FROM " + table + " WHERE job = ?").number(number).run();
+      }
     }
     session.sql("DELETE FROM job WHERE number = ?").number(number).run();
     session.sql("DELETE FROM spec WHERE number = ?").number(number).run();

@@ -107,6 +107,7 @@ class CopyTest {
     writer.put(StoreSamples.entry(100, number));
     if (i % 4 == 0) {
       writer.record(number, at(60), attempt(1));
+      writer.record(number, at(60), attempt(2));
       writer.record(number, at(60), Outcome.FAILED, at(61), "because");
       writer.putIdempotencyKey("key" + i, new KeyUse(number, "print"), at(i));
     }
@@ -165,6 +166,7 @@ class CopyTest {
       writer.pastSpecs().startAt(1);
       writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
       writer.queues().hold("mail", at(9));
+      writer.put(StoreSamples.entry(100, number));
       writer.leases().put(LeaseStoreTest.lease(number, "r-1", 70));
       DependencyStore.Writer dependencies = writer.dependencies();
       dependencies.put(new Dependency(number, "export", 1, false));
@@ -255,7 +257,8 @@ class CopyTest {
     other.close();
   }
 
-  /// Except for the trace and the row checksums, which older nodes don't have.
+  /// Except for the trace and the row checksums, which older nodes don't have, and the size of a
+  /// spec.
   @Test
   void everyColumnOfEveryTableIsInTheDigest() throws SQLException, IOException {
     filled("a.db", 20).close();
@@ -263,7 +266,8 @@ class CopyTest {
     RawDatabase.run(file, "INSERT INTO new_cluster VALUES (1)");
     RawDatabase.run(file, "INSERT INTO purge_mark VALUES (7, 9)");
     String before = hash(file);
-    Set<String> tables = new TreeSet<>();
+    Set<String> tables = new TreeSet<>(Set.of("turn", "lease")); // Stored in slot_entry.
+
     for (String table :
         RawDatabase.ask(
                 file,
@@ -278,7 +282,9 @@ class CopyTest {
         Files.deleteIfExists(changed);
         Files.copy(file, changed);
         change(changed, table, column);
-        boolean counts = !(table + "." + column).equals("spec.trace") && !column.equals("checksum");
+        boolean counts =
+            !Set.of("spec.trace", "spec.size").contains(table + "." + column)
+                && !column.equals("checksum");
         assertEquals(counts, !before.equals(hash(changed)), table + "." + column);
       }
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -98,5 +99,25 @@ class HistoryStoreTest extends StoreContract {
     Execution recorded = store.reader().executions(1, null, 9).getFirst();
     assertEquals(cause.origin(), recorded.origin());
     assertEquals("now", recorded.reason());
+  }
+
+  @Test
+  void aLongHistoryIsPurgedInStepsWithoutMissingALateAttempt() {
+    insert(StoreSamples.hourly(1));
+    write(writer -> {
+      for (int second = 1; second <= 200; second++) {
+        writer.record(1, at(second), StoreSamples.attempt(1));
+        writer.record(1, at(second), Outcome.COMPLETED, at(second), null);
+      }
+      writer.delete(StoreSamples.hourly(1));
+    });
+    for (int step = 0; step < 3; step++) {
+      write(writer -> assertEquals(50, writer.purge(at(0), at(0), 50).rows()));
+    }
+    write(writer -> {
+      writer.record(1, at(1), StoreSamples.attempt(2));
+      assertEquals(51 + 200 + 1, writer.purge(at(0), at(0), 999).rows());
+      assertEquals(0, writer.namespaces().usage(NamespaceName.DEFAULT).total());
+    });
   }
 }

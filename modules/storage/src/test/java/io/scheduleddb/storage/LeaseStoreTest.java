@@ -16,16 +16,21 @@ import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.LeaseStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// The [JobStore] contract for leases and the tickets that wait for workers.
 class LeaseStoreTest extends StoreContract {
   static StoredLease lease(long job, String requestId, int expires) {
+    return lease(job, at(60), requestId, expires);
+  }
+
+  static StoredLease lease(long job, Instant due, String requestId, int expires) {
     LeaseTerms terms = new LeaseTerms(Duration.ofHours(1), Duration.ofMinutes(1));
     return new StoredLease(
         job,
-        at(60),
+        due,
         2,
         4_711,
         new StoredLease.Holder("n1", "mail", "send", "w1", requestId, false),
@@ -36,9 +41,13 @@ class LeaseStoreTest extends StoreContract {
   }
 
   private static QueueTicket ready(long job, String queue, String handler, int since) {
+    return ready(job, at(60), queue, handler, since);
+  }
+
+  static QueueTicket ready(long job, Instant due, String queue, String handler, int since) {
     return new QueueTicket(
         job,
-        at(60),
+        due,
         new QueuePlacement(queue, 5, null),
         at(since),
         at(since),

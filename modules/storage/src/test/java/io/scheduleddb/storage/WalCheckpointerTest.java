@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.Stopwatch;
@@ -102,7 +103,7 @@ final class WalCheckpointerTest {
   void aBackgroundFailureAlsoFailsTheWriter() {
     List<String> reported = new ArrayList<>();
     SessionFactory opening = new SessionFactory(new StorageOptions(file, 1, 1024, 1024, LOG_PAGES));
-    try (Session writer = opening.writer()) {
+    try (Session writer = opening.writer(new MigrationProgress())) {
       Session closed = opening.reader();
       closed.close();
       Stopwatch ignored = new Stopwatch(took -> {});
@@ -128,7 +129,7 @@ final class WalCheckpointerTest {
   void aGrowingLogIsSyncedInTheBackgroundBeforeItsCheckpoint() {
     SessionFactory opening = new SessionFactory(new StorageOptions(file, 1, 1024, 1024, LOG_PAGES));
     List<String> syncs = Collections.synchronizedList(new ArrayList<>());
-    try (Session writer = opening.writer();
+    try (Session writer = opening.writer(new MigrationProgress());
         WalCheckpointer checkpointer =
             new WalCheckpointer(
                 LOG_PAGES,

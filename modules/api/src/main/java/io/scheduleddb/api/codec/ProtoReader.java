@@ -79,6 +79,13 @@ public final class ProtoReader {
     }
   }
 
+  /// Copies the current field to `out` without decoding it.
+  public void copyTo(ProtoWriter out) {
+    int start = position;
+    skip();
+    out.encodedField(field, type, bytes, start, position - start);
+  }
+
   public long number() {
     expect(VARINT);
     return varint();

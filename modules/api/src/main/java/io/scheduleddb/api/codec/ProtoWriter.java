@@ -26,7 +26,7 @@ public final class ProtoWriter {
   private static final int FIXED64 = 1;
   private static final int LENGTH = 2;
 
-  private byte[] bytes = new byte[1024];
+  private byte[] bytes = new byte[256];
   private int size;
 
   /// Creates an empty writer.
@@ -156,6 +156,13 @@ public final class ProtoWriter {
     }
     size = start - 1;
     varint(length);
+    size += length;
+  }
+
+  void encodedField(int field, int type, byte[] source, int start, int length) {
+    tag(field, type);
+    reserve(length);
+    System.arraycopy(source, start, bytes, size, length);
     size += length;
   }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes a job for the log and the store, as the `JobSpec` message of `log.proto`. Fields are
@@ -63,7 +64,7 @@ public final class JobSpecCodec {
     return List.copyOf(steps.values());
   }
 
-  private static int number(JobField<?> field) {
+  static int number(JobField<?> field) {
     Place place = field.place();
     return place == null ? 0 : place.number();
   }
@@ -158,6 +159,11 @@ public final class JobSpecCodec {
 
   /// Reads the remaining fields of the current message.
   public static JobSpec read(ProtoReader in) {
+    return read(in, _ -> {});
+  }
+
+  /// Like [#read(ProtoReader)], for a message that lacks the values that `others` sets.
+  static JobSpec read(ProtoReader in, Consumer<JobValues> others) {
     JobValues values = new JobValues();
     @Nullable Schedule schedule = null;
     setZeroValues(JobPart.SPEC, values);
@@ -176,6 +182,7 @@ public final class JobSpecCodec {
     if (schedule == null || values.get(JobSchema.TIMEOUT) == null) {
       throw new UnreadableMessageException("a job without a schedule or a target");
     }
+    others.accept(values);
     return values.spec(schedule);
   }
 

@@ -2,12 +2,12 @@ package io.scheduleddb.storage.oldspec;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.storage.table.SpecTable;
 
-/// Moves specs from the old table, which has a column per field, into the current one.
+/// Moves specs from the old table, which has a column per field, into that of schema 16.
 ///
 /// A large store takes minutes, so each page is its own transaction and an interrupted migration
 /// resumes at the next start. Each page deletes the rows that it copied. The space of those rows is
@@ -17,10 +17,12 @@ public final class OldSpecMigration {
       "SELECT number, id, fingerprint, trace, "
           + OldSpecColumns.NAMES
           + " FROM old_spec CROSS JOIN job USING (number) ORDER BY number LIMIT ?";
+  private static final String INSERT =
+      "INSERT INTO spec (number, trace, body, fingerprint, zone, queue, name, url)"
+          + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
   private static final String REMOVE = "DELETE FROM old_spec WHERE number <= ?";
 
   private final Session session;
-  private final SpecTable specs;
   private final int pageJobs;
   private final long pageLength;
 
@@ -33,7 +35,6 @@ public final class OldSpecMigration {
   ///   ends
   OldSpecMigration(Session session, int pageJobs, long pageLength) {
     this.session = session;
-    this.specs = new SpecTable(session);
     this.pageJobs = pageJobs;
     this.pageLength = pageLength;
   }
@@ -76,7 +77,17 @@ public final class OldSpecMigration {
     String fingerprint = row.textOrNull();
     String trace = row.textOrNull();
     JobSpec spec = OldSpecColumns.read(row, id);
-    specs.migrate(last, fingerprint, trace, spec);
+    session
+        .sql(INSERT)
+        .number(last)
+        .text(trace)
+        .bytes(JobSpecCodec.bytes(spec))
+        .text(fingerprint)
+        .text(spec.schedule().zone())
+        .text(spec.placement().queue())
+        .text(spec.name())
+        .text(spec.target().url())
+        .run();
     jobs++;
     length += spec.length();
     return length < pageLength;

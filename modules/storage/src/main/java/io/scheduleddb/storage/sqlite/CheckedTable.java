@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// covers.
 ///
 /// The low 32 bits of the checksum are the CRC32C of `columns` and are verified whenever a row is
-/// read. The high 32 bits are the CRC32C of `searchColumns`, which hot queries don't fetch; only a
-/// full scan verifies them. The encoding is a storage format and must never change. A NULL value
-/// doesn't affect the checksum, so a nullable column can be appended to either list without
-/// rewriting the stored rows.
+/// read. The high 32 bits are the CRC32C of `searchColumns`, which hot queries don't fetch; they
+/// are verified by a full scan and by the queries that do fetch them. The encoding is a storage
+/// format and must never change. A NULL value doesn't affect the checksum, so a nullable column can
+/// be appended to either list without rewriting the stored rows.
 ///
 /// @param key the columns of the primary key, separated by commas
 /// @param required whether every row must have a checksum; false if rows from before checksums were
@@ -35,7 +35,7 @@ public record CheckedTable(
     return new CheckedTable(name, key, names(columns), List.of(), true);
   }
 
-  /// Adds columns that only a full scan verifies.
+  /// Adds columns that the high half of the checksum covers.
   public CheckedTable searchedBy(String names) {
     return new CheckedTable(name, key, columns, names(names), required);
   }
@@ -68,7 +68,21 @@ public record CheckedTable(
 
   /// Returns the select list that [Row#verify] expects.
   public String selectList() {
-    return String.join(", ", columns) + ", " + name + ".checksum";
+    return qualified(columns);
+  }
+
+  private String qualified(List<String> names) {
+    return name + "." + String.join(", " + name + ".", names) + ", " + name + ".checksum";
+  }
+
+  /// Returns the select list that [Row#verifiedRow] expects.
+  public String wholeSelectList() {
+    return qualified(covered());
+  }
+
+  /// Returns this table under another name.
+  public CheckedTable renamed(String other) {
+    return new CheckedTable(other, key, columns, searchColumns, required);
   }
 
   /// Returns a query for [#selectList], to be followed by a condition.
@@ -82,11 +96,11 @@ public record CheckedTable(
         .formatted(name, String.join(", ", covered()), ", ?".repeat(covered().size()));
   }
 
-  List<String> covered() {
+  public List<String> covered() {
     return Stream.concat(columns.stream(), searchColumns.stream()).toList();
   }
 
-  int width() {
+  public int width() {
     return columns.size() + searchColumns.size();
   }
 
@@ -95,10 +109,15 @@ public record CheckedTable(
   /// @param values the values of `columns` followed by those of `searchColumns`. Each is a `Long`,
   ///   `String`, `byte[]` or null
   public long checksum(@Nullable Object[] values) {
-    long low = Integer.toUnsignedLong(crc(values, 0, columns.size()));
-    return searchColumns.isEmpty()
-        ? (int) low // Signed, so that SQLite stores it in four bytes.
-        : (long) crc(values, columns.size(), width()) << Integer.SIZE | low;
+    return compact(
+        (long) crc(values, columns.size(), width()) << Integer.SIZE
+            | Integer.toUnsignedLong(crc(values, 0, columns.size())));
+  }
+
+  /// Returns a checksum without a high half as a signed number, which SQLite stores in four bytes.
+  /// Stores contain both forms.
+  private static long compact(long checksum) {
+    return checksum >>> Integer.SIZE == 0 ? (int) checksum : checksum;
   }
 
   /// Returns whether the values of `columns` match a stored checksum.
@@ -106,7 +125,15 @@ public record CheckedTable(
     return stored == null ? !required : stored.intValue() == crc(values, 0, columns.size());
   }
 
+  /// Returns whether a stored checksum is valid for a row with this [#checksum].
+  boolean accepts(long computed, @Nullable Long stored) {
+    return stored == null ? !required : compact(stored) == computed;
+  }
+
   private static int crc(@Nullable Object[] values, int from, int to) {
+    if (from == to) {
+      return 0;
+    }
     CRC32C crc = new CRC32C();
     ByteBuffer headers = ByteBuffer.allocate((to - from) * (2 + Long.BYTES));
     for (int i = from; i < to; i++) {

@@ -35,8 +35,13 @@ public final class ChecksumScan {
       long computed,
       @Nullable Long stored,
       long bytes) {
+    /// Returns whether the stored checksum was computed for these values.
+    public boolean wasWrittenAs(@Nullable Object[] values) {
+      return table.accepts(table.checksum(values), stored);
+    }
+
     boolean isDamaged() {
-      return stored == null ? table.required() : stored != computed;
+      return !table.accepts(computed, stored);
     }
 
     @Override

@@ -34,14 +34,41 @@ public final class Row {
   ///
   /// @throws SqliteStorageException if the checksum doesn't match
   public Row verify(CheckedTable table) {
-    verified = values(table.columns().size());
+    return reading(verifiedColumns(table));
+  }
+
+  /// Like [#verify], for [CheckedTable#wholeSelectList].
+  public Row verifyWhole(CheckedTable table) {
+    return reading(verifiedRow(table));
+  }
+
+  private Row reading(@Nullable Object[] values) {
+    verified = values;
     consumed = 0;
-    if (!table.matches(verified, statement.readNumberOrNull(read++))) {
+    return this;
+  }
+
+  /// Like [#verify], but returns the values.
+  public @Nullable Object[] verifiedColumns(CheckedTable table) {
+    @Nullable Object[] values = values(table.columns().size());
+    return require(table.matches(values, statement.readNumberOrNull(read++)), table, values);
+  }
+
+  /// Like [#verifyWhole], but returns the values.
+  public @Nullable Object[] verifiedRow(CheckedTable table) {
+    @Nullable Object[] values = values(table.width());
+    return require(
+        table.accepts(table.checksum(values), statement.readNumberOrNull(read++)), table, values);
+  }
+
+  private @Nullable Object[] require(
+      boolean isIntact, CheckedTable table, @Nullable Object[] values) {
+    if (!isIntact) {
       throw statement.damaged(
           "a row of table %s (%s %s) doesn't match its checksum"
-              .formatted(table.name(), table.columns().getFirst(), verified[0]));
+              .formatted(table.name(), table.columns().getFirst(), values[0]));
     }
-    return this;
+    return values;
   }
 
   /// Reads the next columns by their declared types.

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 /// Released scripts never change.
 public final class Schema {
   /// The schema that this code reads and writes.
-  public static final int CURRENT = 31;
+  public static final int CURRENT = 32;
+
+  /// The schema of release 1.1. The next one exists only while its rows are migrated.
+  public static final int LAST_WITH_OLD_ROWS = 30;
 
   /// "SDB1", which identifies the application in the file header.
   private static final int APPLICATION_ID = 0x53444231;
@@ -66,13 +69,13 @@ public final class Schema {
     require(version(session) > 0, "is empty");
   }
 
-  /// Migrates the schema to the current version. After a crash, the migration resumes from its last
-  /// commit.
+  /// Migrates the schema up to [#LAST_WITH_OLD_ROWS]. After a crash, the migration resumes from its
+  /// last commit.
   ///
   /// @param specs moves the specs out of `old_spec`; may commit at any time
   /// @param usage fills the usage counters; doesn't commit
   public void migrate(Consumer<Session> specs, Consumer<Session> usage) {
-    for (int version = version(session); version < CURRENT; version++) {
+    for (int version = version(session); version < LAST_WITH_OLD_ROWS; version++) {
       if (version == MOVES_SPECS) {
         specs.accept(session);
       }
@@ -84,6 +87,25 @@ public final class Schema {
       session.run("PRAGMA user_version = " + (version + 1));
     }
     session.commit();
+  }
+
+  /// Continues [#migrate] up to the current version.
+  ///
+  /// @param rows empties the old tables; may commit at any time
+  public void migrateRows(Runnable rows) {
+    for (int version = version(session); version < CURRENT; version++) {
+      if (version == LAST_WITH_OLD_ROWS + 1) {
+        rows.run();
+      }
+      session.run(script(version + 1));
+      session.run("PRAGMA user_version = " + (version + 1));
+    }
+    session.commit();
+  }
+
+  /// Returns whether [#migrateRows] hasn't begun.
+  public static boolean hasOldRows(Session session) {
+    return version(session) <= LAST_WITH_OLD_ROWS;
   }
 
   private String script(int version) {

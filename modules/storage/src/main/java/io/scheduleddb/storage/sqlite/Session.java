@@ -43,6 +43,8 @@ public final class Session implements AutoCloseable {
   private final Map<String, SqlStatement> statements = new HashMap<>();
   private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
 
+  private final WriteBuffers writeBuffers = new WriteBuffers();
+
   private Session(Path file, Connection connection, String begin) {
     this.file = file;
     this.connection = connection;
@@ -124,7 +126,12 @@ public final class Session implements AutoCloseable {
   public SqlStatement sql(String text) {
     Invariant.check(owner.get() == Thread.currentThread(), "session not entered", text);
     begin();
+    writeBuffers.flushFor(text);
     return prepared(text);
+  }
+
+  public WriteBuffers writeBuffers() {
+    return writeBuffers;
   }
 
   private SqlStatement prepared(String text) {
@@ -179,6 +186,7 @@ public final class Session implements AutoCloseable {
   }
 
   public void commit() {
+    writeBuffers.flushAll();
     end("COMMIT");
   }
 

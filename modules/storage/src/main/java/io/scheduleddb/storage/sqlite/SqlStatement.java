@@ -63,6 +63,13 @@ public final class SqlStatement {
     return this;
   }
 
+  /// Binds the values from index `from` up to `to`, as [Row#verifiedRow] returns them.
+  public SqlStatement values(@Nullable Object[] row, int from, int to) {
+    System.arraycopy(row, from, values, bound, to - from);
+    bound += to - from;
+    return this;
+  }
+
   public SqlStatement number(long value) {
     return bind(value);
   }

@@ -1,7 +1,10 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.storage.sqlite.CheckedTable;
+import io.scheduleddb.storage.sqlite.Schema;
+import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The tables with row checksums. The order of the columns is part of the storage format: append
 /// new ones, and never reorder them. Every statement that changes a covered column must also store
@@ -17,29 +20,23 @@ public final class CheckedTables {
                   + " pause_until, pause_misfire, last_outcome, failures, told")
           .searchedBy("id, recurring");
   public static final CheckedTable SPEC =
-      CheckedTable.of("spec", "number", "number, trace, body")
-          .searchedBy("fingerprint, zone, queue, name, url");
+      CheckedTable.of("spec", "number", "number, trace, body, url, handler")
+          .searchedBy("size, fingerprint, zone, queue, name");
   public static final CheckedTable JOB_LABEL =
       CheckedTable.of("job_label", "key, value, job", "key, value, job");
   public static final CheckedTable SLOT_ENTRY =
       CheckedTable.of(
-          "slot_entry",
-          "slot, at, job, due",
-          "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason");
+              "slot_entry",
+              "slot, at, job, due",
+              "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason")
+          .searchedBy(
+              "queue, key, priority, since, asked, stage, maybe_called, rank, handler, deadline,"
+                  + " lease, lease_queue, request_id, lease_kind, expires_at");
   public static final CheckedTable SLOT_GRANT =
       CheckedTable.of(
           "slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until, claims_after");
   public static final CheckedTable CALL_CLAIM =
       CheckedTable.of("call_claim", "slot, job, due, attempt", "slot, job, due, attempt, fence");
-  public static final CheckedTable QUEUE_TICKET =
-      CheckedTable.of(
-          "turn",
-          "job, due",
-          "job, due, queue, key, priority, since, asked, stage, tried, rank, handler, deadline");
-
-  public static final CheckedTable LEASE =
-      CheckedTable.of("lease", "job, due", "job, due, body")
-          .searchedBy("queue, request_id, of_worker, expires_at");
 
   public static final CheckedTable LEASE_KEY = CheckedTable.of("lease_key", "one", "one, key");
 
@@ -103,6 +100,9 @@ public final class CheckedTables {
   /// anyway.
   public static final CheckedTable HISTORY =
       CheckedTable.of("ledger", "job, due", "job, due, outcome, recorded_at, reason, origin")
+          .searchedBy(
+              "number, node, fence, lateness_ms, started_before_ms, ended_before_ms, http_status,"
+                  + " excerpt, error_type, error_message, waited_ms, retry_after_ms")
           .withoutBackfill();
 
   public static final CheckedTable ATTEMPT =
@@ -131,8 +131,6 @@ public final class CheckedTables {
           SLOT_ENTRY,
           SLOT_GRANT,
           CALL_CLAIM,
-          QUEUE_TICKET,
-          LEASE,
           LEASE_KEY,
           LEASE_RATE,
           DEPENDENCY,
@@ -157,5 +155,32 @@ public final class CheckedTables {
           HISTORY,
           ATTEMPT);
 
+  /// The tables that schema 32 has replaced.
+  public static final CheckedTable OLD_TICKET =
+      CheckedTable.of(
+          "turn",
+          "job, due",
+          "job, due, queue, key, priority, since, asked, stage, tried, rank, handler, deadline");
+
+  public static final CheckedTable OLD_LEASE =
+      CheckedTable.of("lease", "job, due", "job, due, body")
+          .searchedBy("queue, request_id, of_worker, expires_at");
+
+  public static final CheckedTable OLD_SPEC =
+      CheckedTable.of("spec", "number", "number, trace, body")
+          .searchedBy("fingerprint, zone, queue, name, url");
+
   private CheckedTables() {}
+
+  /// Returns the tables with the checksums that the database's own schema has.
+  public static List<CheckedTable> storedIn(Session session) {
+    if (Schema.version(session) == Schema.CURRENT) {
+      return ALL;
+    }
+    CheckedTable spec = Schema.hasOldRows(session) ? OLD_SPEC : SPEC;
+    return Stream.concat(ALL.stream(), Stream.of(OLD_TICKET, OLD_LEASE))
+        .map(table -> table.equals(SPEC) ? spec : table)
+        .flatMap(table -> table.asStoredIn(session).stream())
+        .toList();
+  }
 }

@@ -53,9 +53,11 @@ public final class ContentHash {
         text(table.name());
       }
       additions.text(table.name());
+      boolean hasSplitSpecs = table.name().equals("spec") && !Schema.hasOldRows(session);
       session.forEachRow(
           table.query(),
-          values -> {
+          stored -> {
+            @Nullable Object[] values = hasSplitSpecs ? SpecTable.withWholeBody(stored) : stored;
             int base = Math.min(table.baseColumns(), values.length);
             row(values, 0, base);
             additions.row(values, base, values.length);

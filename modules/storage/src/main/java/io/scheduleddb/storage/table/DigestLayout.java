@@ -14,11 +14,12 @@ import java.util.Set;
 /// new schema needs such a file. Released files never change, because backups contain their
 /// digests.
 public record DigestLayout(List<Table> tables) {
-  /// The schema of release 1.1. It and every later schema have a layout.
-  private static final int REQUIRED_SINCE = 30;
+  /// The first schema after the migration from release 1.1. It and every later schema have a
+  /// layout.
+  private static final int REQUIRED_SINCE = 32;
 
-  /// The schemas of releases 0.1 and 1.0. No other schema before 1.1 was released.
-  private static final Set<Integer> EARLIER_RELEASES = Set.of(14, 20);
+  /// The schemas of releases 0.1, 1.0 and 1.1. No other earlier schema was released.
+  private static final Set<Integer> EARLIER_RELEASES = Set.of(14, 20, 30);
 
   private static final int ALL_COLUMNS = Integer.MAX_VALUE;
 

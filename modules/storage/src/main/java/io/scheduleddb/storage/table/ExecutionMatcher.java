@@ -23,11 +23,7 @@ final class ExecutionMatcher {
   private static final String QUEUE = "SELECT queue FROM spec WHERE number = ?";
   private static final String LABEL =
       "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
-  private static final String LAST_ERROR =
-      """
-      SELECT error_type, error_message FROM attempt WHERE job = ? AND due = ?
-      ORDER BY number DESC LIMIT 1\
-      """;
+  private static final String LAST_ERROR = AttemptTable.selectLast("error_type, error_message");
 
   private final Session session;
   private final HistoryEntry.Filter filter;

@@ -19,13 +19,6 @@ public final class HistoryRows {
   /// [StoredSize#ofOutcome] in SQL.
   static final String OUTCOME_BYTES = StoredSize.OUTCOME + " + coalesce(octet_length(reason), 0)";
 
-  private static final String JOB_ATTEMPTS =
-      """
-      DELETE FROM attempt WHERE job = ?1 AND (due, number) IN (
-        SELECT due, number FROM attempt WHERE job = ?1 ORDER BY due, number LIMIT ?2)
-      RETURNING
-      """
-          + ATTEMPT_BYTES;
   private static final String JOB_OUTCOMES =
       """
       DELETE FROM ledger WHERE job = ?1 AND due IN (
@@ -34,14 +27,8 @@ public final class HistoryRows {
       """
           + OUTCOME_BYTES;
   private static final String ATTEMPTS =
-      """
-      DELETE FROM attempt WHERE job = ?1 AND due = ?2 AND number IN (
-        SELECT number FROM attempt WHERE job = ?1 AND due = ?2 ORDER BY number LIMIT ?3)
-      RETURNING
-      """
-          + ATTEMPT_BYTES;
-  private static final String ATTEMPT =
-      "DELETE FROM attempt WHERE job = ? AND due = ? AND number = ? RETURNING " + ATTEMPT_BYTES;
+      AttemptTable.select("due, number, " + ATTEMPT_BYTES, "job = ?1 AND due BETWEEN ?2 AND ?3")
+          + " ORDER BY due, number LIMIT ?4";
   private static final String OUTCOME =
       "DELETE FROM ledger WHERE job = ? AND due = ? RETURNING " + OUTCOME_BYTES;
 
@@ -49,9 +36,17 @@ public final class HistoryRows {
   private final UsageTable usage;
   private final PastSpecTable pastSpecs;
   private final ExecutionInputTable inputs;
+  private final AttemptTable attempts;
+
+  private record StoredAttempt(Instant due, int number, long bytes) {}
 
   public HistoryRows(
-      Session session, UsageTable usage, PastSpecTable pastSpecs, ExecutionInputTable inputs) {
+      Session session,
+      UsageTable usage,
+      PastSpecTable pastSpecs,
+      ExecutionInputTable inputs,
+      AttemptTable attempts) {
+    this.attempts = attempts;
     this.session = session;
     this.usage = usage;
     this.pastSpecs = pastSpecs;
@@ -61,31 +56,44 @@ public final class HistoryRows {
   /// Deletes the inputs and the oldest attempts of a job.
   public int attempts(long job, int limit) {
     int deleted = inputs.purge(job, Long.MIN_VALUE, Long.MAX_VALUE, limit);
-    return deleted + delete(job, session.sql(JOB_ATTEMPTS).number(job).number(limit - deleted));
+    return deleted
+        + deleteAttempts(job, attempts.earliestDue(job), Long.MAX_VALUE, limit - deleted);
   }
 
   /// Deletes the inputs and the first attempts of one execution, and the past specs that are no
   /// longer needed.
   public int attempts(long job, Instant due, int limit) {
     int deleted = inputs.purge(job, due.toEpochMilli(), due.toEpochMilli(), limit);
-    deleted += delete(job, session.sql(ATTEMPTS).number(job).instant(due).number(limit - deleted));
+    deleted += deleteAttempts(job, due.toEpochMilli(), due.toEpochMilli(), limit - deleted);
     pastSpecs.removeUnused(job);
     return deleted;
   }
 
-  /// Deletes the attempt with this number.
-  public int attempt(long job, Instant due, int number) {
-    return delete(job, session.sql(ATTEMPT).number(job).instant(due).number(number));
-  }
-
-  /// Deletes the oldest outcomes of a job.
+  /// Deletes the oldest outcomes of a job whose attempts have been deleted.
   public int outcomes(long job, int limit) {
     return delete(job, session.sql(JOB_OUTCOMES).number(job).number(limit));
   }
 
-  /// Deletes the outcome of one execution.
+  /// Deletes the outcome of one execution, but none of its attempts.
   public int outcome(long job, Instant due) {
+    attempts.detachFinal(job, due);
     return delete(job, session.sql(OUTCOME).number(job).instant(due));
+  }
+
+  private int deleteAttempts(long job, long firstDue, long lastDue, int limit) {
+    List<StoredAttempt> found =
+        session
+            .sql(ATTEMPTS)
+            .number(job)
+            .number(firstDue)
+            .number(lastDue)
+            .number(limit)
+            .all(row -> new StoredAttempt(row.instant(), row.code(), row.number()));
+    for (StoredAttempt each : found) {
+      attempts.deleteFirst(job, each.due, each.number);
+      usage.addHistory(job, -1, -each.bytes);
+    }
+    return found.size();
   }
 
   private int delete(long job, SqlStatement statement) {

@@ -3,12 +3,10 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -19,12 +17,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Outcomes and attempts. An open execution has no outcome, but may have attempts.
+/// Reads outcomes and attempts. An open execution has no outcome, but may have attempts.
 public final class HistoryTable {
-  private static final String RECORD = "INSERT OR IGNORE " + CheckedTables.HISTORY.into();
   private static final String OUTCOME =
       CheckedTables.HISTORY.select() + "WHERE job = ? AND due = ?";
-  private static final String RECORD_ATTEMPT = "INSERT OR IGNORE " + CheckedTables.ATTEMPT.into();
 
   /// Selects a page of a job's executions. The query merges ranges that are already in key order,
   /// so its cost is proportional to the page size. Backfills and redeliveries are listed even if
@@ -46,37 +42,20 @@ public final class HistoryTable {
       """;
 
   private static final String ATTEMPTS =
-      """
-      SELECT due, number, node, fence, lateness_ms,
-        started_at, ended_at, http_status, excerpt, error_type, error_message,
-        retry_after_ms, waited_ms
-      FROM attempt WHERE job = ? AND due BETWEEN ? AND ? ORDER BY due DESC, number DESC\
-      """;
+      AttemptTable.select(
+              "due, number, node, fence, lateness_ms, started_at, ended_at, http_status, excerpt,"
+                  + " error_type, error_message, retry_after_ms, waited_ms",
+              "job = ?1 AND due BETWEEN ?2 AND ?3")
+          + " ORDER BY due DESC, number DESC";
 
   private static final String LAST_ENDED =
       "SELECT due FROM ledger WHERE job = ? ORDER BY +recorded_at DESC, due DESC LIMIT 1";
-  private static final String LAST_RESPONSE =
-      "SELECT excerpt FROM attempt WHERE job = ? AND due = ? ORDER BY number DESC LIMIT 1";
+  private static final String LAST_RESPONSE = AttemptTable.selectLast("excerpt");
 
   private final Session session;
 
   public HistoryTable(Session session) {
     this.session = session;
-  }
-
-  public boolean record(
-      SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason) {
-    return session
-            .sql(RECORD)
-            .number(entry.job())
-            .instant(entry.due())
-            .number(EnumCodes.OUTCOME.of(outcome))
-            .instant(recordedAt)
-            .text(reason)
-            .number(EnumCodes.ORIGIN.of(entry.cause().origin()))
-            .checksum(CheckedTables.HISTORY)
-            .run()
-        > 0;
   }
 
   public @Nullable Outcome outcome(long job, Instant due) {
@@ -85,33 +64,6 @@ public final class HistoryTable {
         .number(job)
         .instant(due)
         .first(row -> EnumCodes.OUTCOME.word(row.verify(CheckedTables.HISTORY).skip(2).code()));
-  }
-
-  /// Stores an attempt. Returns false and changes nothing if the execution already has an attempt
-  /// with this number.
-  public boolean record(long job, Instant due, Attempt attempt) {
-    Attempt.Result result = attempt.result();
-    SqlStatement insert =
-        session
-            .sql(RECORD_ATTEMPT)
-            .number(job)
-            .instant(due)
-            .number(attempt.number())
-            .text(attempt.node())
-            .number(attempt.fence())
-            .number(attempt.lateness().toMillis())
-            .instant(result.startedAt())
-            .instant(result.endedAt())
-            .number(result.httpStatus())
-            .text(result.excerpt());
-    ErrorType error = result.errorType();
-    return (error == null ? insert.nothing() : insert.number(EnumCodes.ERROR.of(error)))
-            .text(result.errorMessage())
-            .millis(attempt.waited().isZero() ? null : attempt.waited())
-            .millis(result.retryAfter())
-            .checksum(CheckedTables.ATTEMPT)
-            .run()
-        > 0;
   }
 
   /// Implements [io.scheduleddb.api.store.JobStore.Reader#executions].

@@ -4,7 +4,6 @@ import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.ChecksumScan;
 import io.scheduleddb.storage.sqlite.Row;
-import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.TableCheck;
 import java.util.ArrayList;
@@ -25,12 +24,7 @@ public final class IntegrityCheck {
   /// problem, throws a `SqliteStorageException` that reports corruption.
   public static void verify(Session session) {
     verifyPages(session);
-    List<CheckedTable> checked =
-        Schema.version(session) == Schema.CURRENT
-            ? CheckedTables.ALL
-            : CheckedTables.ALL.stream()
-                .flatMap(table -> table.asStoredIn(session).stream())
-                .toList();
+    List<CheckedTable> checked = CheckedTables.storedIn(session);
     List<String> others = new ArrayList<>(session.sql(TABLES).all(Row::text));
     for (CheckedTable table : checked) {
       others.remove(table.name());
@@ -51,12 +45,11 @@ public final class IntegrityCheck {
     return !session.ask("SELECT 1 FROM sqlite_schema WHERE name = '" + PENDING + "'").isEmpty();
   }
 
-  /// Completes a pending backfill. The session must be entered, and the schema must be the current
-  /// version.
+  /// Completes a pending backfill. The session must be entered.
   public static boolean backfill(Session session, MigrationProgress progress) {
     boolean pending = isBackfillPending(session);
     if (pending) {
-      CheckedTables.ALL.stream()
+      CheckedTables.storedIn(session).stream()
           .filter(CheckedTable::required)
           .forEach(table -> new ChecksumScan(session, table).backfill(progress));
       session.run("DROP TABLE " + PENDING);

@@ -44,6 +44,19 @@ public final class JobCache {
     }
   }
 
+  /// Caches a new job if it is already due, because the next log entries will read it.
+  public void inserted(Job job) {
+    Instant due = job.nextDue();
+    if (due != null
+        && !due.isAfter(job.createdAt())
+        && job.trace() == null
+        && isStoredWhole(due)
+        && isStoredWhole(job.createdAt())
+        && isStoredWhole(job.updatedAt())) {
+      read(job);
+    }
+  }
+
   /// Updates a cached job to `after` if reading the job back from the database would give an equal
   /// job, and otherwise evicts it. The two can differ, because an update doesn't store the spec and
   /// truncates times to milliseconds.

@@ -14,10 +14,10 @@ public final class JobStatisticsQuery {
   private static final String OUTCOMES =
       "SELECT recorded_at, outcome FROM ledger WHERE job = ? ORDER BY due DESC LIMIT ?";
   private static final String ATTEMPTS =
-      """
-      SELECT ended_at, ended_at - started_at, lateness_ms, error_type IS NOT NULL
-      FROM attempt WHERE job = ? ORDER BY due DESC, number DESC LIMIT ?\
-      """;
+      AttemptTable.select(
+              "ended_at, ended_at - started_at, lateness_ms, error_type IS NOT NULL, due, number",
+              "job = ?1")
+          + " ORDER BY due DESC, number DESC LIMIT ?2";
 
   private final Session session;
   private final long job;

@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Streak;
-import io.scheduleddb.api.schema.JobSpecCodec;
+import io.scheduleddb.api.schema.SplitSpec;
 import io.scheduleddb.api.store.JobStore.PauseEnd;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobTable {
   /// The columns of `job JOIN spec` that [#read] expects.
   static final String COLUMNS =
-      CheckedTables.JOB.selectList() + ", " + CheckedTables.SPEC.selectList();
+      CheckedTables.JOB.wholeSelectList() + ", " + CheckedTables.SPEC.selectList();
 
   private static final String SELECT =
       "SELECT " + COLUMNS + " FROM job CROSS JOIN spec USING (number) WHERE ";
@@ -162,9 +162,11 @@ public final class JobTable {
     return specs.fingerprint(number);
   }
 
+  /// Stores a job, and returns the length of its encoded spec.
+  ///
   /// @param zoneData the time zone data version used to compute the next due time, or null if
   ///   unknown
-  public void insert(Job job, @Nullable String fingerprint, @Nullable String zoneData) {
+  public int insert(Job job, @Nullable String fingerprint, @Nullable String zoneData) {
     session
         .sql(INSERT)
         .number(job.number())
@@ -181,7 +183,9 @@ public final class JobTable {
         .number(checksum(job, job))
         .run();
     TraceContext trace = job.trace();
-    specs.insert(job.number(), fingerprint, trace == null ? null : trace.traceparent(), job.spec());
+    int specBytes =
+        specs.insert(
+            job.number(), fingerprint, trace == null ? null : trace.traceparent(), job.spec());
     job.spec()
         .labels()
         .forEach((key, value) ->
@@ -193,6 +197,7 @@ public final class JobTable {
     if (!job.streak().equals(Streak.NONE)) {
       streak(job);
     }
+    return specBytes;
   }
 
   private void streak(Job job) {
@@ -291,7 +296,7 @@ public final class JobTable {
   }
 
   static Job read(Row row) {
-    long number = row.verify(CheckedTables.JOB).number();
+    long number = row.verifyWhole(CheckedTables.JOB).number();
     JobStatus status = EnumCodes.STATUS.word(row.code());
     Instant nextDue = row.instantOrNull();
     long executions = row.number();
@@ -301,8 +306,9 @@ public final class JobTable {
     String reason = row.textOrNull();
     Pause pause = readPause(row);
     Streak streak = readStreak(row);
+    String id = row.text();
     String trace = row.verify(CheckedTables.SPEC).skip(1).textOrNull();
-    JobSpec spec = JobSpecCodec.read(row.bytes());
+    JobSpec spec = SplitSpec.join(id, row.bytes(), row.textOrNull(), row.textOrNull());
     return new Job(
         number,
         spec,

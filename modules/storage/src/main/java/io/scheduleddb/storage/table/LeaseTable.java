@@ -22,38 +22,33 @@ import org.jspecify.annotations.Nullable;
 /// Leases, the key of their tokens, and the rate limits of namespaces for workers. A lease is open
 /// if its `expires_at` isn't null.
 public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
-  private static final String SELECT = CheckedTables.LEASE.select();
-  private static final String BY_EXECUTION = SELECT + "WHERE job = ? AND due = ?";
-  private static final String BY_JOB = SELECT + "WHERE job = ? ORDER BY due";
-  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.LEASE.into();
-  private static final String REPLACE = "REPLACE " + CheckedTables.LEASE.into();
-  private static final String REMOVE = "DELETE FROM lease WHERE job = ? AND due = ?";
-  private static final String REMOVE_JOB = "DELETE FROM lease WHERE job = ?";
-  private static final String ANY = "SELECT 1 FROM lease LIMIT 1";
+  private static final String SELECT = ExecutionRows.SELECT;
+  private static final String BY_JOB =
+      SELECT + "INDEXED BY lease_by_kind WHERE lease_kind IN (0, 1, 2, 3) AND job = ? ORDER BY due";
+  private static final String OF_KIND =
+      SELECT
+          + "INDEXED BY lease_by_kind WHERE (job, due) > (?1, ?2) AND job <= ?3 AND lease_kind = ";
+  private static final String OPEN =
+      OF_KIND + "0 UNION ALL " + OF_KIND + "1 ORDER BY job, due LIMIT ?4";
+  private static final String COUNT_OF_WORKERS =
+      """
+      SELECT count(*) FROM (SELECT 1 FROM slot_entry INDEXED BY lease_by_kind
+        WHERE lease_kind = 1 AND job BETWEEN ? AND ? LIMIT ?)\
+      """;
 
   private static final String IN_QUEUE =
-      "INDEXED BY lease_by_queue WHERE expires_at IS NOT NULL AND queue = ?";
+      "INDEXED BY lease_by_queue WHERE expires_at IS NOT NULL AND lease_queue = ?";
   private static final String REQUESTED =
       SELECT + IN_QUEUE + " AND request_id = ? ORDER BY job, due";
   private static final String OPEN_IN_QUEUE = SELECT + IN_QUEUE + " LIMIT ?";
   private static final String COUNT_IN_QUEUE =
-      "SELECT count(*) FROM (SELECT 1 FROM lease " + IN_QUEUE + " LIMIT ?)";
+      "SELECT count(*) FROM (SELECT 1 FROM slot_entry " + IN_QUEUE + " LIMIT ?)";
 
   private static final String NEXT_QUEUE =
-      "SELECT min(queue) FROM lease INDEXED BY lease_by_queue WHERE expires_at IS NOT NULL AND queue > ?";
+      "SELECT min(lease_queue) FROM slot_entry WHERE expires_at IS NOT NULL AND lease_queue > ?";
 
   private static final String EXPIRING =
       SELECT + "WHERE expires_at IS NOT NULL ORDER BY expires_at, job, due LIMIT ?";
-
-  private static final String OPEN =
-      SELECT
-          + "WHERE (job, due) > (?, ?) AND job <= ? AND +expires_at IS NOT NULL ORDER BY job, due LIMIT ?";
-
-  private static final String COUNT_OF_WORKERS =
-      """
-      SELECT count(*) FROM (SELECT 1 FROM lease INDEXED BY lease_of_worker
-        WHERE job BETWEEN ? AND ? AND expires_at IS NOT NULL AND of_worker LIMIT ?)\
-      """;
 
   private static final String KEY = CheckedTables.LEASE_KEY.select();
   private static final String PUT_KEY = "INSERT " + CheckedTables.LEASE_KEY.into();
@@ -63,106 +58,55 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
       "INSERT OR REPLACE " + CheckedTables.LEASE_RATE.into();
   private static final String REMOVE_NEXT_START = "DELETE FROM lease_rate WHERE namespace = ?";
 
-  private static final StoredLease.Progress NO_PROGRESS =
-      new StoredLease.Progress(null, null, null);
-
   private final Session session;
   private final QueueTicketTable tickets;
+  private final ExecutionRows rows;
 
-  /// The writer's recent leases without progress, which are small; null for a reader.
-  private @Nullable ExecutionCache<StoredLease> recent;
-
-  /// Whether any lease may exist. If not, the end of an execution needs no statement here.
-  private boolean mayHaveLeases = true;
-
+  /// Creates a table that only reads.
   public LeaseTable(Session session) {
-    this.session = session;
-    this.tickets = new QueueTicketTable(session);
+    this(session, new ExecutionRows(session));
   }
 
-  /// Returns the table for the writer's session, which must be entered.
-  public static LeaseTable forWriter(Session session) {
-    LeaseTable table = new LeaseTable(session);
-    table.mayHaveLeases = session.sql(ANY).first(Row::number) != null;
-    table.recent = new ExecutionCache<>();
-    return table;
+  public LeaseTable(Session session, ExecutionRows rows) {
+    this.session = session;
+    this.rows = rows;
+    this.tickets = new QueueTicketTable(session, rows);
   }
 
   @Override
   public @Nullable StoredLease lease(long job, Instant due) {
-    StoredLease known = recent == null ? null : recent.get(job, due);
-    return known == null && mayHaveLeases
-        ? session.sql(BY_EXECUTION).number(job).instant(due).first(LeaseTable::read)
-        : known;
+    return rows.get(job, due).lease();
   }
 
   @Override
   public void put(StoredLease lease) {
-    mayHaveLeases = true;
-    session
-        .sql(INSERT)
-        .number(lease.job())
-        .instant(lease.due())
-        .bytes(LeaseCodec.write(lease))
-        .text(lease.holder().queue())
-        .text(lease.holder().requestId())
-        .flag(lease.isOfWorker())
-        .instant(lease.phase().isOpen() ? lease.timing().expiresAt() : null)
-        .checksum(CheckedTables.LEASE)
-        .runOrElse(session.sql(REPLACE));
-    evict(lease.job());
-    if (recent != null && isCacheable(lease)) {
-      recent.put(lease.job(), lease.due(), lease);
-    }
-  }
-
-  private static boolean isCacheable(StoredLease lease) {
-    return lease.phase() == StoredLease.Phase.OPEN
-        && lease.progress().equals(NO_PROGRESS)
-        && lease.due().getNano() % 1_000_000 == 0;
-  }
-
-  private void evict(long job) {
-    if (recent != null) {
-      recent.forget(job);
-    }
-  }
-
-  /// Clears the cache after a rollback.
-  public void forget() {
-    if (recent != null) {
-      recent.forgetAll();
-    }
+    rows.change(lease.job(), lease.due(), row -> row.withLease(lease));
   }
 
   @Override
   public void remove(long job, Instant due) {
-    if (mayHaveLeases) {
-      evict(job);
-      session.sql(REMOVE).number(job).instant(due).run();
+    if (rows.get(job, due).leaseBytes() > 0) {
+      rows.change(job, due, ExecutionRow::withoutLease);
     }
   }
 
   @Override
   public List<StoredLease> ofJob(long job) {
-    return mayHaveLeases ? session.sql(BY_JOB).number(job).all(LeaseTable::read) : List.of();
+    return all(session.sql(BY_JOB).number(job));
   }
 
-  public void removeAll(long job) {
-    if (mayHaveLeases) {
-      evict(job);
-      session.sql(REMOVE_JOB).number(job).run();
-    }
+  private List<StoredLease> all(SqlStatement query) {
+    return rows.all(query, ExecutionRow::lease);
   }
 
   @Override
   public List<StoredLease> requested(String queue, String requestId) {
-    return session.sql(REQUESTED).text(queue).text(requestId).all(LeaseTable::read);
+    return all(session.sql(REQUESTED).text(queue).text(requestId));
   }
 
   @Override
   public List<StoredLease> expiring(int limit) {
-    return session.sql(EXPIRING).number(limit).all(LeaseTable::read);
+    return all(session.sql(EXPIRING).number(limit));
   }
 
   @Override
@@ -175,20 +119,18 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
     } else {
       query.number(after.job()).instant(after.due());
     }
-    return query.number(Math.min(lastJob, jobs.last())).number(limit).all(LeaseTable::read);
+    return all(query.number(Math.min(lastJob, jobs.last())).number(limit));
   }
 
   @Override
   public List<StoredLease> open(String queue, int limit) {
-    return session.sql(OPEN_IN_QUEUE).text(queue).number(limit).all(LeaseTable::read);
+    return all(session.sql(OPEN_IN_QUEUE).text(queue).number(limit));
   }
 
   @Override
   public int count(String queue, int limit) {
-    return mayHaveLeases
-        ? (int)
-            numberOrZero(session.sql(COUNT_IN_QUEUE).text(queue).number(limit).first(Row::number))
-        : 0;
+    return (int)
+        numberOrZero(session.sql(COUNT_IN_QUEUE).text(queue).number(limit).first(Row::number));
   }
 
   /// Returns the named queues that have open leases, with one index lookup for each.
@@ -286,9 +228,5 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
 
   private static long numberOrZero(@Nullable Long number) {
     return number == null ? 0 : number;
-  }
-
-  private static StoredLease read(Row row) {
-    return LeaseCodec.read(row.verify(CheckedTables.LEASE).number(), row.instant(), row.bytes());
   }
 }

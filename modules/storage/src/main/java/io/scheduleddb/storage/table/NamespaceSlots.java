@@ -46,7 +46,9 @@ public final class NamespaceSlots {
 
   /// Implements [io.scheduleddb.api.store.OpenExecutionStore#slots].
   public static List<JobStore.SlotLoad> loads(
-      Session session, NamespaceName namespace, long from, long to, int limit) {
+      Session session, NamespaceName namespace, long first, long to, int limit) {
+    long from = Math.max(0, first); // Slot -1 has the rows without an entry.
+
     JobNumbers jobs = JobNumbers.of(namespace, session);
     if (!hasMoreThan(session, jobs, MAX_SORTED)) {
       return query(session, BY_JOB, jobs, from, to, limit);

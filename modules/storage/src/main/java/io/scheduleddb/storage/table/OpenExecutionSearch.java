@@ -19,7 +19,7 @@ public final class OpenExecutionSearch {
   private static final int BATCH = 256;
   private static final String SELECT = "SELECT " + SlotTable.COLUMNS + " FROM slot_entry ";
   private static final String AFTER_START =
-      "(slot, at, job, due) > (?, ?, ?, ?) ORDER BY slot, at, job, due LIMIT ?";
+      "(slot, at, job, due) > (?, ?, ?, ?) AND at <> -1 ORDER BY slot, at, job, due LIMIT ?";
   private static final String BY_START = SELECT + "WHERE " + AFTER_START;
   private static final String BY_START_OF_JOB =
       SELECT + "INDEXED BY slot_entry_by_occurrence WHERE job = ? AND " + AFTER_START;
@@ -63,7 +63,7 @@ public final class OpenExecutionSearch {
         .number(last.job())
         .instant(last.due())
         .number(BATCH)
-        .all(SlotTable::read)
+        .all(ExecutionRow::readEntry)
         .stream();
   }
 
@@ -85,7 +85,7 @@ public final class OpenExecutionSearch {
     } else {
       query.number(last.job()).instant(last.at()).instant(last.due());
     }
-    return query.number(range.last()).number(BATCH).all(SlotTable::read).stream();
+    return query.number(range.last()).number(BATCH).all(ExecutionRow::readEntry).stream();
   }
 
   private OpenExecutionStore.Scan scan(

@@ -34,20 +34,19 @@ public final class PastSpecTable implements PastSpecStore.Writer {
       "DELETE FROM past_spec WHERE job = ? AND until_index <= ? RETURNING " + BYTES;
   private static final String ANY = "SELECT 1 FROM past_spec LIMIT 1";
   private static final String MAY_BE_USED =
-      """
-      SELECT count(*) > ?3 OR coalesce(max(fence) >= ?2, 0) FROM
-      (SELECT fence FROM attempt WHERE job = ?1 ORDER BY due DESC, number DESC LIMIT ?3 + 1)\
-      """;
+      "SELECT count(*) > ?3 OR coalesce(max(fence) >= ?2, 0) FROM ("
+          + AttemptTable.select("fence, due, number", "job = ?1")
+          + " ORDER BY due DESC, number DESC LIMIT ?3 + 1)";
 
   /// No attempt starts before its scheduled time, so only the job's oldest rows are examined.
   private static final String IS_NEEDED =
-      """
-      SELECT EXISTS (SELECT 1 FROM attempt WHERE job = ?1 AND due <= ?2 AND fence < ?3)
-        OR EXISTS (SELECT 1 FROM slot_entry WHERE job = ?1 AND due <= ?2)\
-      """;
+      "SELECT EXISTS ("
+          + AttemptTable.select("1", "job = ?1 AND due BETWEEN ?4 AND ?2 AND fence < ?3")
+          + ") OR EXISTS (SELECT 1 FROM slot_entry WHERE job = ?1 AND due <= ?2 AND at <> -1)";
 
   private final Session session;
   private final UsageTable usage;
+  private final AttemptTable attempts;
   private boolean isStarted;
 
   /// False only if the table is empty. Saves a query for each purged execution.
@@ -57,7 +56,8 @@ public final class PastSpecTable implements PastSpecStore.Writer {
 
   private record PastSpec(Key key, long knownFrom, byte[] body) {}
 
-  public PastSpecTable(Session session, UsageTable usage) {
+  public PastSpecTable(Session session, UsageTable usage, AttemptTable attempts) {
+    this.attempts = attempts;
     this.session = session;
     this.usage = usage;
     mayHaveRows = session.sql(ANY).first(Row::number) != null;
@@ -120,7 +120,12 @@ public final class PastSpecTable implements PastSpecStore.Writer {
     for (Key key : keys(job)) {
       Instant latestDue = key.replacedAt.plus(PastSpecStore.CLOCK_MARGIN);
       SqlStatement isNeeded =
-          session.sql(IS_NEEDED).number(job).instant(latestDue).number(key.untilIndex);
+          session
+              .sql(IS_NEEDED)
+              .number(job)
+              .instant(latestDue)
+              .number(key.untilIndex)
+              .number(attempts.earliestDue(job));
       if (Boolean.TRUE.equals(isNeeded.first(Row::flag))) {
         return;
       }

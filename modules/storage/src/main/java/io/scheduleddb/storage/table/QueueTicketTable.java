@@ -3,7 +3,6 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -16,102 +15,81 @@ import org.jspecify.annotations.Nullable;
 
 /// The tickets that record each execution's position in its queue.
 public final class QueueTicketTable {
-  private static final String SELECT = CheckedTables.QUEUE_TICKET.select() + "WHERE ";
-  private static final String BY_EXECUTION = SELECT + "job = ? AND due = ?";
-  private static final String INSERT = "INSERT OR IGNORE " + CheckedTables.QUEUE_TICKET.into();
-  private static final String REPLACE = "REPLACE " + CheckedTables.QUEUE_TICKET.into();
-  private static final String REMOVE = "DELETE FROM turn WHERE job = ? AND due = ?";
   private static final String IN_QUEUE =
-      SELECT + "queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_by_stage WHERE queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
   private static final String WITH_KEY =
-      SELECT + "queue = ? AND key = ? AND stage = ? ORDER BY since, job, due LIMIT ?";
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_by_key WHERE"
+          + " queue = ? AND key = ? AND stage = ? ORDER BY since, job, due LIMIT ?";
 
   /// The stage must be a literal, or SQLite won't use the partial index.
   private static final String READY =
-      CheckedTables.QUEUE_TICKET.select()
-          + "INDEXED BY turn_ready WHERE stage = 5 AND queue = ? AND handler = ?"
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_ready WHERE stage = 5 AND queue = ? AND handler = ?"
           + " AND (rank, job, due) <= (?, ?, ?) ORDER BY rank, job, due LIMIT ?";
 
   private static final String DEADLINES =
-      SELECT + "deadline IS NOT NULL ORDER BY deadline, job, due LIMIT ?";
+      ExecutionRows.SELECT + "WHERE deadline IS NOT NULL ORDER BY deadline, job, due LIMIT ?";
 
   private static final String COUNT_IN_QUEUE =
-      "SELECT count(*) FROM (SELECT 1 FROM turn WHERE queue = ? AND stage = ? LIMIT ?)";
+      "SELECT count(*) FROM (SELECT 1 FROM slot_entry WHERE queue = ? AND stage = ? LIMIT ?)";
   private static final String COUNT_WITH_KEY =
       """
       SELECT count(*) FROM
-      (SELECT 1 FROM turn WHERE queue = ? AND key = ? AND stage = ? LIMIT ?)\
+      (SELECT 1 FROM slot_entry WHERE queue = ? AND key = ? AND stage = ? LIMIT ?)\
       """;
-  private static final String NEXT_KEY = "SELECT min(key) FROM turn WHERE queue = ? AND key > ?";
-  private static final String REMOVE_JOB = "DELETE FROM turn WHERE job = ?";
-  private static final String ANY = "SELECT 1 FROM turn LIMIT 1";
+  private static final String NEXT_KEY =
+      "SELECT min(key) FROM slot_entry WHERE queue = ? AND key > ?";
   private static final String NEXT_QUEUE =
-      "SELECT min(queue) FROM turn WHERE stage = ? AND queue > ?";
+      "SELECT min(queue) FROM slot_entry WHERE stage = ? AND queue > ?";
   private static final String OLDEST =
       """
       SELECT min(asked) FROM
-      (SELECT asked FROM turn WHERE queue = ? AND stage = ? ORDER BY rank LIMIT ?)\
+      (SELECT asked FROM slot_entry WHERE queue = ? AND stage = ? ORDER BY rank LIMIT ?)\
       """;
 
   private final Session session;
+  private final ExecutionRows rows;
 
+  /// Creates a table that only reads.
   public QueueTicketTable(Session session) {
+    this(session, new ExecutionRows(session));
+  }
+
+  public QueueTicketTable(Session session, ExecutionRows rows) {
     this.session = session;
+    this.rows = rows;
   }
 
   public @Nullable QueueTicket ticket(long job, Instant due) {
-    return session.sql(BY_EXECUTION).number(job).instant(due).first(QueueTicketTable::read);
+    return rows.get(job, due).ticket();
   }
 
   public void put(QueueTicket ticket) {
-    QueueTicket.Work work = ticket.work();
-    session
-        .sql(INSERT)
-        .number(ticket.job())
-        .instant(ticket.due())
-        .text(ticket.placement().name())
-        .text(ticket.placement().key())
-        .number(ticket.placement().priority())
-        .instant(ticket.since())
-        .instant(ticket.asked())
-        .number(EnumCodes.STAGE.of(ticket.stage()))
-        .flag(ticket.tried())
-        .number(ticket.rank())
-        .text(work == null ? null : work.handler())
-        .instant(ticket.deadline())
-        .checksum(CheckedTables.QUEUE_TICKET)
-        .runOrElse(session.sql(REPLACE));
+    rows.change(ticket.job(), ticket.due(), row -> row.withTicket(ticket));
   }
 
   public void remove(QueueTicket ticket) {
-    session.sql(REMOVE).number(ticket.job()).instant(ticket.due()).run();
+    rows.change(ticket.job(), ticket.due(), ExecutionRow::withoutTicket);
   }
 
-  public void removeAll(long job) {
-    session.sql(REMOVE_JOB).number(job).run();
-  }
-
-  public boolean isEmpty() {
-    return session.sql(ANY).first(Row::number) == null;
+  private List<QueueTicket> all(SqlStatement query) {
+    return rows.all(query, ExecutionRow::ticket);
   }
 
   public List<QueueTicket> first(String queue, Stage stage, int limit) {
-    return session
-        .sql(IN_QUEUE)
-        .text(queue)
-        .number(EnumCodes.STAGE.of(stage))
-        .number(limit)
-        .all(QueueTicketTable::read);
+    return all(session.sql(IN_QUEUE).text(queue).number(EnumCodes.STAGE.of(stage)).number(limit));
   }
 
   public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
-    return session
-        .sql(WITH_KEY)
-        .text(queue)
-        .text(key)
-        .number(EnumCodes.STAGE.of(stage))
-        .number(limit)
-        .all(QueueTicketTable::read);
+    return all(
+        session
+            .sql(WITH_KEY)
+            .text(queue)
+            .text(key)
+            .number(EnumCodes.STAGE.of(stage))
+            .number(limit));
   }
 
   /// Merges the handlers' tickets. Once `limit` are found, only tickets ahead of the last are read.
@@ -127,7 +105,7 @@ public final class QueueTicketTable {
             .number(found.getLast().job())
             .instant(found.getLast().due());
       }
-      found.addAll(query.number(limit).all(QueueTicketTable::read));
+      found.addAll(all(query.number(limit)));
       found.sort(QueueTicket.ORDER);
       found.subList(Math.min(limit, found.size()), found.size()).clear();
     }
@@ -135,7 +113,7 @@ public final class QueueTicketTable {
   }
 
   List<QueueTicket> deadlines(int limit) {
-    return session.sql(DEADLINES).number(limit).all(QueueTicketTable::read);
+    return all(session.sql(DEADLINES).number(limit));
   }
 
   public int count(String queue, Stage stage, int limit) {
@@ -220,27 +198,5 @@ public final class QueueTicketTable {
         .number(EnumCodes.STAGE.of(stage))
         .number(next)
         .first(Row::instantOrNull);
-  }
-
-  private static QueueTicket read(Row row) {
-    long job = row.verify(CheckedTables.QUEUE_TICKET).number();
-    Instant due = row.instant();
-    String queue = row.text();
-    String key = row.textOrNull();
-    QueuePlacement placement = new QueuePlacement(queue.isEmpty() ? null : queue, row.code(), key);
-    return new QueueTicket(
-        job,
-        due,
-        placement,
-        row.instant(),
-        row.instant(),
-        EnumCodes.STAGE.word(row.code()),
-        row.flag(),
-        readWork(row.skip(1)));
-  }
-
-  private static QueueTicket.@Nullable Work readWork(Row row) {
-    String handler = row.textOrNull();
-    return handler == null ? null : new QueueTicket.Work(handler, row.instantOrNull());
   }
 }

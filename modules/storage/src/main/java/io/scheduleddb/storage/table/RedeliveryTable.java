@@ -61,11 +61,15 @@ public final class RedeliveryTable implements RedeliveryStore {
 
   @Override
   public List<SlotEntry> started(long job) {
-    return session.sql(STARTED).number(job).instant(PARKED.encoded()).all(SlotTable::read);
+    return session.sql(STARTED).number(job).instant(PARKED.encoded()).all(ExecutionRow::readEntry);
   }
 
   @Override
   public @Nullable SlotEntry waiting(long job) {
-    return session.sql(WAITING).number(job).instant(PARKED.encoded()).first(SlotTable::read);
+    return session
+        .sql(WAITING)
+        .number(job)
+        .instant(PARKED.encoded())
+        .first(ExecutionRow::readEntry);
   }
 }

@@ -6,9 +6,6 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.delivery.SlotEntry.Cause;
-import io.scheduleddb.api.delivery.SlotEntry.Origin;
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
 import io.scheduleddb.api.store.OpenExecutions;
@@ -21,22 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Slot entries: the pending attempts, in delivery order.
+/// Queries for slot entries: the pending attempts, in delivery order. `at <> -1` excludes the rows
+/// without an entry; see [ExecutionRow].
 public final class SlotTable {
-  /// The columns that [#read] expects.
+  /// The columns that [ExecutionRow#readEntry] expects.
   static final String COLUMNS = CheckedTables.SLOT_ENTRY.selectList();
 
-  private static final String PUT = "INSERT " + CheckedTables.SLOT_ENTRY.into();
-  private static final String REMOVE =
-      """
-      DELETE FROM slot_entry
-      WHERE slot = ? AND at = ? AND job = ? AND due = ? AND attempt = ?\
-      """;
-  private static final String REMOVE_JOB = "DELETE FROM slot_entry WHERE job = ?";
-  private static final String BY_EXECUTION =
-      "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due = ?";
   private static final String BY_JOB =
-      "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? ORDER BY due";
+      "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND at <> -1 ORDER BY due";
 
   /// The index of executions includes `at`, so only entries in the requested states are fetched.
   private static final String FILTERED =
@@ -45,7 +34,7 @@ public final class SlotTable {
           + " FROM slot_entry INDEXED BY slot_entry_by_occurrence"
           + " WHERE job = ? AND due BETWEEN ? AND ? AND (at BETWEEN ? AND ?"
           + " OR at = ?".repeat(Untimed.values().length)
-          + ") AND (origin < 2 OR ?) ORDER BY due LIMIT ?";
+          + ") AND at <> -1 AND (origin < 2 OR ?) ORDER BY due LIMIT ?";
 
   /// Finds the entries in one untimed state through the primary key, without visiting the job's
   /// other entries. Those states are milliseconds apart, so they are in the last two slots.
@@ -58,7 +47,8 @@ public final class SlotTable {
   private static final String IN_STATE =
       UNTIMED + " UNION ALL " + UNTIMED + " ORDER BY due LIMIT ?";
 
-  private static final String TIMED_DUES = "SELECT due FROM slot_entry WHERE job = ? AND at < ?";
+  private static final String TIMED_DUES =
+      "SELECT due FROM slot_entry WHERE job = ? AND at < ? AND at <> -1";
   private static final String NEXT_RETRY =
       "SELECT "
           + COLUMNS
@@ -66,9 +56,9 @@ public final class SlotTable {
           + " WHERE job = ? AND attempt > tried + 1 ORDER BY at LIMIT 1";
   private static final String ANY = "SELECT 1 FROM slot_entry WHERE slot = ? LIMIT 1";
   private static final String OPEN_BEFORE =
-      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND at <> ? AND origin < 2 LIMIT 1";
+      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND at NOT IN (-1, ?) AND origin < 2 LIMIT 1";
   private static final String NTH_BEFORE =
-      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? LIMIT 1 OFFSET ?";
+      "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND at <> -1 LIMIT 1 OFFSET ?";
   private static final String REDELIVERIES_BEFORE =
       """
       SELECT count(*) FROM slot_entry INDEXED BY slot_entry_repair
@@ -77,20 +67,19 @@ public final class SlotTable {
   private static final String PRECEDENCE =
       """
       SELECT 1 FROM slot_entry
-      WHERE job = ?1 AND (at < ?4 OR at = ?5)
+      WHERE job = ?1 AND at <> -1 AND (at < ?4 OR at = ?5)
         AND (origin >= 2 AND due < ?2 OR origin < 2 AND (at <= ?3 OR at = ?5))
       LIMIT 1\
       """;
   private static final String LOADS =
       """
-      SELECT slot, count(*) FROM slot_entry WHERE slot BETWEEN ? AND ?
-      GROUP BY slot ORDER BY slot LIMIT ?\
+      SELECT slot, count(*) FROM slot_entry WHERE slot BETWEEN max(?, 0) AND ? GROUP BY slot ORDER BY slot LIMIT ?\
       """;
 
   private static final String COUNT =
       """
       SELECT count(*) FROM
-      (SELECT 1 FROM slot_entry WHERE slot BETWEEN ? AND ? LIMIT ?)\
+      (SELECT 1 FROM slot_entry WHERE slot BETWEEN max(?, 0) AND ? LIMIT ?)\
       """;
 
   /// Selects a slot's entries with their jobs. The size of the spec precedes the job's columns, so
@@ -98,14 +87,13 @@ public final class SlotTable {
   private static final String DUE =
       "SELECT "
           + COLUMNS
-          + ", octet_length(spec.body), "
+          + ", spec.size, "
           + JobTable.COLUMNS
           + """
 
           FROM slot_entry CROSS JOIN job ON job.number = slot_entry.job
             CROSS JOIN spec USING (number)
-          WHERE slot = ? AND (at, job, due) > (?, ?, ?)
-          ORDER BY at, job, due LIMIT ?\
+          WHERE slot = ? AND (at, job, due) > (?, ?, ?) AND at <> -1 ORDER BY at, job, due LIMIT ?\
           """;
 
   private static final String COMING =
@@ -119,36 +107,8 @@ public final class SlotTable {
     this.session = session;
   }
 
-  public void put(SlotEntry entry) {
-    Cause cause = entry.cause();
-    SqlStatement put = bind(session.sql(PUT), entry).number(EnumCodes.ORIGIN.of(cause.origin()));
-    Overlap overlap = cause.overlap();
-    (overlap == null ? put.nothing() : put.number(EnumCodes.OVERLAP.of(overlap)))
-        .number(cause.before())
-        .text(cause.reason())
-        .checksum(CheckedTables.SLOT_ENTRY)
-        .run();
-  }
-
-  /// Returns whether reading `entry` back is certain to give an equal entry.
-  public static boolean isStoredUnchanged(SlotEntry entry) {
-    return entry.cause().equals(Cause.SCHEDULE) && entry.due().getNano() % 1_000_000 == 0;
-  }
-
-  public boolean remove(SlotEntry entry) {
-    return bind(session.sql(REMOVE), entry).run() > 0;
-  }
-
-  public void removeAll(long job) {
-    session.sql(REMOVE_JOB).number(job).run();
-  }
-
-  public @Nullable SlotEntry entry(long job, Instant due) {
-    return session.sql(BY_EXECUTION).number(job).instant(due).first(SlotTable::read);
-  }
-
   public List<SlotEntry> entries(long job) {
-    return session.sql(BY_JOB).number(job).all(SlotTable::read);
+    return session.sql(BY_JOB).number(job).all(ExecutionRow::readEntry);
   }
 
   public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
@@ -166,7 +126,7 @@ public final class SlotTable {
     for (Untimed state : Untimed.values()) {
       query = filter.states().contains(state) ? query.instant(state.encoded()) : query.nothing();
     }
-    return query.number(filter.regularOnly() ? 0 : 1).number(limit).all(SlotTable::read);
+    return query.number(filter.regularOnly() ? 0 : 1).number(limit).all(ExecutionRow::readEntry);
   }
 
   /// Returns the matching entries that have no start time.
@@ -194,11 +154,11 @@ public final class SlotTable {
           .number(filter.due().last())
           .number(filter.regularOnly() ? 0 : 1);
     }
-    return query.number(limit).all(SlotTable::read);
+    return query.number(limit).all(ExecutionRow::readEntry);
   }
 
   public @Nullable SlotEntry nextRetry(long job) {
-    return session.sql(NEXT_RETRY).number(job).first(SlotTable::read);
+    return session.sql(NEXT_RETRY).number(job).first(ExecutionRow::readEntry);
   }
 
   public boolean hasEntries(long slot) {
@@ -289,34 +249,6 @@ public final class SlotTable {
     return page.found;
   }
 
-  private static SqlStatement bind(SqlStatement sql, SlotEntry entry) {
-    return sql.number(entry.slot())
-        .instant(entry.at())
-        .number(entry.job())
-        .instant(entry.due())
-        .number(entry.attempt());
-  }
-
-  static SlotEntry read(Row row) {
-    long slot = row.verify(CheckedTables.SLOT_ENTRY).number();
-    Instant at = row.instant();
-    return new SlotEntry(slot, at, row.number(), row.instant(), row.code(), readCause(row));
-  }
-
-  private static Cause readCause(Row row) {
-    Origin origin = EnumCodes.ORIGIN.word(row.code());
-    Long overlap = row.numberOrNull();
-    int before = row.code();
-    String reason = row.textOrNull();
-    return origin == Origin.SCHEDULED && overlap == null
-        ? Cause.SCHEDULE
-        : new Cause(
-            origin,
-            overlap == null ? null : EnumCodes.OVERLAP.word(overlap.intValue()),
-            before,
-            reason);
-  }
-
   /// Collects rows until their jobs exhaust the byte budget.
   private static final class DuePage {
     private final List<DueJob> found = new ArrayList<>();
@@ -328,7 +260,7 @@ public final class SlotTable {
     }
 
     boolean take(Row row) {
-      SlotEntry entry = read(row);
+      SlotEntry entry = ExecutionRow.readEntry(row);
       bytes += row.number();
       if (bytes > maxBytes && !found.isEmpty()) {
         return false;

@@ -1,65 +1,113 @@
 package io.scheduleddb.storage.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schema.JobSpecCodec;
-import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.api.schema.SplitSpec;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.util.Arrays;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/// Stores job specs as encoded bytes, plus separate columns for the fields that queries search. The
-/// bytes always come from the current codec and are never copied from the log, so that replicas
-/// with equal jobs store equal bytes.
-public final class SpecTable {
+/// Stores job specs as encoded bytes ([SplitSpec]), plus separate columns for the fields that
+/// queries search. The bytes always come from the current codec and are never copied from the log,
+/// so that replicas with equal jobs store equal bytes.
+final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
-
-  /// Inserts a spec into the table of schema 16, which has no checksum column yet.
-  private static final String MIGRATE =
-      """
-      INSERT INTO spec (number, trace, body, fingerprint, zone, queue, name, url)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
-      """;
-
-  private static final String FINGERPRINT = "SELECT fingerprint FROM spec WHERE number = ?";
+  private static final String FINGERPRINT =
+      "SELECT fingerprint FROM spec WHERE number = ? AND fingerprint IS NOT NULL";
   private static final String DELETE = "DELETE FROM spec WHERE number = ?";
+
+  /// Precedes a hexadecimal fingerprint that is stored in binary. No UTF-8 text contains this byte.
+  private static final String BINARY = "ff";
+
+  private static final HexFormat HEX = HexFormat.of();
 
   private final Session session;
 
-  public SpecTable(Session session) {
+  SpecTable(Session session) {
     this.session = session;
   }
 
+  /// Stores a spec, and returns the length of its whole encoding.
+  ///
   /// @param fingerprint the fingerprint of the request that created the job
   /// @param trace the trace context of that request
-  void insert(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
-    bind(INSERT, number, fingerprint, trace, spec).checksum(CheckedTables.SPEC).run();
-  }
-
-  /// Inserts a spec into the table of schema 16.
-  public void migrate(
-      long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
-    bind(MIGRATE, number, fingerprint, trace, spec).run();
-  }
-
-  private SqlStatement bind(
-      String sql, long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
-    return session
-        .sql(sql)
-        .number(number)
-        .text(trace)
-        .bytes(JobSpecCodec.bytes(spec))
-        .text(fingerprint)
+  int insert(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
+    byte[] encoded = JobSpecCodec.bytes(spec);
+    bind(number, trace, encoded, fingerprint)
         .text(spec.schedule().zone())
         .text(spec.placement().queue())
         .text(spec.name())
-        .text(spec.target().url());
+        .checksum(CheckedTables.SPEC)
+        .run();
+    return encoded.length;
+  }
+
+  /// Stores the values of a row of [CheckedTables#OLD_SPEC].
+  void insertOld(@Nullable Object[] row) {
+    bind(
+            (Long) requireNonNull(row[0]),
+            (String) row[1],
+            (byte[]) requireNonNull(row[2]),
+            (String) row[3])
+        .values(row, 4, 7)
+        .checksum(CheckedTables.SPEC)
+        .run();
+  }
+
+  private SqlStatement bind(
+      long number, @Nullable String trace, byte[] encoded, @Nullable String fingerprint) {
+    SplitSpec split = new SplitSpec(encoded);
+    SqlStatement insert =
+        session
+            .sql(INSERT)
+            .number(number)
+            .text(trace)
+            .bytes(split.body())
+            .text(split.url())
+            .text(split.handler())
+            .number(encoded.length);
+    return fingerprint == null ? insert.nothing() : insert.bytes(pack(fingerprint));
   }
 
   @Nullable String fingerprint(long number) {
-    return session.sql(FINGERPRINT).number(number).first(Row::textOrNull);
+    return session.sql(FINGERPRINT).number(number).first(row -> unpack(row.bytes()));
   }
 
   void delete(long number) {
     session.sql(DELETE).number(number).run();
+  }
+
+  /// Converts a row of the digest's query to the values that schema 30 stored.
+  static @Nullable Object[] withWholeBody(@Nullable Object[] row) {
+    @Nullable Object[] whole = Arrays.copyOf(row, 7);
+    whole[1] = row[1] instanceof byte[] packed ? unpack(packed) : null;
+    if (row[6] instanceof byte[] body && row[8] instanceof String id) {
+      try {
+        whole[6] = JobSpecCodec.bytes(SplitSpec.join(id, body, (String) row[5], (String) row[7]));
+      } catch (UnreadableMessageException e) {
+        return row; // The digest then differs from that of an intact replica.
+      }
+    }
+    return whole;
+  }
+
+  private static byte[] pack(String fingerprint) {
+    boolean isHex = fingerprint.length() % 2 == 0;
+    for (int i = 0; i < fingerprint.length(); i++) {
+      char c = fingerprint.charAt(i);
+      isHex &= (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+    }
+    return isHex ? HEX.parseHex(BINARY + fingerprint) : fingerprint.getBytes(UTF_8);
+  }
+
+  private static String unpack(byte[] packed) {
+    String hex = HEX.formatHex(packed);
+    return hex.startsWith(BINARY) ? hex.substring(BINARY.length()) : new String(packed, UTF_8);
   }
 }

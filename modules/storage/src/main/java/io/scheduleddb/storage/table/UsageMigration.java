@@ -38,10 +38,22 @@ public final class UsageMigration {
 
   private void count() {
     session.run("DELETE FROM namespace_usage");
-    byNumber(Usage.Kind.JOBS, "spec", "number", StoredSize.JOB + " + length(body)");
+    boolean hasOldRows = Schema.hasOldRows(session);
+    byNumber(
+        Usage.Kind.JOBS,
+        "spec",
+        "number",
+        StoredSize.JOB + (hasOldRows ? " + length(body)" : " + size"));
     byNumber(Usage.Kind.HISTORY, "ledger", "job", HistoryRows.OUTCOME_BYTES);
     byNumber(Usage.Kind.HISTORY, "attempt", "job", HistoryRows.ATTEMPT_BYTES);
-    if (Schema.version(session) == Schema.CURRENT) {
+    if (!hasOldRows) {
+      byNumber(
+          Usage.Kind.HISTORY,
+          "(SELECT * FROM ledger WHERE number IS NOT NULL)",
+          "job",
+          HistoryRows.ATTEMPT_BYTES);
+    }
+    if (Schema.version(session) >= Schema.LAST_WITH_OLD_ROWS) {
       byNumber(Usage.Kind.HISTORY, "past_spec", "job", PastSpecTable.BYTES);
       byNumber(Usage.Kind.HISTORY, "execution_input", "job", ExecutionInputTable.BYTES);
     }

@@ -1,7 +1,6 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
@@ -39,7 +38,7 @@ public final class UsageTable {
       CROSS JOIN namespace_usage ON namespace_usage.namespace = number
       WHERE ?1 < 0 OR kind = ?1 GROUP BY name ORDER BY sum(bytes) DESC, name LIMIT ?2\
       """;
-  private static final String JOB_BYTES = "SELECT length(body) FROM spec WHERE number = ?";
+  private static final String JOB_BYTES = "SELECT size FROM spec WHERE number = ?";
 
   private final Session session;
   private final Map<Counter, Change> changes = new HashMap<>();
@@ -56,8 +55,8 @@ public final class UsageTable {
   }
 
   /// Counts a job that was just stored.
-  public void addJob(Job job) {
-    add(JobNumbers.namespace(job.number()), Usage.Kind.JOBS, 1, StoredSize.of(job.spec()));
+  public void addJob(long job, long specBytes) {
+    add(JobNumbers.namespace(job), Usage.Kind.JOBS, 1, StoredSize.JOB + specBytes);
   }
 
   /// Stops counting a job. Call this before its spec is removed.

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.schema.JobSpecCodec;
+import io.scheduleddb.api.schema.SplitSpec;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.ChildJvm;
 import io.scheduleddb.storage.RawDatabase;
@@ -92,8 +93,9 @@ class OldSpecMigrationTest {
     Path file = old("a.db");
     String kept = "SELECT number, fingerprint, trace, zone, queue FROM spec ORDER BY number";
     String before = RawDatabase.ask(file, kept);
-    assertEquals(SpecSamples.all(), specs(file));
+    migrate(file, session -> OldSpecMigration.run(session, new MigrationProgress()));
     assertEquals(before, RawDatabase.ask(file, kept));
+    assertEquals(SpecSamples.all(), specs(file));
     assertEquals(
         "0\n", RawDatabase.ask(file, "SELECT count(*) FROM sqlite_schema WHERE name = 'old_spec'"));
     assertEquals(Schema.CURRENT + "\n", RawDatabase.ask(file, "PRAGMA user_version"));
@@ -108,7 +110,7 @@ class OldSpecMigrationTest {
       List<byte[]> bodies =
           session.use(_ -> session.sql("SELECT body FROM spec ORDER BY number").all(Row::bytes));
       for (int i = 0; i < specs.size(); i++) {
-        assertArrayEquals(JobSpecCodec.bytes(specs.get(i)), bodies.get(i));
+        assertArrayEquals(new SplitSpec(JobSpecCodec.bytes(specs.get(i))).body(), bodies.get(i));
       }
     }
   }
@@ -154,7 +156,7 @@ class OldSpecMigrationTest {
   void resumesAfterAnyPage() throws Exception {
     Path file = old("a.db");
     AtomicInteger pages = new AtomicInteger();
-    while (!RawDatabase.ask(file, "PRAGMA user_version").equals(Schema.CURRENT + "\n")) {
+    while (!RawDatabase.ask(file, "PRAGMA user_version").equals(Schema.LAST_WITH_OLD_ROWS + "\n")) {
       Consumer<Session> onePage =
           session -> {
             boolean more = session.use(_ -> new OldSpecMigration(session, 3, 1 << 20).movePage());

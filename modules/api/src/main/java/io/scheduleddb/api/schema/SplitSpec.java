@@ -1,0 +1,69 @@
+package io.scheduleddb.api.schema;
+
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.JobSpec;
+import org.jspecify.annotations.Nullable;
+
+/// An encoded job spec without its ID, URL and handler. The store has columns for those, and
+/// doesn't repeat them in the encoding.
+public final class SplitSpec {
+  private static final int ID = JobSpecCodec.number(JobSchema.ID);
+  private static final int URL = JobSpecCodec.number(JobSchema.WEBHOOK_URL);
+  private static final int HANDLER = JobSpecCodec.number(JobSchema.HANDLER);
+
+  private final ProtoWriter body = new ProtoWriter();
+  private @Nullable String url;
+  private @Nullable String handler;
+
+  /// Splits the output of [JobSpecCodec#bytes].
+  public SplitSpec(byte[] encoded) {
+    ProtoReader in = new ProtoReader(encoded);
+    while (in.next()) {
+      if (in.field() == ID) {
+        in.skip();
+      } else if (in.field() == JobPart.TARGET.number) {
+        body.message(in.field(), in, (_, target) -> target.message(this::splitTarget));
+      } else {
+        in.copyTo(body);
+      }
+    }
+  }
+
+  private boolean splitTarget(ProtoReader in) {
+    while (in.next()) {
+      if (in.field() == URL) {
+        url = in.text();
+      } else if (in.field() == HANDLER) {
+        handler = in.text();
+      } else {
+        in.copyTo(body);
+      }
+    }
+    return true;
+  }
+
+  /// Decodes a spec from its parts.
+  public static JobSpec join(
+      String id, byte[] body, @Nullable String url, @Nullable String handler) {
+    return JobSpecCodec.read(
+        new ProtoReader(body),
+        values -> {
+          values.set(JobSchema.ID, id);
+          values.set(JobSchema.WEBHOOK_URL, url);
+          values.set(JobSchema.HANDLER, handler);
+        });
+  }
+
+  public byte[] body() {
+    return body.toBytes();
+  }
+
+  public @Nullable String url() {
+    return url;
+  }
+
+  public @Nullable String handler() {
+    return handler;
+  }
+}

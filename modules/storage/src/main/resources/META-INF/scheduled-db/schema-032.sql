@@ -1,0 +1,5 @@
+-- RowMigration has emptied these tables.
+DROP TABLE turn;
+DROP TABLE lease;
+DROP TABLE old_attempt;
+DROP TABLE old_spec;
