@@ -438,4 +438,23 @@ class WorkerLeaseTest {
     workers.advance(59);
     assertInstanceOf(ReportResult.Extended.class, workers.report(lease, HEARTBEAT));
   }
+
+  @Test
+  void aJobThatIsCreatedForNowIsQueuedBehindTheJobsThatWereDueEarlier() {
+    workers.create(JobSamples.once("earlier", in(1)));
+    workers.advance(2);
+    workers.create(JobSamples.once("now", simulation.now()));
+    workers.create(JobSamples.once("backdated", in(0)));
+    assertEquals(List.of("earlier", "now", "backdated"), workers.polledIds());
+  }
+
+  @Test
+  void aJobThatIsCreatedForNowWaitsWhileDeliveriesArePaused() {
+    simulation.apply(new PauseCommand.PauseDeliveries("maintenance", null));
+    workers.enqueue("a");
+    assertEquals(List.of(), workers.polledIds());
+    simulation.apply(new PauseCommand.ResumeDeliveries());
+    workers.advance(2);
+    assertEquals(List.of("a"), workers.polledIds());
+  }
 }

@@ -73,7 +73,9 @@ public enum LogFeature {
   /// Operations follow the manual's table of phases, and executions can have notes.
   EXECUTION_PHASES(VERSION_1_2),
   /// The runs of a dependent job wait for each other, and a job that wasn't needed doesn't fail.
-  GRAPH_RUNS(VERSION_1_2);
+  GRAPH_RUNS(VERSION_1_2),
+  /// A worker job that is due when it is created is queued by the same command.
+  QUEUED_AT_CREATION(VERSION_1_2);
 
   private final int since;
 

@@ -12,11 +12,15 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +35,25 @@ final class BatchTransitions {
     if (reused != null) {
       return reused;
     }
-    Problem rejectionReason = rejectionReason(create.jobs(), context);
+    List<@Nullable Reply> repeats = new ArrayList<>();
+    create.jobs().forEach(job -> repeats.add(NewJobs.repeatedRequestReply(job, context)));
+    Problem rejectionReason = rejectionReason(create.jobs(), repeats);
     if (rejectionReason != null) {
       return new Reply.Refused(rejectionReason);
     }
+    Map<Integer, JobSpec> added = new LinkedHashMap<>();
+    for (int i = 0; i < repeats.size(); i++) {
+      if (repeats.get(i) == null) {
+        added.put(i, create.jobs().get(i).spec());
+      }
+    }
     Map<Integer, JobSpec> linked;
     try {
-      linked = resolve(create.jobs(), context);
+      linked = resolve(create.jobs(), added, context);
     } catch (ProblemException refusal) {
       return new Reply.Refused(refusal.problem());
     }
-    Reply.Refused limit = limit(create.jobs(), context);
+    Reply.Refused limit = limit(added.values(), context);
     if (limit != null) {
       return limit;
     }
@@ -49,8 +61,15 @@ final class BatchTransitions {
       IdempotencyTransitions.use(key, context);
     }
     List<Reply.Stored> stored = new ArrayList<>(create.jobs().size());
+    Set<JobId> seen = new HashSet<>();
     for (JobCommand.CreateJob job : create.jobs()) {
-      stored.add(store(job.with(linked.getOrDefault(stored.size(), job.spec())), context));
+      JobCommand.CreateJob resolved = job.with(linked.getOrDefault(stored.size(), job.spec()));
+      // Only a job that may repeat another one is looked up again.
+      boolean isNew =
+          seen.add(job.spec().id())
+              && added.containsKey(stored.size())
+              && job.idempotencyKey() == null;
+      stored.add(isNew ? NewJobs.store(resolved, context) : store(resolved, context));
     }
     linked.forEach((index, spec) -> {
       if (stored.get(index).created() && spec.schedule() instanceof Schedule.After) {
@@ -68,17 +87,11 @@ final class BatchTransitions {
   /// Returns the resolved specs of the new jobs by position, each after its predecessors. The
   /// result is empty if no job has any.
   private static Map<Integer, JobSpec> resolve(
-      List<JobCommand.CreateJob> jobs, ApplyContext context) {
+      List<JobCommand.CreateJob> jobs, Map<Integer, JobSpec> added, ApplyContext context) {
     if (jobs.stream().noneMatch(job -> job.spec().schedule() instanceof Schedule.After)) {
       return Map.of();
     }
-    Map<Integer, JobSpec> specs = new TreeMap<>();
-    for (int i = 0; i < jobs.size(); i++) {
-      if (NewJobs.repeatedRequestReply(jobs.get(i), context) == null) {
-        specs.put(i, jobs.get(i).spec());
-      }
-    }
-    return new DependencyRules(context.dependencies()).resolveAll(specs);
+    return new DependencyRules(context.dependencies()).resolveAll(added);
   }
 
   private static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
@@ -91,12 +104,10 @@ final class BatchTransitions {
   }
 
   /// Returns a refusal if the new jobs together exceed a namespace's limit, or null.
-  private static Reply.@Nullable Refused limit(
-      List<JobCommand.CreateJob> jobs, ApplyContext context) {
+  private static Reply.@Nullable Refused limit(Collection<JobSpec> added, ApplyContext context) {
     Map<NamespaceName, Integer> more = new TreeMap<>(Comparator.comparing(NamespaceName::value));
-    jobs.stream()
-        .filter(job -> NewJobs.repeatedRequestReply(job, context) == null)
-        .map(job -> job.spec().id())
+    added.stream()
+        .map(JobSpec::id)
         .distinct()
         .forEach(id -> more.merge(id.namespace(), 1, Integer::sum));
     for (Map.Entry<NamespaceName, Integer> each : more.entrySet()) {
@@ -111,12 +122,12 @@ final class BatchTransitions {
 
   /// Returns the problem of the first job that can't be stored, or null if all can.
   private static @Nullable Problem rejectionReason(
-      List<JobCommand.CreateJob> jobs, ApplyContext context) {
+      List<JobCommand.CreateJob> jobs, List<@Nullable Reply> repeats) {
     Map<JobId, @Nullable String> before = HashMap.newHashMap(jobs.size());
     for (int i = 0; i < jobs.size(); i++) {
       JobCommand.CreateJob job = jobs.get(i);
       JobId id = job.spec().id();
-      if (NewJobs.repeatedRequestReply(job, context) instanceof Reply.Refused refused) {
+      if (repeats.get(i) instanceof Reply.Refused refused) {
         return refused.problem().of(i);
       }
       if (before.containsKey(id) && !Objects.equals(before.get(id), job.fingerprint())) {

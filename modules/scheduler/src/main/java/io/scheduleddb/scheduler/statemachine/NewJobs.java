@@ -1,12 +1,19 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Streak;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.scheduler.policy.MisfireRules;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +40,9 @@ final class NewJobs {
             null,
             Streak.NONE);
     context.writer().insert(job, create.fingerprint());
-    if (first != null) {
+    if (first != null && isReadyForWorker(create.spec(), first, context)) {
+      QueueTicketTransitions.enqueueNew(job, first, context);
+    } else if (first != null) {
       context.executions().schedule(job, first);
     }
     if (create.idempotencyKey() != null) {
@@ -41,6 +50,19 @@ final class NewJobs {
           create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
     }
     return new Reply.Stored(job, true);
+  }
+
+  /// Returns whether the dispatcher could only decide to queue a new job's execution at once.
+  private static boolean isReadyForWorker(JobSpec spec, Instant due, ApplyContext context) {
+    return spec.target() instanceof Target.Worker
+        && spec.schedule() instanceof Schedule.Once(_, var debounce)
+        && debounce == null
+        && spec.placement().key() == null
+        && spec.exclude().isNothing()
+        && !spec.startOf(due).isAfter(context.now())
+        && !MisfireRules.isBacklog(Duration.between(due, context.now()))
+        && context.writer().deliveryState() instanceof DeliveryState.Active
+        && context.has(LogFeature.QUEUED_AT_CREATION);
   }
 
   /// Returns the reply if the request repeats or conflicts with an earlier one, or null if it is

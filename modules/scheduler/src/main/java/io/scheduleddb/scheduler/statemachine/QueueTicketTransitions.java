@@ -81,6 +81,18 @@ final class QueueTicketTransitions {
     return new Reply.Done();
   }
 
+  /// Opens the execution of a new worker job in its queue, as if it had been scheduled and then
+  /// passed to [#enqueue]. It must be due, and have no concurrency key.
+  static void enqueueNew(Job job, Instant due, ApplyContext context) {
+    SlotEntry planned =
+        context.slots().entry(context.now(), job.number(), due, 1, SlotEntry.Cause.SCHEDULE);
+    QueueTicket ticket =
+        ticketFor(job, planned, null, false).with(WaitingWork.work(job, planned, context));
+    context.executions().open(job, due, planned.cause(), QUEUED);
+    context.writer().queues().put(ticket.holdingKey());
+    context.offer(ticket.placement().name());
+  }
+
   /// Returns whether an attempt was free to start: it had been admitted, or its queue had no limits
   /// yet.
   private static boolean wasFreeToStart(

@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Simulates users who put worker, callback and webhook jobs into the same queues, switch jobs
@@ -98,7 +99,7 @@ final class LeaseUsers {
     int index = random.nextInt(jobs.size());
     JobId id = id(index);
     String queue = QUEUES.get(random.nextInt(QUEUES.size()));
-    switch (random.nextInt(26)) {
+    switch (random.nextInt(28)) {
       case 0, 1, 2, 3, 4 -> ask(services -> services.jobs().replace(draft(index), ANY));
       case 5 -> ask(services -> services.jobs().cancel(id, null, ANY));
       case 6 -> run(services -> services.jobs().delete(id, ANY));
@@ -115,8 +116,16 @@ final class LeaseUsers {
             Duration.ofMillis(200),
             () -> ask(services -> services.jobs().replace(draft(index), ANY)));
       }
+      case 21, 22 -> replaceLeasedJobs();
       default -> controlExecution(id);
     }
+  }
+
+  private void replaceLeasedJobs() {
+    List<JobId> leased = recorder.catchUp().open().map(lease -> lease.spec.id()).toList();
+    IntStream.range(0, jobs.size())
+        .filter(index -> leased.contains(id(index)))
+        .forEach(index -> ask(services -> services.jobs().replace(draft(index), ANY)));
   }
 
   private void controlExecution(JobId id) {
@@ -179,7 +188,7 @@ final class LeaseUsers {
       job.set(JobSchema.LAST_DATE, lastDate);
       job.set(JobSchema.MISFIRE_POLICY, Policies.Misfire.values()[fixed.nextInt(3)]);
     } else {
-      job.set(JobSchema.DELAY, Duration.ofMillis(1 + random.nextInt(4_000)));
+      job.set(JobSchema.DELAY, Duration.ofMillis(Math.max(0, random.nextInt(5_500) - 1_500)));
       job.set(JobSchema.MAX_DELAY, fixed.nextInt(4) == 0 ? seconds(6) : null);
       job.set(
           JobSchema.PAYLOAD, fixed.nextInt(3) == 0 ? Integer.toString(random.nextInt(9)) : null);

@@ -74,6 +74,7 @@ public final class LeaseRecorder {
             new MisfiresGetNoLease(model),
             new LeaseLimitsHold(model, calm),
             new LeasesGoInOrder(model),
+            new NewWorkIsQueuedWhenDue(model),
             new EveryLeaseEnds(model));
   }
 

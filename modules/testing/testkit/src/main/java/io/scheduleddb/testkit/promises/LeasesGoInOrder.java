@@ -52,7 +52,9 @@ final class LeasesGoInOrder extends LeasePromise {
     long firstLeft = Long.MAX_VALUE;
     for (Job job : model.jobs.values()) {
       for (SlotEntry open : candidates(job, take.request(), store)) {
-        long rank = open.due().toEpochMilli() - 10_000L * job.spec().placement().priority();
+        // A time in the past must not let a new job overtake the queue.
+        long since = Math.max(open.due().toEpochMilli(), job.createdAt().toEpochMilli());
+        long rank = since - 10_000L * job.spec().placement().priority();
         if (leased.contains(new ExecutionKey(open.job(), open.due()))) {
           lastTaken = Math.max(lastTaken, rank);
         } else if (open.state() == ExecutionState.Untimed.QUEUED) {
