@@ -47,6 +47,7 @@ final class AtLeastOnce extends Promise {
       case SKIPPED ->
           (mayBeSkipped(history.deviations().overlap(due, policies.overlap()))
                   || history.mayWait()
+                  || wasPausedWhileWaiting(execution, history)
                   || history.mayBeExcluded(due))
               && history.calls().arrivals(due).stream().allMatch(history.calls()::isLost);
       case UNKNOWN ->
@@ -57,6 +58,12 @@ final class AtLeastOnce extends Promise {
               || history.requests().disturbed()
               || (history.spec().retry().isDefault() && !execution.attempts().isEmpty());
     };
+  }
+
+  /// A call that was given up before its request was sent waits again, and a pause then skips it.
+  private static boolean wasPausedWhileWaiting(Execution execution, JobHistory history) {
+    return history.calls().hasStarted(execution.due())
+        && "the job was paused while it waited".equals(execution.reason());
   }
 
   private static boolean mayBeSkipped(Overlap overlap) {
