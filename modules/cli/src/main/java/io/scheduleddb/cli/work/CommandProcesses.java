@@ -31,10 +31,10 @@ final class CommandProcesses implements AutoCloseable {
 
   /// Starts the command of `builder`.
   static CommandProcesses start(ProcessBuilder builder) throws IOException {
-    List<String> command = inNewSession(REDIRECT);
+    var supervisor = new ProcessSupervisor();
+    List<String> command = inNewSession(supervisor.markingStatement() + REDIRECT);
     command.add("sh");
     command.addAll(builder.command());
-    var supervisor = new ProcessSupervisor();
     builder.environment().put(ProcessSupervisor.MARKER, supervisor.id());
     try {
       builder.command(command).redirectErrorStream(false);

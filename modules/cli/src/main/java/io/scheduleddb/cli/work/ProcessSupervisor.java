@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// A shell script that finds and signals all processes of one command. It is a separate process so
 /// that it can kill them when the worker dies. They would otherwise run next to their retry.
@@ -13,6 +14,9 @@ import java.util.UUID;
 /// if its parent belongs to it, like those under `setsid`; or if it has inherited [#MARKER], like a
 /// daemon. Once found, it is remembered by its ID and start time, because its parent may exit
 /// first.
+///
+/// A daemon can also clear its environment. The second marker is therefore a unique, very large
+/// soft limit for the resident set size, which every process inherits and Linux doesn't enforce.
 final class ProcessSupervisor implements AutoCloseable {
   static final String MARKER = "SCHEDULED_COMMAND_ID";
 
@@ -23,7 +27,7 @@ final class ProcessSupervisor implements AutoCloseable {
       """
       trap '' PIPE
       export LC_ALL=C
-      marker=$1 known=' ' newline='
+      marker=$1 limit=$2 known=' ' newline='
       '
       read -r stat </proc/$$/stat
       set -- ${stat##*) }
@@ -39,7 +43,7 @@ final class ProcessSupervisor implements AutoCloseable {
         else
           case $members$known in
             *" $2 "* | *" $pid:${20} "*) ;;
-            *) case $marked in *"/$pid/"*) ;; *) others="$others /proc/$pid/environ"; return ;; esac ;;
+            *) case $marked in *"/$pid/"*) ;; *) others="$others /proc/$pid/environ /proc/$pid/limits"; return ;; esac ;;
           esac
         fi
         members="$members$pid " found="$found$pid:${20} " again=true
@@ -63,7 +67,7 @@ final class ProcessSupervisor implements AutoCloseable {
             inspect $fields
           done
           if [ -z "$marked" ]; then
-            marked=:$(grep -lsF "$marker" /dev/null $others) && again=true
+            marked=:$(grep -lsF -e "$marker" -e " $limit " /dev/null $others) && again=true
           fi
         done
         known=$found received=false
@@ -86,11 +90,19 @@ final class ProcessSupervisor implements AutoCloseable {
       """;
 
   private final String id = UUID.randomUUID().toString();
+  private final long limitKb = ThreadLocalRandom.current().nextLong(1L << 50, 1L << 51);
   private final Process script;
 
   ProcessSupervisor() throws IOException {
     script =
-        new ProcessBuilder("setsid", "/bin/sh", "-c", SCRIPT, "sh", MARKER + "=" + id)
+        new ProcessBuilder(
+                "setsid",
+                "/bin/sh",
+                "-c",
+                SCRIPT,
+                "sh",
+                MARKER + "=" + id,
+                Long.toString(limitKb * 1024))
             .redirectError(Redirect.DISCARD)
             .start();
   }
@@ -98,6 +110,11 @@ final class ProcessSupervisor implements AutoCloseable {
   /// Returns the value of [#MARKER] that the command must have.
   String id() {
     return id;
+  }
+
+  /// Returns the shell statement that sets the second marker, unless there is a limit already.
+  String markingStatement() {
+    return "{ [ \"$(ulimit -m)\" = unlimited ] && ulimit -S -m " + limitKb + "; } 2>/dev/null; ";
   }
 
   void watch(Process sessionLeader) {

@@ -214,10 +214,11 @@ class CommandHandlerTest {
         """
         (env -i timeout 60 sh stubborn group &)
         env -i setsid sh stubborn session &
-        (setsid sh stubborn daemon &)
+        (ulimit -S -m unlimited; setsid sh stubborn daemon &)
+        (env -i setsid sh stubborn bare &)
         cp /bin/sh 'a) * b'; timeout 60 './a) * b' stubborn name; echo end
         """;
-    List<String> names = List.of("group", "session", "daemon", "name");
+    List<String> names = List.of("group", "session", "daemon", "bare", "name");
     var attempt = new FutureTask<>(() -> assertThrows(JobFailedException.class, () -> run(script)));
     Thread thread = Thread.ofPlatform().start(attempt);
     for (String name : names) {
