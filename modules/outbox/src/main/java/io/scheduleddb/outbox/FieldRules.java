@@ -5,7 +5,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The server's limits for single fields. The rules must never reject what the server accepts, so
- * they pass unknown fields, and notations that {@code NewJob} doesn't produce.
+ * they pass unknown fields, and values that they can't judge.
  */
 final class FieldRules {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]{1,128}");
@@ -143,18 +142,18 @@ final class FieldRules {
   }
 
   private void duration(String min, String max) {
-    try {
-      Duration duration = Duration.parse(value.toString());
-      require(
-          duration.compareTo(Duration.parse(min)) >= 0
-              && duration.compareTo(Duration.parse(max)) <= 0,
-          "a duration from " + min + " to " + max);
-      require(
-          duration.equals(duration.truncatedTo(ChronoUnit.MILLIS)),
-          "a whole number of milliseconds");
-    } catch (DateTimeParseException otherNotation) {
-      // The server also reads forms such as 1h30m and P1M.
+    Duration duration = Durations.parse(value);
+    if (duration == null) {
+      // An interval can also be a number of months or years.
+      require(field.equals("interval"), "a duration such as PT1H30M or 1h30m");
+      return;
     }
+    require(
+        duration.compareTo(Duration.parse(min)) >= 0
+            && duration.compareTo(Duration.parse(max)) <= 0,
+        "a duration from " + min + " to " + max);
+    require(
+        duration.equals(duration.truncatedTo(ChronoUnit.MILLIS)), "a whole number of milliseconds");
   }
 
   private void url() {

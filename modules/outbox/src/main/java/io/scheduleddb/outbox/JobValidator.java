@@ -5,7 +5,6 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -151,13 +150,10 @@ final class JobValidator {
     if (fields.get("retry") instanceof Map<?, ?> retry
         && retry.get("max_backoff") instanceof String max) {
       String initial = Objects.toString(retry.get("initial_backoff"), "PT1S");
-      try {
-        if (Duration.parse(max).compareTo(Duration.parse(initial)) < 0) {
-          throw FieldRules.invalid(
-              "retry.max_backoff", max, "at least initial_backoff, " + initial);
-        }
-      } catch (DateTimeParseException otherNotation) {
-        // The server also reads forms such as 1h30m.
+      Duration longest = Durations.parse(max);
+      Duration first = Durations.parse(initial);
+      if (longest != null && first != null && longest.compareTo(first) < 0) {
+        throw FieldRules.invalid("retry.max_backoff", max, "at least initial_backoff, " + initial);
       }
     }
   }

@@ -75,6 +75,9 @@ class OutboxValidationIT extends OutboxTestBase {
       // The outbox converts a delay, so the server never sees these two.
       if (!name.equals("delay") && !name.equals("max_delay")) {
         compareValues(name, boundaries(field).toArray());
+        if ("duration".equals(field.value("type"))) {
+          compareValues(name, "", "none", "30", 30, 0);
+        }
       }
     }
     assertEquals(List.of(), disagreements);
@@ -91,7 +94,8 @@ class OutboxValidationIT extends OutboxTestBase {
         Duration min = field.duration("minimum").orElseThrow();
         Duration max = field.duration("maximum").orElseThrow();
         yield Stream.of(min.minusMillis(1), min, min.plusNanos(1), max, max.plusMillis(1))
-            .map(Duration::toString)
+            .<Object>flatMap(each ->
+                Stream.of(each.toString(), each.toSeconds() + "s" + each.toMillisPart() + "ms"))
             .toList();
       }
       case "text" ->
@@ -156,6 +160,21 @@ class OutboxValidationIT extends OutboxTestBase {
     compare("timeout", worker().set("timeout", "PT1S"));
     compare("timeout", worker().set("timeout", "PT0S"));
     compare("work_timeout", job(HOUR).set("work_timeout", "PT1H"));
+    assertEquals(List.of(), disagreements);
+  }
+
+  @Test
+  void agreesOnTheNotationsOfDurations() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    String values =
+        "1s|40d|5w|P4W|P5W|1.5h|PT1.5H|pt0.01m|4 seconds|1 hour and 30 min|2 Days, 3 hrs|00:00:04|01:30:00|1.06:00:00|31 days, 0:00:00|01:30|5M|P1M|P|-5m|5.0001s|1s1h| 5m ";
+    for (String field : List.of("heartbeat_timeout", "work_timeout")) {
+      compareValues(field, (Object[]) values.split("\\|"));
+    }
+    compareValues("interval", "500ms", "1 month", "P1Y", "2w", "P520W", "4000d");
+    compare("timeout", worker().set("timeout", "0s"));
+    compare(
+        "max_backoff", worker().set("retry", Map.of("initial_backoff", "1m", "max_backoff", "5s")));
     assertEquals(List.of(), disagreements);
   }
 
