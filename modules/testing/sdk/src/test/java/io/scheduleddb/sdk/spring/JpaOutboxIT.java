@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -133,8 +134,14 @@ class JpaOutboxIT {
     return NODE.client().jobs().list(new JobFilter()).map(Job::id).sorted().toList();
   }
 
+  @Test
+  void jobsFollowTheTransactionOnPostgreSql() throws Exception {
+    jobsFollowTheTransactionAndSurviveItsCallbacks(TestDatabase.POSTGRESQL, true);
+  }
+
   @ParameterizedTest
-  @CsvSource({"POSTGRESQL,true", "PGBOUNCER,false", "MARIADB,true", "MARIADB,false"})
+  @Tag("one-boot-release")
+  @CsvSource({"PGBOUNCER,false", "MARIADB,true", "MARIADB,false"})
   void jobsFollowTheTransactionAndSurviveItsCallbacks(TestDatabase kind, boolean autoCommit)
       throws Exception {
     HikariDataSource pool = pool(kind.jdbcUrl());
@@ -190,6 +197,7 @@ class JpaOutboxIT {
   }
 
   @ParameterizedTest
+  @Tag("one-boot-release")
   @CsvSource({"POSTGRESQL,$,&currentSchema=tenant", "MARIADB,/test,/tenant"})
   void refusesATenantsTableThatNobodyReads(TestDatabase kind, String urlPart, String tenantPart)
       throws Exception {
