@@ -45,10 +45,31 @@ final class BackgroundLog {
   }
 
   private static void write(Level level, String message, @Nullable Throwable cause) {
-    LOG.log(level, message, cause);
+    if (isLoggerClosed()) {
+      System.err.println(level + " " + LOG.getName() + ": " + message);
+      if (cause != null) {
+        cause.printStackTrace(System.err);
+      }
+    } else {
+      LOG.log(level, message, cause);
+    }
     long dropped = DROPPED.getAndSet(0);
     if (dropped > 0) {
       LOG.log(Level.WARNING, dropped + " messages were dropped because logging was too slow");
+    }
+  }
+
+  /**
+   * Returns whether messages would be lost. {@code java.util.logging} removes its handlers,
+   * including bridges to other libraries, as soon as the JVM begins to shut down, which is when
+   * workers close.
+   */
+  private static boolean isLoggerClosed() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException shuttingDown) {
+      return "java.logging".equals(LOG.getClass().getModule().getName());
     }
   }
 

@@ -144,11 +144,17 @@ final class HandlerPool {
       failure = e;
     }
     whenDone.run();
-    ended(job, state, state.end(failure));
+    LeaseReport report = state.end(failure);
+    ended(job, state, report);
     if (state.isTimedOut()) {
       BackgroundLog.log(Level.WARNING, "The handler exceeded its work_timeout in " + job);
     }
-    if (failure != null) {
+    if (failure != null && !report.isFailure()) {
+      BackgroundLog.log(
+          Level.WARNING,
+          "The handler was stopped after it had committed its work in " + job,
+          failure);
+    } else if (failure != null) {
       boolean isExpected = state.stopReason() != null || failure instanceof JobFailedException;
       BackgroundLog.log(
           isExpected ? Level.DEBUG : Level.WARNING, "The handler failed in " + job, failure);
@@ -163,14 +169,19 @@ final class HandlerPool {
     Runnable send = () -> reports.add(report, job.webhookId(), () -> held.remove(state));
     if (report.isFailure() && state.isTimedOut() && !timer.isShutdown()) {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
-    } else {
+    } else if (!state.isCompletedEarly()) {
       send.run();
     }
   }
 
   private void enforceTimeouts() {
     running.forEach((state, job) -> {
-      if (state.abandonIfOverdue()) {
+      boolean isOverdue = state.abandonIfOverdue();
+      LeaseReport completion = state.takeEarlyCompletion();
+      if (completion != null) {
+        reports.add(completion, job.webhookId(), () -> held.remove(state));
+      }
+      if (isOverdue) {
         abandon(job, state);
       }
     });

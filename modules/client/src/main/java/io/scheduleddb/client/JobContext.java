@@ -119,6 +119,16 @@ public interface JobContext {
   /** Sets a result that is given as JSON text; see {@link #result}. */
   void resultJson(String json);
 
+  /**
+   * Sets whether the execution completes even if the handler is stopped. Enable this once the work
+   * is committed, if only steps remain that don't justify a retry, such as notifications.
+   *
+   * <p>If the handler doesn't end, the worker reports the completion shortly before the {@code
+   * work_timeout}, or when it abandons the handler. An exception without a stop still fails the
+   * attempt.
+   */
+  default void completeIfStopped(boolean enabled) {}
+
   /** Returns why the handler should stop. Its thread is interrupted when the reason is set. */
   Optional<StopReason> stopReason();
 

@@ -18,6 +18,9 @@ final class LeaseState {
    */
   private static final long TRANSIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** How long before its timeout committed work is reported, so that the lease is still valid. */
+  private static final long REPORT_MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final long intervalNanos;
   private final long workTimeoutNanos;
   private final long stopTimeoutNanos;
@@ -25,6 +28,8 @@ final class LeaseState {
   private final long startedAt = System.nanoTime();
   private long stoppedAt;
   private boolean isAbandoned;
+  private boolean completesIfStopped;
+  private boolean isCompletedEarly;
   private String token;
   private long lastHeartbeat = System.nanoTime();
   private @Nullable Thread thread;
@@ -73,7 +78,9 @@ final class LeaseState {
   synchronized LeaseReport end(@Nullable Throwable failure) {
     thread = null;
     boolean isInterrupted = Thread.interrupted() && stopReason != null;
-    if (failure == null && !isInterrupted) {
+    if ((failure == null && !isInterrupted)
+        || (completesIfStopped && stopReason != null)
+        || isCompletedEarly) {
       return LeaseReport.complete(token).with("result", result);
     }
     Throwable cause =
@@ -81,6 +88,25 @@ final class LeaseState {
             ? failure
             : new InterruptedException("the handler returned with its interrupt flag set");
     return failureReport(cause).with("result", result).with("checkpoint", checkpoint);
+  }
+
+  synchronized void completeIfStopped(boolean enabled) {
+    completesIfStopped = enabled;
+  }
+
+  /** Returns a report once, if the work is committed and its handler may outlast the lease. */
+  synchronized @Nullable LeaseReport takeEarlyCompletion() {
+    if (!completesIfStopped || isCompletedEarly || thread == null) {
+      return null;
+    }
+    long margin = Math.min(REPORT_MARGIN_NANOS, workTimeoutNanos / 4);
+    isCompletedEarly =
+        isAbandoned || isLost || System.nanoTime() - startedAt >= workTimeoutNanos - margin;
+    return isCompletedEarly ? LeaseReport.complete(token).with("result", result) : null;
+  }
+
+  synchronized boolean isCompletedEarly() {
+    return isCompletedEarly;
   }
 
   private LeaseReport failureReport(Throwable failure) {

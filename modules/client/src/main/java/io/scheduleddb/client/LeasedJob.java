@@ -138,6 +138,11 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
+  public void completeIfStopped(boolean enabled) {
+    state.completeIfStopped(enabled);
+  }
+
+  @Override
   public boolean isTimedOut() {
     return state.isTimedOut();
   }

@@ -275,6 +275,23 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
+  void committedWorkIsReportedAtItsTimeoutWhileTheHandlerStillRuns() throws Exception {
+    Semaphore finish = new Semaphore(0);
+    offer("job", 0, SHORT_TIMEOUT);
+    WorkHandler handler =
+        job -> {
+          job.completeIfStopped(true);
+          finish.acquireUninterruptibly();
+          job.throwIfStopped();
+        };
+    worker = builder().stopTimeout(Duration.ofHours(1)).handle("h", handler).start();
+    next("complete");
+    finish.release();
+    close();
+    assertTrue(reports.stream().allMatch(report -> "heartbeat".equals(report.value("action"))));
+  }
+
+  @Test
   void aHandlerThatRestoresItsInterruptFlagIsReturnedIfTheServerAllowsIt() throws Exception {
     CountDownLatch started = new CountDownLatch(3);
     offer("free", 0, ",\"shutdown_returns\":1");

@@ -1,5 +1,6 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.AbandonedHandler;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
@@ -100,6 +101,12 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
     }
     if (running != null) {
       running.close();
+      // The client's own messages don't reach the application's log while the JVM shuts down.
+      for (AbandonedHandler each : running.abandonedHandlers()) {
+        LOG.warn(
+            "Stopping without the abandoned handler %s, which ignored its stop signal in attempt %d of %s"
+                .formatted(each.handler(), each.attempt(), each.webhookId()));
+      }
       if (!declarations.declared().enabled().isEmpty()) {
         RunningInstances.announceStop(client, queue, workerName);
       }

@@ -86,7 +86,8 @@ final class JobMethods {
           ScheduledJobAttributes attributes =
               new ScheduledJobAttributes(method, annotation, this::resolve);
           String id =
-              attributes.id(queue.name() + "." + type.getSimpleName() + "." + method.getName());
+              attributes.id(
+                  queue.name() + "." + unmocked(type).getSimpleName() + "." + method.getName());
           attributes
               .job()
               .ifPresentOrElse(
@@ -96,6 +97,17 @@ final class JobMethods {
                   },
                   () -> disabled.add(id));
         });
+  }
+
+  /** Returns the type that a Mockito subclass stands for, so that a mock gets the same jobs. */
+  private static Class<?> unmocked(Class<?> type) {
+    if (!type.getName().contains("$MockitoMock$")) {
+      return type;
+    }
+    Class<?> parent = type.getSuperclass();
+    return parent == null || parent == Object.class
+        ? type.getInterfaces()[0]
+        : ClassUtils.getUserClass(parent);
   }
 
   private static <A extends Annotation> void forEach(

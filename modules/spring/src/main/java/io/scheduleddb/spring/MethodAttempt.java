@@ -2,7 +2,12 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.JobContext;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +20,12 @@ final class MethodAttempt {
 
   private final JobContext job;
   private final String methodName;
+  private final Map<Object, HandlerTransaction> transactions = new ConcurrentHashMap<>();
   private volatile boolean isRolledBack;
-  private volatile boolean isCommitted;
+  private volatile boolean hasFailed;
+
+  /** The thread that has committed the method's own transaction. */
+  private volatile @Nullable Thread committer;
 
   /** The executor's thread while it runs an {@code @Async} method. Guarded by this. */
   private @Nullable Thread asyncThread;
@@ -42,6 +51,11 @@ final class MethodAttempt {
     return methodName.equals(qualifiedMethodName);
   }
 
+  /** Returns the open transactions by their status, whose type is in an optional library. */
+  Map<Object, HandlerTransaction> transactions() {
+    return transactions;
+  }
+
   boolean isStopped() {
     return job.stopReason().isPresent();
   }
@@ -52,7 +66,7 @@ final class MethodAttempt {
     setAsyncThread(Thread.currentThread());
     try {
       job.throwIfStopped();
-      Object result = call.proceed();
+      Object result = returned(call.proceed());
       requireFinished();
       return result;
     } finally {
@@ -79,7 +93,28 @@ final class MethodAttempt {
 
   /** Records that the method's own transaction has committed. */
   void markCommitted() {
-    isCommitted = true;
+    committer = Thread.currentThread();
+    job.completeIfStopped(!hasFailed);
+  }
+
+  /** Records that the method has thrown an exception with which its transaction still commits. */
+  void markFailed() {
+    hasFailed = true;
+  }
+
+  /**
+   * Passes on the method's return value. If that is a future, it decides the outcome despite a
+   * commit.
+   */
+  @Nullable Object returned(@Nullable Object value) {
+    if (Thread.currentThread().equals(committer)
+        && (value instanceof Future || value instanceof CompletionStage)) {
+      CompletableFuture<?> future =
+          value instanceof CompletionStage<?> stage ? stage.toCompletableFuture() : null;
+      job.completeIfStopped(
+          future != null && future.isDone() && !future.isCompletedExceptionally());
+    }
+    return value;
   }
 
   /** Records that a transaction is rolled back because the attempt was stopped. */
@@ -100,11 +135,16 @@ final class MethodAttempt {
 
   /** Throws if the method, which has returned normally on this thread, left work undone. */
   void requireFinished() throws InterruptedException {
-    if (isCommitted) {
+    if (committer != null) {
       // A stop after the commit must not cause a retry of the committed work.
       Thread.interrupted();
     } else if (isRolledBack || Thread.currentThread().isInterrupted()) {
       job.throwIfStopped();
     }
+  }
+
+  @Override
+  public String toString() {
+    return methodName + " in " + job;
   }
 }

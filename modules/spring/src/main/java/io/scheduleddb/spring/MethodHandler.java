@@ -86,7 +86,7 @@ final class MethodHandler implements WorkHandler {
     MethodAttempt attempt = new MethodAttempt(job, toString());
     Runnable unbind = attempt.bind();
     try {
-      Object result = awaited(invocable.invoke(target, arguments), attempt);
+      Object result = awaited(attempt.returned(invocable.invoke(target, arguments)), attempt);
       attempt.requireFinished();
       if (result != null) {
         keep(result, job);

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * the whole application. They are therefore only details, unless the check is strict.
  */
 final class StarterHealth {
-  /** Well below the timeout of a probe, which is one second by default in Kubernetes. */
+  /**
+   * For the cluster and for the database. The sum is below the timeout of a probe, which is one
+   * second by default in Kubernetes.
+   */
   private static final Duration TIME_LIMIT = Duration.ofMillis(300);
 
   private static final Duration STRICT_TIME_LIMIT = Duration.ofSeconds(1);
@@ -32,7 +35,7 @@ final class StarterHealth {
   private final EmbeddedWorker worker;
   private final JobDeclarations declarations;
   private final HiddenMethods hidden;
-  private final @Nullable Outbox outbox;
+  private final @Nullable OutboxProbe outbox;
   private final boolean isStrict;
 
   record Report(String status, Map<String, Object> details) {}
@@ -48,7 +51,7 @@ final class StarterHealth {
     this.worker = worker;
     this.declarations = declarations;
     this.hidden = hidden;
-    this.outbox = outbox;
+    this.outbox = outbox == null ? null : new OutboxProbe(outbox);
     this.isStrict = isStrict;
   }
 
@@ -69,12 +72,14 @@ final class StarterHealth {
     return new Report(isExhausted || (isStrict && !problems.isEmpty()) ? "DOWN" : "UP", details);
   }
 
+  private Duration timeLimit() {
+    return isStrict ? STRICT_TIME_LIMIT : TIME_LIMIT;
+  }
+
   /** Reads a job, which needs a leader and a valid API key, and works in any namespace. */
   private void checkCluster(List<String> problems) {
     try {
-      client
-          .jobs()
-          .find("health-check", RequestOption.timeLimit(isStrict ? STRICT_TIME_LIMIT : TIME_LIMIT));
+      client.jobs().find("health-check", RequestOption.timeLimit(timeLimit()));
     } catch (NoAnswerException e) {
       problems.add("cluster: " + e.getMessage());
     } catch (ApiException e) {
@@ -109,15 +114,15 @@ final class StarterHealth {
     }
   }
 
-  private static void checkOutbox(
-      Outbox outbox, List<String> problems, Map<String, Object> details) {
+  private void checkOutbox(OutboxProbe outbox, List<String> problems, Map<String, Object> details) {
     try {
-      OutboxStatus status = outbox.status();
+      OutboxProbe.Reading reading = outbox.read(timeLimit());
+      OutboxStatus status = reading.status();
       details.put("outboxPending", status.pending());
       details.put("outboxRejected", status.rejected());
-      outbox.failure().ifPresent(e -> problems.add("outbox: " + e.getMessage()));
-      outbox
-          .rejected(1)
+      reading.failure().ifPresent(message -> problems.add("outbox: " + message));
+      reading
+          .oldestRejected()
           .forEach(row ->
               problems.add(
                   "outbox row " + row.id() + " for job " + row.jobId() + ": " + row.problem()));

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Timer;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.outbox.OutboxStatus;
-import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
@@ -15,6 +15,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /** Publishes the meters of the handlers and the outbox, if the application has a registry. */
 final class StarterMeters implements HandlerDecorator, SmartInitializingSingleton {
+  private static final Duration GAUGE_TIME_LIMIT = Duration.ofSeconds(1);
+
   private final ObjectProvider<MeterRegistry> registries;
   private final ObjectProvider<Outbox> outboxes;
   private final AtomicInteger running = new AtomicInteger();
@@ -31,13 +33,14 @@ final class StarterMeters implements HandlerDecorator, SmartInitializingSingleto
           .description("The handlers that are running")
           .register(registry);
       outboxes.ifUnique(outbox -> {
-        gauge("pending", outbox, OutboxStatus::pending)
+        OutboxProbe probe = new OutboxProbe(outbox);
+        gauge("pending", probe, OutboxStatus::pending)
             .description("The operations that have not been sent")
             .register(registry);
-        gauge("rejected", outbox, OutboxStatus::rejected)
+        gauge("rejected", probe, OutboxStatus::rejected)
             .description("The operations that the server rejected")
             .register(registry);
-        gauge("age", outbox, status -> status.oldestPending().toMillis() / 1e3)
+        gauge("age", probe, status -> status.oldestPending().toMillis() / 1e3)
             .description("The age of the oldest operation that has not been sent")
             .baseUnit("seconds")
             .register(registry);
@@ -45,18 +48,13 @@ final class StarterMeters implements HandlerDecorator, SmartInitializingSingleto
     });
   }
 
-  private static Gauge.Builder<Outbox> gauge(
-      String name, Outbox outbox, ToDoubleFunction<OutboxStatus> value) {
+  private static Gauge.Builder<OutboxProbe> gauge(
+      String name, OutboxProbe probe, ToDoubleFunction<OutboxStatus> value) {
     return Gauge.builder(
-        "scheduled.db.outbox." + name,
-        outbox,
-        source -> {
-          try {
-            return value.applyAsDouble(source.status());
-          } catch (SQLException unavailable) {
-            return Double.NaN;
-          }
-        });
+            "scheduled.db.outbox." + name,
+            probe,
+            source -> source.status(GAUGE_TIME_LIMIT).map(value::applyAsDouble).orElse(Double.NaN))
+        .strongReference(true);
   }
 
   @Override

@@ -1,17 +1,21 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.ScheduledDbClient;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Ties the transactions of annotated methods to their attempts, if the application has any. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = "org.springframework.transaction.PlatformTransactionManager")
 final class TransactionConfiguration {
   @Bean
-  static TransactionGuard scheduledDbTransactionGuard() {
-    return new TransactionGuard();
+  static TransactionGuard scheduledDbTransactionGuard(
+      ObjectProvider<ScheduledDbProperties> properties) {
+    return new TransactionGuard(
+        SingletonSupplier.of(() -> properties.getObject().worker().stopTimeout()));
   }
 
   @Bean

@@ -1,21 +1,20 @@
 package io.scheduleddb.spring;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Rolls back the transactions of a stopped {@link MethodAttempt}. Other threads are not affected.
@@ -26,6 +25,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * the handler begins after the stop can commit, because that is how a handler cleans up.
  */
 final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
+  private final Supplier<Duration> stopTimeout;
+
+  TransactionGuard(Supplier<Duration> stopTimeout) {
+    this.stopTimeout = stopTimeout;
+  }
+
   @Override
   public int getOrder() {
     return LOWEST_PRECEDENCE;
@@ -37,7 +42,7 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
     if (bean instanceof AbstractPlatformTransactionManager manager) {
       List<TransactionExecutionListener> listeners =
           new ArrayList<>(manager.getTransactionExecutionListeners());
-      listeners.add(new BeginListener());
+      listeners.add(new HandlerTransactionListener(manager, stopTimeout));
       manager.setTransactionExecutionListeners(listeners);
     } else if (bean instanceof TransactionAspectSupport interceptor) {
       TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
@@ -61,65 +66,32 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
       TransactionAttribute declared = source.getTransactionAttribute(method, type);
       return declared == null || MethodAttempt.current() == null
           ? declared
-          : new RollbackOnStop(declared);
+          : new RollbackOnStop(declared, ClassUtils.getQualifiedMethodName(method, type));
     }
   }
 
   private static final class RollbackOnStop extends DelegatingTransactionAttribute {
     private static final long serialVersionUID = 1L;
 
-    RollbackOnStop(TransactionAttribute declared) {
+    private final String methodName;
+
+    RollbackOnStop(TransactionAttribute declared, String methodName) {
       super(declared);
+      this.methodName = methodName;
     }
 
     @Override
     public boolean rollbackOn(Throwable failure) {
       MethodAttempt attempt = MethodAttempt.current();
       if (attempt == null || !attempt.isStopped()) {
-        return super.rollbackOn(failure);
+        boolean rollsBack = super.rollbackOn(failure);
+        if (!rollsBack && attempt != null && attempt.isOf(methodName)) {
+          attempt.markFailed();
+        }
+        return rollsBack;
       }
       attempt.markRolledBack();
       return true;
-    }
-  }
-
-  private static final class BeginListener implements TransactionExecutionListener {
-    @Override
-    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-      MethodAttempt attempt = MethodAttempt.current();
-      if (attempt == null
-          || failure != null
-          || !transaction.isNewTransaction()
-          || transaction.isReadOnly()
-          || !TransactionSynchronizationManager.isSynchronizationActive()) {
-        return;
-      }
-      // The method's own transaction can begin after the stop if it had to wait for a connection.
-      boolean isOwn = attempt.isOf(transaction.getTransactionName());
-      if (isOwn || !attempt.isStopped()) {
-        TransactionSynchronizationManager.registerSynchronization(
-            new CommitCheck(attempt, transaction, isOwn));
-      }
-    }
-  }
-
-  private record CommitCheck(MethodAttempt attempt, TransactionExecution transaction, boolean isOwn)
-      implements TransactionSynchronization {
-    @Override
-    public void beforeCommit(boolean readOnly) {
-      attempt.requireMayCommit();
-      // JPA would run its statements within the commit, where a stop could no longer prevent it.
-      if (transaction instanceof TransactionStatus status && !status.isRollbackOnly()) {
-        status.flush();
-        attempt.requireMayCommit();
-      }
-    }
-
-    @Override
-    public void afterCommit() {
-      if (isOwn) {
-        attempt.markCommitted();
-      }
     }
   }
 }

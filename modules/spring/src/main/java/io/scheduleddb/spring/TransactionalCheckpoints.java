@@ -94,11 +94,19 @@ final class TransactionalCheckpoints {
       latest = atSavepoints.get(savepoint);
     }
 
+    /** Doesn't wait for the application's callbacks, which can outlast the lease. */
+    @Override
+    public void afterCommit() {
+      if (latest != null) {
+        publish(latest);
+      }
+    }
+
     @Override
     public void afterCompletion(int status) {
       suspend();
-      if (status == STATUS_COMMITTED && latest != null) {
-        publish(latest);
+      if (status == STATUS_COMMITTED) {
+        afterCommit();
       }
     }
   }

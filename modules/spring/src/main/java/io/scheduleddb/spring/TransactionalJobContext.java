@@ -146,6 +146,11 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public void completeIfStopped(boolean enabled) {
+    job.completeIfStopped(enabled);
+  }
+
+  @Override
   public boolean isTimedOut() {
     return job.isTimedOut();
   }

@@ -34,6 +34,12 @@ class JobMethodsTest {
     void mail(String address) {}
   }
 
+  /** Is named and built like a class from Mockito's subclass mock maker. */
+  static class Valid$MockitoMock$1 extends Valid {
+    @Override
+    void poll() {}
+  }
+
   static class TwoSchedules {
     @ScheduledJob(cron = "@daily", fixedRate = "1h")
     void run() {}
@@ -137,6 +143,12 @@ class JobMethodsTest {
              "id":"shop.Valid.poll","queue":"shop","handler":"shop.Valid.poll"}
             """),
         methods.jobs().get("shop.Valid.poll").toJson(PayloadCodec.plain()));
+  }
+
+  @Test
+  void aSubclassMockHasTheJobsOfItsClass() {
+    assertEquals(
+        Set.of("mail", "shop.Valid.poll"), find(Valid$MockitoMock$1.class).handlers().keySet());
   }
 
   @Test

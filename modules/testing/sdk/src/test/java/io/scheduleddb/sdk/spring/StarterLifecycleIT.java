@@ -30,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -106,6 +107,7 @@ class StarterLifecycleIT {
   }
 
   @Test
+  @Tag("one-boot-release")
   void eachExecutionRunsOnOneInstance() {
     List<Reports> beans = Stream.generate(() -> deploy().getBean(Reports.class)).limit(3).toList();
     NODE.advance(Duration.ofHours(12));
@@ -115,6 +117,7 @@ class StarterLifecycleIT {
   }
 
   @Test
+  @Tag("one-boot-release")
   void aRestartChangesNothingAndANewScheduleKeepsThePause() {
     deploy().close();
     Job declared = report();
@@ -129,6 +132,7 @@ class StarterLifecycleIT {
   }
 
   @Test
+  @Tag("one-boot-release")
   void aNewInstanceReportsARemovedJobAndLeavesItToTheOldOne() throws Exception {
     Reports old = deploy().getBean(Reports.class);
     String health = HealthProbe.of(deploy("rate=-"));
@@ -138,6 +142,7 @@ class StarterLifecycleIT {
   }
 
   @Test
+  @Tag("one-boot-release")
   void neverOverwritesSomebodyElsesJob() throws Exception {
     Job other = NODE.client().jobs().create(NewJob.in(Duration.ofDays(1)).id("report"));
     ConfigurableApplicationContext context = start();
@@ -194,6 +199,24 @@ class StarterLifecycleIT {
     Stubborn.FINISH.release(2);
     Await.LONG.untilValue(
         "both have ended", () -> HealthProbe.of(context), it -> it.contains("abandonedHandlers=0"));
+  }
+
+  @Test
+  @Tag("one-boot-release")
+  void logsAHandlerThatIsAbandonedWhileTheJvmShutsDown(@TempDir Path folder) throws Exception {
+    NODE.client().jobs().create(NewJob.in(Duration.ZERO).queue("q").handler("hang"));
+    try (ChildProgram program =
+        ChildProgram.start(
+            folder,
+            ChildProgram.TEST_CLASS_PATH,
+            HangingApplication.class.getName(),
+            "--scheduled-db.url=" + NODE.url(),
+            "--scheduled-db.queue=q",
+            "--scheduled-db.worker.shutdown-timeout=0s",
+            "--scheduled-db.worker.stop-timeout=200ms")) {
+      program.awaitOutput("Stopping without the abandoned handler hang");
+      program.awaitOutput("HangingApplication.hang(");
+    }
   }
 
   /// The class path lacks the optional libraries, like that of a project with only the starter.

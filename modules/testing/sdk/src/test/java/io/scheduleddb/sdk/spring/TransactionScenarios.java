@@ -2,6 +2,7 @@ package io.scheduleddb.sdk.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.scheduleddb.client.JobContext;
@@ -22,6 +23,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -69,6 +72,7 @@ abstract class TransactionScenarios {
     TestPropertyValues.of(
             "scheduled-db.url=" + node.url(),
             "scheduled-db.worker.heartbeat-interval=100ms",
+            "scheduled-db.worker.stop-timeout=2s",
             "scheduled-db.worker.shutdown-timeout=0s")
         .applyTo(context);
     context.registerBean(HikariDataSource.class, () -> pool);
@@ -227,26 +231,139 @@ abstract class TransactionScenarios {
     assertEquals(List.of("cleanup", "work 2"), entries());
   }
 
-  @Test
-  void aStopAfterTheCommitDoesNotRepeatTheWork() throws Exception {
-    submit(
-        "job",
-        job("transactional"),
-        job -> {
-          ledger.add("work " + job.attempt());
-          TransactionSynchronizationManager.registerSynchronization(
-              new TransactionSynchronization() {
-                @Override
-                public void afterCommit() {
-                  swallowTheInterrupt();
-                  Thread.currentThread().interrupt();
-                }
-              });
+  /// Runs `action` in the current transaction's callback of this name.
+  private static void during(String callback, Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void beforeCommit(boolean readOnly) {
+            run("beforeCommit");
+          }
+
+          @Override
+          public void beforeCompletion() {
+            run("beforeCompletion");
+          }
+
+          @Override
+          public void afterCommit() {
+            run("afterCommit");
+          }
+
+          private void run(String name) {
+            if (name.equals(callback)) {
+              action.run();
+            }
+          }
         });
-    waiting.acquire();
+  }
+
+  @Test
+  void aStopDuringACallbackCommitsTheWorkOnce() throws Exception {
+    Map<String, Integer> committedAttempts = new TreeMap<>();
+    for (String handler : List.of("transactional", "async")) {
+      for (String callback :
+          List.of("beforeCommit", "beforeCompletion", "afterCommit", "afterCommit-throws")) {
+        committedAttempts.put(handler + callback, callback.startsWith("before") ? 2 : 1);
+        Runnable action =
+            () -> {
+              swallowTheInterrupt();
+              Thread.currentThread().interrupt();
+              if (callback.endsWith("-throws")) {
+                throw new IllegalStateException("interrupted");
+              }
+            };
+        submit(
+            handler + callback,
+            job(handler),
+            job -> {
+              ledger.add(job.jobId() + "=" + job.attempt());
+              if (job.attempt() == 1) {
+                during(callback.replace("-throws", ""), action);
+              }
+            });
+      }
+    }
+    waiting.acquire(committedAttempts.size());
     restartWorker();
-    awaitCompleted("job");
-    assertEquals(List.of("work 1"), entries());
+    for (String id : committedAttempts.keySet()) {
+      awaitCompleted(id);
+    }
+    assertEquals(
+        committedAttempts.entrySet().stream().map(Object::toString).sorted().toList(),
+        entries().stream().sorted().toList());
+  }
+
+  @Test
+  void aCheckpointDoesNotWaitForCallbacksAndACheckedExceptionIsStillRetried() throws Exception {
+    List<JobContext> attempts = new CopyOnWriteArrayList<>();
+    for (String handler : List.of("plain", "transactional")) {
+      WorkHandler work =
+          job -> {
+            ledger.add(handler + position(job));
+            if (job.attempt() == 1) {
+              job.saveCheckpoint(7);
+              attempts.add(job);
+              during("afterCommit", this::swallowTheInterrupt);
+              throw new IOException("this commits");
+            }
+          };
+      submit(
+          handler,
+          job(handler),
+          handler.equals("plain") ? job -> ledger.inNewTransaction(job, work) : work);
+    }
+    waiting.acquire(2);
+    // Another thread sees only the checkpoints that the worker has.
+    assertEquals(List.of(7, 7), attempts.stream().map(TransactionScenarios::position).toList());
+    restartWorker();
+    awaitCompleted("plain");
+    awaitCompleted("transactional");
+    assertEquals(List.of("plain0", "plain7", "transactional0", "transactional7"), entries());
+  }
+
+  @Test
+  void aStopCancelsStatementsAndAbandonedHandlersLoseTheirConnections() throws Exception {
+    HikariDataSource pool = context.getBean(HikariDataSource.class);
+    Semaphore finish = new Semaphore(0);
+    Runnable hang =
+        () -> {
+          waiting.release();
+          finish.acquireUninterruptibly();
+        };
+    WorkHandler lock =
+        job -> {
+          jdbc.update("INSERT INTO ledger_entry VALUES (?)", job.jobId());
+          hang.run();
+        };
+    CompletableFuture<String> sqlError = new CompletableFuture<>();
+    submit("async", job("async").atMostOnce(), lock);
+    submit("inner", job("transactional").atMostOnce(), job -> ledger.inNewTransaction(job, lock));
+    submit("committed", job("transactional"), _ -> during("afterCommit", hang));
+    submit(
+        "sql",
+        job("transactional").atMostOnce(),
+        _ -> {
+          waiting.release();
+          String sleep =
+              database == TestDatabase.MARIADB ? "SELECT sleep(600)" : "SELECT pg_sleep(600)";
+          sqlError.complete(
+              assertThrows(RuntimeException.class, () -> jdbc.execute(sleep))
+                  .getCause()
+                  .getMessage());
+        });
+    waiting.acquire(4);
+    try {
+      restartWorker();
+      assertTrue(
+          sqlError.get().matches("(?s).*(canceling statement|was interrupted).*"), sqlError.get());
+      Await.LONG.untilEquals(
+          "the connections in use", 0, () -> pool.getHikariPoolMXBean().getActiveConnections());
+      assertEquals(2, jdbc.update("INSERT INTO ledger_entry VALUES ('async'), ('inner')"));
+      assertEquals(JobStatus.COMPLETED, node.client().jobs().get("committed").status());
+    } finally {
+      finish.release(3);
+    }
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
@@ -11,10 +12,13 @@ import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.sdk.spring.ShopApplication.Reminder;
 import io.scheduleddb.spring.ScheduledDbJobs;
 import io.scheduleddb.testkit.cluster.Await;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
@@ -82,13 +86,40 @@ class TransactionalJobsIT extends ShopTestBase {
   }
 
   @Test
+  @Tag("one-boot-release")
+  void healthAndMetricsAnswerWhileThePoolIsEmpty(
+      @Autowired ApplicationContext context,
+      @Autowired MeterRegistry meters,
+      @Autowired HikariDataSource pool)
+      throws Exception {
+    var pending = meters.get("scheduled.db.outbox.pending").gauge();
+    Await.LONG.untilEquals("the gauge", 0.0, pending::value);
+    List<Connection> taken = new ArrayList<>();
+    try {
+      while (taken.size() < pool.getMaximumPoolSize()) {
+        taken.add(pool.getConnection());
+      }
+      String health = HealthProbe.of(context);
+      assertTrue(health.startsWith("UP") && health.contains("pool did not answer within"), health);
+      assertEquals(0, pending.value());
+    } finally {
+      for (Connection connection : taken) {
+        connection.close();
+      }
+    }
+  }
+
+  @Test
   void healthAndMetricsShowARejectedJob(
       @Autowired ApplicationContext context, @Autowired MeterRegistry meters) throws Exception {
     jobs.create(NewJob.after("missing").id("broken"));
     awaitSent();
-    String health = HealthProbe.of(context);
-    assertTrue(health.startsWith("UP") && health.contains("for job broken: 400"), health);
-    assertEquals(1, meters.get("scheduled.db.outbox.rejected").gauge().value());
+    Await.LONG.untilValue(
+        "health shows the job",
+        () -> HealthProbe.of(context),
+        it -> it.startsWith("UP") && it.contains("for job broken: 400"));
+    Await.LONG.untilEquals(
+        "the gauge", 1.0, () -> meters.get("scheduled.db.outbox.rejected").gauge().value());
     assertTrue(outbox.discard(outbox.rejected(1).getFirst().id()));
   }
 }

@@ -1,0 +1,91 @@
+package io.scheduleddb.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.jdbc.datasource.ConnectionHandle;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** The JDBC connection of a transaction, as another thread can act on it. */
+record TransactionConnection(ConnectionHandle handle) {
+  private static final Log LOG = LogFactory.getLog(TransactionConnection.class);
+
+  /**
+   * JDBC cancels only through the statement, which is unknown here. These drivers don't need it.
+   */
+  private static final Map<String, String> CANCEL_METHODS =
+      Map.of(
+          "org.postgresql.PGConnection",
+          "cancelQuery",
+          "org.mariadb.jdbc.Connection",
+          "cancelCurrentQuery");
+
+  /** Returns the connections that JDBC and JPA transaction managers have bound to this thread. */
+  static List<TransactionConnection> bound() {
+    List<TransactionConnection> connections = new ArrayList<>();
+    for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+      if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
+        connections.add(new TransactionConnection(holder.getConnectionHandle()));
+      }
+    }
+    return connections;
+  }
+
+  /** Cancels the running statement, if there is one and the driver can. */
+  void cancelStatement() {
+    try {
+      Connection connection = handle.getConnection();
+      for (Map.Entry<String, String> method : CANCEL_METHODS.entrySet()) {
+        if (isOpen(connection) && ClassUtils.isPresent(method.getKey(), null)) {
+          Class<?> type = ClassUtils.forName(method.getKey(), null);
+          if (connection.isWrapperFor(type)) {
+            type.getMethod(method.getValue()).invoke(connection.unwrap(type));
+          }
+        }
+      }
+    } catch (SQLException | ReflectiveOperationException | RuntimeException e) {
+      LOG.debug("The statement of a stopped handler was not cancelled", e);
+    }
+  }
+
+  /** Ends the database session, which rolls its transaction back, and has the pool replace it. */
+  void abort() {
+    try {
+      Connection connection = handle.getConnection();
+      if (isOpen(connection)) {
+        // Only an aborted connection may go back to the pool while its thread still refers to it.
+        connection.abort(Runnable::run);
+        evict(connection);
+      }
+    } catch (SQLException | RuntimeException e) {
+      LOG.warn("The connection of a stopped handler could not be aborted", e);
+    }
+  }
+
+  /** Provokes the error from which a pool learns that it must not lend the connection again. */
+  private static void evict(Connection aborted) {
+    try (aborted;
+        Statement statement = aborted.createStatement()) {
+      statement.execute("SELECT 1");
+    } catch (SQLException expected) {
+      // The connection is closed.
+    }
+  }
+
+  /**
+   * A lazy proxy must not connect from this thread. Only its text tells whether it has connected.
+   */
+  private static boolean isOpen(Connection connection) throws SQLException {
+    return !connection.isClosed()
+        && !(connection instanceof ConnectionProxy
+            && String.valueOf(connection).startsWith("Lazy Connection proxy"));
+  }
+}
