@@ -137,6 +137,7 @@
                 <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
+                <cron.expressions>150</cron.expressions>
                 <scheduled-db.image>${image.directory}</scheduled-db.image>
                 <scheduled-db.program>${image.directory}/bin/scheduled-db</scheduled-db.program>
               </systemPropertyVariables>

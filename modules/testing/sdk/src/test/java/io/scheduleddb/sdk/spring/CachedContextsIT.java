@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +31,7 @@ import org.springframework.test.context.bean.override.convention.TestBean;
 /// Follows the manual's test setup with two cached contexts, one of which replaces a bean.
 @Timeout(300)
 @TestClassOrder(ClassOrderer.ClassName.class)
-class TestSetupIT {
+class CachedContextsIT {
   /// CI advances by one day, with a limit that allows no more per execution than a month would.
   private static final int DAYS = Integer.getInteger("test-setup.days", 1);
 
@@ -99,6 +100,7 @@ class TestSetupIT {
   @Nested
   class First extends Base {
     @Test
+    @Tag("one-boot-release")
     void eachExecutionCountsAsOneCall(@Autowired AtomicInteger sweeps) {
       NODE.advance(Duration.ofDays(DAYS));
       assertEquals(DAYS * RUNS_PER_DAY, sweeps.get());
