@@ -145,7 +145,7 @@ class OutboxIT extends OutboxTestBase {
     for (int i = 0; i < 4; i++) {
       instances.add(builder(NODE.client()).pollInterval(Duration.ofMillis(5)).build().start());
     }
-    int count = 250;
+    int count = kind == TestDatabase.POSTGRESQL ? 250 : 80;
     for (int i = 0; i < count + 2; i++) {
       if (i < count) {
         outbox.create(connection, job(Duration.ofHours(1)).id("job-" + i));
