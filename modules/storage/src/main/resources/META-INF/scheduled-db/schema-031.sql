@@ -14,21 +14,25 @@ DROP INDEX lease_of_worker;
 DROP INDEX spec_by_queue;
 
 -- The row of a slot entry also has the execution's queue ticket and its latest lease; see ExecutionRow.
-ALTER TABLE slot_entry ADD COLUMN queue TEXT;
-ALTER TABLE slot_entry ADD COLUMN key TEXT;
-ALTER TABLE slot_entry ADD COLUMN priority INTEGER;
-ALTER TABLE slot_entry ADD COLUMN since INTEGER;
-ALTER TABLE slot_entry ADD COLUMN asked INTEGER;
-ALTER TABLE slot_entry ADD COLUMN stage INTEGER;
-ALTER TABLE slot_entry ADD COLUMN maybe_called INTEGER;
-ALTER TABLE slot_entry ADD COLUMN rank INTEGER;
-ALTER TABLE slot_entry ADD COLUMN handler TEXT;
-ALTER TABLE slot_entry ADD COLUMN deadline INTEGER;
-ALTER TABLE slot_entry ADD COLUMN lease BLOB;
-ALTER TABLE slot_entry ADD COLUMN lease_queue TEXT;
-ALTER TABLE slot_entry ADD COLUMN request_id TEXT;
-ALTER TABLE slot_entry ADD COLUMN lease_kind INTEGER;
-ALTER TABLE slot_entry ADD COLUMN expires_at INTEGER;
+-- The columns are appended to the table's definition, because each ADD COLUMN would read the whole STRICT table.
+PRAGMA writable_schema = ON;
+UPDATE sqlite_schema SET sql = replace(sql, 'checksum INTEGER,', 'checksum INTEGER,
+  queue TEXT,
+  key TEXT,
+  priority INTEGER,
+  since INTEGER,
+  asked INTEGER,
+  stage INTEGER,
+  maybe_called INTEGER,
+  rank INTEGER,
+  handler TEXT,
+  deadline INTEGER,
+  lease BLOB,
+  lease_queue TEXT,
+  request_id TEXT,
+  lease_kind INTEGER,
+  expires_at INTEGER,') WHERE name = 'slot_entry';
+PRAGMA writable_schema = RESET;
 CREATE INDEX ticket_by_deadline ON slot_entry (deadline, job, due) WHERE deadline IS NOT NULL;
 CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, since, job, due) WHERE key IS NOT NULL;
 CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, rank, job, due) WHERE stage IS NOT NULL;
@@ -38,18 +42,21 @@ CREATE INDEX lease_by_queue ON slot_entry (lease_queue, request_id, job, due) WH
 CREATE INDEX lease_by_kind ON slot_entry (lease_kind, job, due) WHERE lease_kind IS NOT NULL;
 
 -- The row of an outcome also has the execution's final attempt; see AttemptTable.
-ALTER TABLE ledger ADD COLUMN number INTEGER;
-ALTER TABLE ledger ADD COLUMN node TEXT;
-ALTER TABLE ledger ADD COLUMN fence INTEGER;
-ALTER TABLE ledger ADD COLUMN lateness_ms INTEGER;
-ALTER TABLE ledger ADD COLUMN started_before_ms INTEGER;
-ALTER TABLE ledger ADD COLUMN ended_before_ms INTEGER;
-ALTER TABLE ledger ADD COLUMN http_status INTEGER;
-ALTER TABLE ledger ADD COLUMN excerpt TEXT;
-ALTER TABLE ledger ADD COLUMN error_type INTEGER;
-ALTER TABLE ledger ADD COLUMN error_message TEXT;
-ALTER TABLE ledger ADD COLUMN waited_ms INTEGER;
-ALTER TABLE ledger ADD COLUMN retry_after_ms INTEGER;
+PRAGMA writable_schema = ON;
+UPDATE sqlite_schema SET sql = replace(sql, 'checksum INTEGER,', 'checksum INTEGER,
+  number INTEGER,
+  node TEXT,
+  fence INTEGER,
+  lateness_ms INTEGER,
+  started_before_ms INTEGER,
+  ended_before_ms INTEGER,
+  http_status INTEGER,
+  excerpt TEXT,
+  error_type INTEGER,
+  error_message TEXT,
+  waited_ms INTEGER,
+  retry_after_ms INTEGER,') WHERE name = 'ledger';
+PRAGMA writable_schema = RESET;
 
 -- The earlier attempts move to a new table, because deleting some rows of a page wouldn't free it.
 ALTER TABLE attempt RENAME TO old_attempt;

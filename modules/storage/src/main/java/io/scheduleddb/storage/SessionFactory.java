@@ -25,7 +25,7 @@ final class SessionFactory {
   /// Opens a writer session on a database that may be damaged.
   Session repairer() {
     return writer((schema, session) ->
-        new StoreMigration(schema, session, new MigrationProgress()).runForRepair());
+        new StoreMigration(schema, session, new MigrationProgress()).addChecksums());
   }
 
   private Session writer(BiConsumer<Schema, Session> migration) {

@@ -13,50 +13,26 @@ record StoreMigration(Schema schema, Session session, MigrationProgress progress
   void run() {
     int version = Schema.version(session);
     if (version > 0 && version < Schema.CURRENT) {
-      progress.track(
-          version,
-          Schema.CURRENT,
-          () -> {
-            addChecksums();
-            verifyOldRows();
-            migrateRows();
-          });
+      progress.track(version, Schema.CURRENT, this::runAll);
     } else {
-      addChecksums();
-      migrateRows();
+      runAll();
     }
   }
 
-  /// Migrates only as far as damaged rows allow.
-  void runForRepair() {
+  private void runAll() {
     addChecksums();
-    if (!Schema.hasOldRows(session)) {
-      migrateRows();
-    }
-  }
-
-  private void addChecksums() {
-    schema.migrate(_ -> OldSpecMigration.run(session, progress), UsageMigration::run);
-    session.use(_ -> IntegrityCheck.backfill(session, progress));
-  }
-
-  /// A damaged row would stop the migration halfway, where the store can't be repaired.
-  private void verifyOldRows() {
-    if (Schema.hasOldRows(session)) {
-      entered(() -> IntegrityCheck.verify(session));
-    }
-  }
-
-  private void migrateRows() {
-    entered(() -> schema.migrateRows(() -> new RowMigration(session, progress).run()));
-  }
-
-  private void entered(Runnable step) {
     session.enter();
     try {
-      step.run();
+      schema.migrateRows(() -> new RowMigration(session, progress).run());
     } finally {
       session.leave();
     }
+  }
+
+  /// Runs the steps up to the schema of release 1.1, which a repair needs. A damaged row would stop
+  /// the later ones.
+  void addChecksums() {
+    schema.migrate(_ -> OldSpecMigration.run(session, progress), UsageMigration::run);
+    session.use(_ -> IntegrityCheck.backfill(session, progress));
   }
 }

@@ -5,7 +5,9 @@ import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.ChecksumScan;
 import io.scheduleddb.storage.sqlite.ChecksumScan.Scanned;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.AttemptTable;
 import io.scheduleddb.storage.table.CheckedTables;
 import io.scheduleddb.storage.table.IntegrityCheck;
 import io.scheduleddb.storage.table.UsageMigration;
@@ -25,7 +27,7 @@ public final class StoreRepair {
   private static final int MAX_ROWS_PER_TABLE = 10_000;
 
   /// The tables whose key is the job number.
-  private static final List<String> JOBS = List.of("job", "spec");
+  private static final List<String> JOBS = List.of("job", "spec", "old_spec");
 
   /// The tables that schedule jobs. A job that loses such a row might never run again. The last two
   /// exist only in a store that hasn't been migrated.
@@ -49,12 +51,6 @@ public final class StoreRepair {
           "graph_mark",
           "dependent_run",
           "past_spec");
-
-  private static final String HALF_JOBS =
-      """
-      SELECT number FROM job WHERE number NOT IN (SELECT number FROM spec)
-      UNION ALL SELECT number FROM spec WHERE number NOT IN (SELECT number FROM job)\
-      """;
 
   private static final String RECOUNT =
       """
@@ -98,7 +94,7 @@ public final class StoreRepair {
       List<DamagedEntry> found = damagedEntries(table);
       entries.addAll(found);
       // `spec` is the largest table, so rewrite it only if one of its keys is damaged.
-      if (!table.name().equals("spec") || !found.isEmpty()) {
+      if (!table.name().endsWith("spec") || !found.isEmpty()) {
         rewrite(table, found);
       }
     }
@@ -108,7 +104,7 @@ public final class StoreRepair {
       scan.damaged(MAX_ROWS_PER_TABLE).forEach(row -> repair(scan, row));
     }
     entries.forEach(this::deleteOwner);
-    session.sql(HALF_JOBS).all(Row::number).forEach(this::deleteJob);
+    halfJobs().forEach(this::deleteJob);
     session.run(RECOUNT);
     new DependentsRepair(session).signal(deleted);
     return changes;
@@ -165,6 +161,11 @@ public final class StoreRepair {
       requireReadable(row);
       scan.accept(row);
       changes.add("kept " + row + ": check its values and set them again");
+    } else if (row.table().equals(CheckedTables.HISTORY)
+        && row.stored() != null
+        && row.stored().intValue() == (int) row.computed()) {
+      AttemptTable.clearFinal(session, row.key());
+      changes.add("deleted the attempt in " + row);
     } else {
       scan.delete(row);
       changes.add("deleted " + row);
@@ -192,15 +193,30 @@ public final class StoreRepair {
 
   private void deleteJob(long number, @Nullable String id) {
     deleted.add(number);
-    for (String table : TABLES_BY_JOB) {
-      if (session.sql("SELECT 1 FROM sqlite_schema WHERE name = ?").text(table).first(Row::number)
-          != null) {
-        session.sql("DELETE FROM " + table + " WHERE job = ?").number(number).run();
-      }
-    }
-    session.sql("DELETE FROM job WHERE number = ?").number(number).run();
-    session.sql("DELETE FROM spec WHERE number = ?").number(number).run();
+    TABLES_BY_JOB.forEach(table -> deleteRows(table, "job", number));
+    JOBS.forEach(table -> deleteRows(table, "number", number));
     session.sql("INSERT OR IGNORE INTO deleted_job (number) VALUES (?)").number(number).run();
     changes.add(id == null ? "deleted the remains of job number " + number : "deleted job " + id);
+  }
+
+  /// Returns the jobs that lack their state or their spec.
+  private List<Long> halfJobs() {
+    String query =
+        """
+        SELECT number FROM job WHERE number NOT IN (SELECT number FROM spec)
+          AND number NOT IN (SELECT number FROM %1$s)
+        UNION SELECT number FROM %1$s WHERE number NOT IN (SELECT number FROM job)
+        UNION SELECT number FROM spec WHERE number NOT IN (SELECT number FROM job)\
+        """
+            .formatted(Schema.isMovingRows(session) ? "old_spec" : "spec");
+    return session.sql(query).all(Row::number);
+  }
+
+  /// Deletes a job's rows from a table, if the store's schema has it.
+  private void deleteRows(String table, String column, long job) {
+    if (session.sql("SELECT 1 FROM sqlite_schema WHERE name = ?").text(table).first(Row::number)
+        != null) {
+      session.sql("DELETE FROM " + table + " WHERE " + column + " = ?").number(job).run();
+    }
   }
 }

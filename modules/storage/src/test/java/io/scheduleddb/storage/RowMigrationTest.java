@@ -72,17 +72,34 @@ class RowMigrationTest {
   }
 
   @Test
-  void aDamagedStoreIsMigratedOnlyAfterItsRepair() throws Exception {
-    Path file = released();
-    RawDatabase.run(
-        file, "UPDATE spec SET name = 'x' WHERE number = (SELECT max(number) FROM spec)");
+  void aDamagedRowStopsTheMigrationUntilItIsRepaired() throws Exception {
+    Path file = directory.resolve("damaged.db");
+    writeOldStore(file, 4_100);
+    RawDatabase.run(file, "UPDATE spec SET name = 'x' WHERE number = 4050");
+    RawDatabase.run(file, "UPDATE attempt SET excerpt = 'x' WHERE job = 7");
+    Path repairedFirst = Files.copy(file, directory.resolve("repaired.db"));
     assertTrue(
         assertThrows(SqliteStorageException.class, () -> StoreSamples.open(file)).isCorrupt());
-    assertEquals("30\n", RawDatabase.ask(file, "PRAGMA user_version"));
-    assertEquals(1, StoreRepair.discardDamaged(StorageOptions.of(file)).size());
-    String repaired = storedHash(file);
+    assertEquals("31\n", RawDatabase.ask(file, "PRAGMA user_version"));
+    assertEquals(
+        "deleted job job-4050", StoreRepair.discardDamaged(StorageOptions.of(file)).getFirst());
+    assertEquals(2, StoreRepair.discardDamaged(StorageOptions.of(repairedFirst)).size());
     try (JobStore store = StoreSamples.open(file)) {
-      assertEquals(repaired, hash(store));
+      assertEquals(storedHash(repairedFirst), hash(store));
+    }
+  }
+
+  @Test
+  void theRepairOfAFinalAttemptKeepsItsOutcome() throws Exception {
+    Path file = directory.resolve("damaged.db");
+    writeOldStore(file, 2);
+    StoreSamples.open(file).close();
+    RawDatabase.run(file, "UPDATE ledger SET excerpt = 'x' WHERE job = 1");
+    assertEquals(1, StoreRepair.discardDamaged(StorageOptions.of(file)).size());
+    try (JobStore store = StoreSamples.open(file)) {
+      assertEquals(Outcome.COMPLETED, store.reader().outcome(1, at(60)));
+      assertEquals(List.of(), store.reader().attempts(1, at(60)));
+      assertEquals(List.of(StoreSamples.attempt(1)), store.reader().attempts(2, at(60)));
     }
   }
 
@@ -90,17 +107,7 @@ class RowMigrationTest {
   @Tag("extended")
   void resumesAfterTheProcessIsKilledAndReusesTheOldSpace() throws Exception {
     Path file = directory.resolve("killed.db");
-    try (JobStore store = StoreSamples.open(file)) {
-      store.write(writer -> {
-        for (long job = 1; job <= MANY; job++) {
-          writer.insert(StoreSamples.once(job), null);
-          writer.record(job, at(60), StoreSamples.attempt(1));
-          writer.record(job, at(60), Outcome.COMPLETED, at(61), null);
-        }
-        return true;
-      });
-    }
-    OldRows.rewrite(file);
+    writeOldStore(file, MANY);
     String before = storedHash(file);
     long bytes = Files.size(file);
     assertEquals("wal\n", RawDatabase.ask(file, "PRAGMA journal_mode = WAL"));
@@ -126,6 +133,20 @@ class RowMigrationTest {
       assertEquals(before, hash(store));
     }
     assertTrue(Files.size(file) < bytes * 1.2, Files.size(file) + " bytes after " + bytes);
+  }
+
+  private static void writeOldStore(Path file, int jobs) throws IOException {
+    try (JobStore store = StoreSamples.open(file)) {
+      store.write(writer -> {
+        for (long job = 1; job <= jobs; job++) {
+          writer.insert(StoreSamples.once(job), null);
+          writer.record(job, at(60), StoreSamples.attempt(1));
+          writer.record(job, at(60), Outcome.COMPLETED, at(61), null);
+        }
+        return true;
+      });
+    }
+    OldRows.rewrite(file);
   }
 
   private static long rowsLeft(Path file) {

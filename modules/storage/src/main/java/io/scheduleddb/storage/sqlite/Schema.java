@@ -94,7 +94,7 @@ public final class Schema {
   /// @param rows empties the old tables; may commit at any time
   public void migrateRows(Runnable rows) {
     for (int version = version(session); version < CURRENT; version++) {
-      if (version == LAST_WITH_OLD_ROWS + 1) {
+      if (isMovingRows(session)) {
         rows.run();
       }
       session.run(script(version + 1));
@@ -106,6 +106,11 @@ public final class Schema {
   /// Returns whether [#migrateRows] hasn't begun.
   public static boolean hasOldRows(Session session) {
     return version(session) <= LAST_WITH_OLD_ROWS;
+  }
+
+  /// Returns whether [#migrateRows] was interrupted.
+  public static boolean isMovingRows(Session session) {
+    return version(session) == LAST_WITH_OLD_ROWS + 1;
   }
 
   private String script(int version) {

@@ -12,6 +12,7 @@ import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -54,13 +55,13 @@ public final class AttemptTable {
           + " = ?, checksum = ? WHERE job = ? AND due = ?";
 
   /// The high half of the checksum covers the attempt, and is zero without one.
-  private static final String CLEAR_FINAL =
+  private static final String CLEAR =
       "UPDATE ledger SET "
           + String.join(" = NULL, ", LEDGER.searchColumns())
           + " = NULL, checksum = checksum & 0xFFFFFFFF"
-          + EXECUTION
-          + " AND number = ?3";
+          + EXECUTION;
 
+  private static final String CLEAR_FINAL = CLEAR + " AND number = ?3";
   private static final String HAS_LONG_HISTORY =
       "SELECT 1 FROM ledger WHERE job = ? LIMIT 1 OFFSET 64";
   private static final String FIRST_DUE =
@@ -125,6 +126,11 @@ public final class AttemptTable {
       attachFinal(entry.job(), entry.due());
     }
     return added;
+  }
+
+  /// Deletes the damaged attempt in the `ledger` row with this key, and keeps the outcome.
+  public static void clearFinal(Session session, List<@Nullable Object> key) {
+    session.sql(CLEAR).values(key.toArray(), 0, key.size()).run();
   }
 
   /// Deletes an attempt, which must be the first that its execution still has.

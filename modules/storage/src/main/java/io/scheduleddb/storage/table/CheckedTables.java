@@ -170,6 +170,11 @@ public final class CheckedTables {
       CheckedTable.of("spec", "number", "number, trace, body")
           .searchedBy("fingerprint, zone, queue, name, url");
 
+  /// The tables of schema 31 whose rows haven't been moved yet.
+  static final CheckedTable UNMOVED_SPEC = OLD_SPEC.renamed("old_spec");
+
+  static final CheckedTable UNMOVED_ATTEMPT = ATTEMPT.renamed("old_attempt");
+
   private CheckedTables() {}
 
   /// Returns the tables with the checksums that the database's own schema has.
@@ -178,7 +183,8 @@ public final class CheckedTables {
       return ALL;
     }
     CheckedTable spec = Schema.hasOldRows(session) ? OLD_SPEC : SPEC;
-    return Stream.concat(ALL.stream(), Stream.of(OLD_TICKET, OLD_LEASE))
+    return Stream.concat(
+            ALL.stream(), Stream.of(OLD_TICKET, OLD_LEASE, UNMOVED_SPEC, UNMOVED_ATTEMPT))
         .map(table -> table.equals(SPEC) ? spec : table)
         .flatMap(table -> table.asStoredIn(session).stream())
         .toList();

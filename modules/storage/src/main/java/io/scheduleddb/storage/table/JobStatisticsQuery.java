@@ -16,7 +16,10 @@ public final class JobStatisticsQuery {
   private static final String ATTEMPTS =
       AttemptTable.select(
               "ended_at, ended_at - started_at, lateness_ms, error_type IS NOT NULL, due, number",
-              "job = ?1")
+              "job = ?1 AND due > coalesce((SELECT due FROM ledger WHERE job = ?1"
+                  + " ORDER BY due DESC LIMIT 1 OFFSET ?2), "
+                  + Long.MIN_VALUE
+                  + ")")
           + " ORDER BY due DESC, number DESC LIMIT ?2";
 
   private final Session session;

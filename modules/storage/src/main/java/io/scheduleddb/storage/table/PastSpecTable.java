@@ -35,7 +35,7 @@ public final class PastSpecTable implements PastSpecStore.Writer {
   private static final String ANY = "SELECT 1 FROM past_spec LIMIT 1";
   private static final String MAY_BE_USED =
       "SELECT count(*) > ?3 OR coalesce(max(fence) >= ?2, 0) FROM ("
-          + AttemptTable.select("fence, due, number", "job = ?1")
+          + AttemptTable.select("fence, due, number", "job = ?1 AND due >= ?4")
           + " ORDER BY due DESC, number DESC LIMIT ?3 + 1)";
 
   /// No attempt starts before its scheduled time, so only the job's oldest rows are examined.
@@ -112,6 +112,7 @@ public final class PastSpecTable implements PastSpecStore.Writer {
             .number(job)
             .number(since)
             .number(PastSpecStore.MAX_EXAMINED)
+            .number(attempts.earliestDue(job))
             .first(Row::flag));
   }
 

@@ -41,9 +41,8 @@ public final class RowMigration {
 
   /// Moves the remaining rows. The specs are first, because they free the most space.
   public void run() {
-    moveAll(
-        "job specs", CheckedTables.OLD_SPEC.renamed("old_spec"), new SpecTable(session)::insertOld);
-    moveAll("attempts", CheckedTables.ATTEMPT.renamed("old_attempt"), this::moveAttempt);
+    moveAll("job specs", CheckedTables.UNMOVED_SPEC, new SpecTable(session)::insertOld);
+    moveAll("attempts", CheckedTables.UNMOVED_ATTEMPT, this::moveAttempt);
     moveAll(
         "queued executions",
         CheckedTables.OLD_TICKET,

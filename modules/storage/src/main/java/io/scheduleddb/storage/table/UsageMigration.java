@@ -46,6 +46,10 @@ public final class UsageMigration {
         StoredSize.JOB + (hasOldRows ? " + length(body)" : " + size"));
     byNumber(Usage.Kind.HISTORY, "ledger", "job", HistoryRows.OUTCOME_BYTES);
     byNumber(Usage.Kind.HISTORY, "attempt", "job", HistoryRows.ATTEMPT_BYTES);
+    if (Schema.isMovingRows(session)) {
+      byNumber(Usage.Kind.JOBS, "old_spec", "number", StoredSize.JOB + " + length(body)");
+      byNumber(Usage.Kind.HISTORY, "old_attempt", "job", HistoryRows.ATTEMPT_BYTES);
+    }
     if (!hasOldRows) {
       byNumber(
           Usage.Kind.HISTORY,
