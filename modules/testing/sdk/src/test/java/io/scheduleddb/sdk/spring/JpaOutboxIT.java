@@ -131,7 +131,14 @@ class JpaOutboxIT {
 
   private List<String> sentJobs() {
     assertDoesNotThrow(context.getBean(Outbox.class)::flush);
-    return NODE.client().jobs().list(new JobFilter()).map(Job::id).sorted().toList();
+    // The cached contexts of other tests restore their declared jobs on the same node.
+    return NODE.client()
+        .jobs()
+        .list(new JobFilter())
+        .filter(job -> "remind".equals(job.handler().orElse(null)))
+        .map(Job::id)
+        .sorted()
+        .toList();
   }
 
   @Test
