@@ -72,7 +72,8 @@ public sealed interface Reply {
   record LeasesTaken(List<Taken> leases) implements Reply {
     /// @param job null if it must be read from the store. Only the node that answers the worker
     ///   keeps the jobs, to save memory
-    public record Taken(StoredLease lease, @Nullable Job job) {}
+    /// @param mayBeTriggered false if the execution is known to have no payload of its own
+    public record Taken(StoredLease lease, @Nullable Job job, boolean mayBeTriggered) {}
   }
 
   /// The result of each report. Every report that changed nothing has [ReportResult.Ended] without

@@ -17,6 +17,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.LeaseService;
@@ -90,7 +91,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       Invariant.check(tokens.hasKey(), "the key was applied", node);
     }
     return commandClient.submit(new LeaseCommand.TakeLeases(request, node)).leases().stream()
-        .flatMap(taken -> Stream.ofNullable(granted(taken.lease(), taken.job())))
+        .flatMap(taken -> Stream.ofNullable(granted(taken)))
         .toList();
   }
 
@@ -109,15 +110,16 @@ public final class ReplicatedLeaseService implements LeaseService {
 
   /// Returns null if the job has since been deleted or given another handler. Its lease then
   /// expires.
-  private @Nullable GrantedLease granted(StoredLease lease, @Nullable Job known) {
-    Job job = known == null ? reader.job(lease.job()) : known;
+  private @Nullable GrantedLease granted(Reply.LeasesTaken.Taken taken) {
+    StoredLease lease = taken.lease();
+    Job job = taken.job() == null ? reader.job(lease.job()) : taken.job();
     if (job == null
         || !(job.spec().target() instanceof Target.Worker target)
         || !target.handler().equals(lease.holder().handler())) {
       return null;
     }
     ExecutionInputs inputs =
-        ExecutionInputs.of(reader, job.number(), job.spec(), lease.due(), true);
+        ExecutionInputs.of(reader, job.number(), job.spec(), lease.due(), taken.mayBeTriggered());
     return new GrantedLease(
         tokens.of(lease.id()),
         job.id(),

@@ -59,7 +59,8 @@ public final class WorkerTransitions {
         .add(new Inbox.Message.WorkerActive(request.queue(), request.worker(), request.handlers()));
     LeaseStore.Writer leases = context.writer().leases();
     List<Reply.LeasesTaken.Taken> taken = new ArrayList<>();
-    repeated(request, leases).forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null)));
+    repeated(request, leases)
+        .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       return new Reply.LeasesTaken(taken);
     }
@@ -84,7 +85,9 @@ public final class WorkerTransitions {
       StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
         characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
-        taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null));
+        taken.add(
+            new Reply.LeasesTaken.Taken(
+                lease, answers ? job : null, ExecutionInputs.mayBeTriggered(entry)));
       }
     }
     charge(request.queue(), limits, taken.size(), context);

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,10 +45,11 @@ public final class JobCache {
     }
   }
 
-  /// Caches a new job if it is already due, because the next log entries will read it.
+  /// Caches a new worker job if it is already due, because the next log entries will read it.
   public void inserted(Job job) {
     Instant due = job.nextDue();
-    if (due != null
+    if (job.spec().target() instanceof Target.Worker
+        && due != null
         && !due.isAfter(job.createdAt())
         && job.trace() == null
         && isStoredWhole(due)
