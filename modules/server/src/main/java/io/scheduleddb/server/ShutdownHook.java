@@ -47,11 +47,14 @@ final class ShutdownHook {
   private static boolean isStillMigrating(
       CompletableFuture<Node> started, MigrationProgress migration)
       throws InterruptedException, ExecutionException {
+    if (!started.isDone() && migration.describe() != null) {
+      return true;
+    }
     try {
-      started.get(migration.describe() == null ? START_SECONDS : 0, TimeUnit.SECONDS);
+      started.get(START_SECONDS, TimeUnit.SECONDS);
       return false;
     } catch (TimeoutException _) {
-      return migration.hasBegun();
+      return migration.describe() != null;
     }
   }
 }

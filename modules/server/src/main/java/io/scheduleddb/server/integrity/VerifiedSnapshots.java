@@ -1,5 +1,6 @@
 package io.scheduleddb.server.integrity;
 
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,9 @@ public final class VerifiedSnapshots implements Snapshots {
   private final StoreVerifier verifier;
   private final Duration wait;
   private final Executor afterWait;
+
+  /// Keeps overlapping requests for a backup from each scanning the store before they are refused.
+  private final Semaphore preparingBackup = new Semaphore(1);
 
   /// The snapshots that are being prepared, or that no request has claimed yet.
   private final Map<Check, CompletableFuture<Copy>> unclaimed = new EnumMap<>(Check.class);
@@ -85,7 +90,15 @@ public final class VerifiedSnapshots implements Snapshots {
 
   @Override
   public Copy backup(BackupLabel label) {
-    return result(prepare(Check.PAGES, () -> snapshots.backup(label)));
+    if (!preparingBackup.tryAcquire()) {
+      throw new ProblemException(
+          Problem.Kind.UNAVAILABLE, "another backup is being made or downloaded");
+    }
+    try {
+      return result(prepare(Check.PAGES, () -> snapshots.backup(label)));
+    } finally {
+      preparingBackup.release();
+    }
   }
 
   private synchronized CompletableFuture<Copy> preparation(Check check) {

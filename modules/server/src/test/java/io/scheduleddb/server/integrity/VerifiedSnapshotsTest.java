@@ -13,6 +13,7 @@ import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
 import io.scheduleddb.storage.StorageOptions;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -160,6 +161,18 @@ class VerifiedSnapshotsTest {
     assertThrows(ProblemException.class, () -> snapshots.backup(LABEL));
     assertEquals(List.of("the store failed verification"), stops);
     assertEquals(0, copies().length);
+  }
+
+  @Test
+  void anOverlappingBackupIsRefusedWithoutAScan() throws Exception {
+    Snapshots snapshots = snapshots(LONG_ENOUGH, this::slowVerification);
+    CompletableFuture<Snapshots.Copy> first =
+        CompletableFuture.supplyAsync(() -> snapshots.backup(LABEL));
+    Await.SHORT.untilEquals("the number of scans", 1, verifications::get);
+    assertThrows(ProblemException.class, () -> snapshots.backup(LABEL));
+    verified.complete(null);
+    first.get().close();
+    assertEquals(1, verifications.get());
   }
 
   /// Replaces the store with that of release 1.1, and flips a bit in the name of a namespace.
