@@ -116,7 +116,10 @@ class OlderSchemaTest {
       });
       Files.copy(directory.resolve("earlier.db-wal"), directory.resolve("old.db-wal"));
     }
-    aCopyWithAnOlderSchemaReplacesAStore();
+    try (SqliteJobStore store = StoreSamples.open(directory.resolve("new.db"))) {
+      store.replaceWith(old);
+      assertEquals(new LogPosition(3, 17), store.applied());
+    }
   }
 
   /// The backup has the old label, whose digest the current code can't reproduce.
