@@ -14,8 +14,8 @@
 
   <properties>
     <module.name>io.scheduleddb.bench</module.name>
-    <test.modules>--add-modules=java.sql</test.modules>
-    <test.reads>--add-reads=${module.name}=java.sql,ALL-UNNAMED</test.reads>
+    <test.modules>--add-modules=java.sql,java.management</test.modules>
+    <test.reads>--add-reads=${module.name}=java.sql,java.management,ALL-UNNAMED</test.reads>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <hikaricp.version>5.1.0</hikaricp.version>
     <postgresql.version>42.7.13</postgresql.version>
@@ -37,6 +37,16 @@
     <dependency>
       <groupId>io.scheduleddb</groupId>
       <artifactId>client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-scheduler</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-storage</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The scheduler that the benchmarks compare against; PeerInstance runs it. -->

@@ -216,7 +216,7 @@ final class BenchCluster implements AutoCloseable {
     return leader;
   }
 
-  private static void deleteAll(Path directory) {
+  static void deleteAll(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {
       files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
     } catch (IOException e) {

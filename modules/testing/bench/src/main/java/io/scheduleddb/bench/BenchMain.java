@@ -36,11 +36,13 @@ public final class BenchMain {
     BenchScenarios scenarios = new BenchScenarios(options);
     return switch (scenario) {
       case "creates" -> scenarios.creates().toString();
-      case "client" -> new ClientCreatesScenario(options).measure();
+      case "client" -> new VersusScenario(options).javaAndDbScheduler();
+      case "typescript" -> new VersusScenario(options).typeScriptAndBullMq();
+      case "replay" -> new ReplayScenario(options).measure();
       case "workers" ->
           options.has("capacity")
               ? new WorkerCapacityScenario(options).measure()
-              : new WorkersScenario(options).measure();
+              : new VersusScenario(options).javaAndBullMq();
       case "dependencies" -> new DependenciesScenario(options).measure();
       case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
@@ -48,7 +50,7 @@ public final class BenchMain {
       case "lateness" -> scenarios.lateness().toString();
       case "light" ->
           "light       CPU server %.1f s%n".formatted(LightLoadScenario.cpuSeconds(options.cold()));
-      case "recurring" -> scenarios.recurring();
+      case "recurring" -> scenarios.recurring().toString();
       case "fairness" -> new FairnessScenario(options).measure();
       case "compare" -> new ComparisonScenario(options).measure();
       case "copies" -> new CopiesScenario(options).measure();

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -155,7 +154,7 @@ final class BenchScenarios {
   /// --warmup`. No job is due twice during the measurement, but each execution computes and stores
   /// the job's next scheduled time. The jobs aren't created in the order in which they are due, so
   /// consecutive executions are scattered across the store.
-  String recurring() throws IOException, InterruptedException {
+  RecurringResult recurring() throws IOException, InterruptedException {
     int rate = options.number("rate", 2_000);
     int jobs = options.number("jobs", 1_000_000);
     int measured = Math.min(jobs, rate * options.number("seconds", 60));
@@ -178,18 +177,7 @@ final class BenchScenarios {
       CpuTime server = nodes.cpu();
       sink.await(measured, due.apply(measured));
       double cpu = server.seconds();
-      Arrivals arrivals = new Arrivals(sink, measured, due);
-      return String.format(
-          Locale.ROOT,
-          "recurring   %s (%d firings at %d/s, %d jobs, each every %s)%n            %s%n"
-              + "            CPU server %.1f s%n",
-          arrivals.lateness().millis(),
-          measured,
-          rate,
-          jobs,
-          interval,
-          arrivals.faults(),
-          cpu);
+      return new RecurringResult(new Arrivals(sink, measured, due), measured, rate, jobs, cpu);
     }
   }
 

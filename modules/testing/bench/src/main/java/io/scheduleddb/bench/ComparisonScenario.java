@@ -4,7 +4,6 @@ import io.scheduleddb.bench.chart.Median;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,8 +18,6 @@ import java.util.stream.Stream;
 final class ComparisonScenario {
   private static final double MICROS = 1e6;
   private static final double MEBIBYTE = 1 << 20;
-  private static final Duration SETTLING = Duration.ofSeconds(60);
-  private static final Duration IDLE = Duration.ofSeconds(60);
 
   /// The number of times that a node is started in each round. Several starts are needed because
   /// the startup time varies by 20%.
@@ -34,6 +31,7 @@ final class ComparisonScenario {
     ALL.put("batches", ComparisonScenario::batches);
     ALL.put("deliveries", ComparisonScenario::deliveries);
     ALL.put("lateness", ComparisonScenario::lateness);
+    ALL.put("recurring", ComparisonScenario::recurring);
     ALL.put("cold", ComparisonScenario::cold);
     ALL.put("light", ComparisonScenario::light);
     ALL.put("start", ComparisonScenario::start);
@@ -68,7 +66,7 @@ final class ComparisonScenario {
       }
       Map<String, List<Double>> before = new LinkedHashMap<>();
       Map<String, List<Double>> now = new LinkedHashMap<>();
-      for (int round = 0; round < options.number("rounds", 3); round++) {
+      for (int round = 0; round < options.number("rounds", 5); round++) {
         add(measurement.of(options.with("image", other)), before);
         add(measurement.of(options), now);
       }
@@ -126,10 +124,20 @@ final class ComparisonScenario {
       throws IOException, InterruptedException {
     LatenessResult result = new BenchScenarios(options.or("spread", 30)).lateness();
     return figures(
-        "lateness with a million jobs, p99, ms",
+        "lateness among pending jobs, p99, ms",
         result.arrivals().lateness().at(99) / 1e3,
-        "memory with a million jobs, MiB",
+        "memory with pending jobs, MiB",
         result.memory() / MEBIBYTE);
+  }
+
+  private static Map<String, Double> recurring(BenchOptions options)
+      throws IOException, InterruptedException {
+    RecurringResult result = new BenchScenarios(options.or("seconds", 30)).recurring();
+    return figures(
+        "CPU of a recurring execution, µs",
+        result.serverCpu() / result.executions() * MICROS,
+        "lateness of recurring jobs, p99, ms",
+        result.arrivals().lateness().at(99) / 1e3);
   }
 
   private static Map<String, Double> cold(BenchOptions options)
@@ -166,12 +174,13 @@ final class ComparisonScenario {
       throws IOException, InterruptedException {
     try (BenchCluster nodes = BenchCluster.start(options)) {
       CountDownLatch never = new CountDownLatch(1);
-      never.await(SETTLING.toMillis(), TimeUnit.MILLISECONDS);
+      int seconds = options.number("seconds", 60);
+      never.await(seconds, TimeUnit.SECONDS);
       CpuTime cpu = nodes.cpu();
-      never.await(IDLE.toMillis(), TimeUnit.MILLISECONDS);
+      never.await(seconds, TimeUnit.SECONDS);
       return figures(
           "CPU of an idle node, %",
-          cpu.seconds() / IDLE.toSeconds() * 100,
+          cpu.seconds() / seconds * 100,
           "memory of an idle node, MiB",
           nodes.leaderMemory() / MEBIBYTE);
     }

@@ -1,45 +1,78 @@
 package io.scheduleddb.bench;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs a measuring program in a process of its own, and returns what it prints.
-final class PeerProcess {
-  private PeerProcess() {}
+/// A program that responds to each line of input with a line of output. It keeps running between
+/// the rounds of a benchmark, and so stays warm.
+final class PeerProcess implements AutoCloseable {
+  private final Process process;
 
-  /// Runs a main class from this module's tests, which have the client and the peers as
+  private PeerProcess(List<String> command) throws IOException {
+    process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+  }
+
+  /// Starts a main class from this module's tests, which have the client and the peers as
   /// dependencies.
-  static String java(String mainClass, Object... arguments)
-      throws IOException, InterruptedException {
-    return run(
+  static PeerProcess java(String mainClass, String... arguments) throws IOException {
+    String java = ProcessHandle.current().info().command().orElseThrow();
+    return java(List.of(java, "-XX:+UseSerialGC", "-Xmx256m"), mainClass, arguments);
+  }
+
+  /// Starts such a class with the runtime and the modules of an image, which take precedence over
+  /// the class path.
+  static PeerProcess inImage(Path image, String mainClass, String... arguments) throws IOException {
+    return java(
         List.of(
-            ProcessHandle.current().info().command().orElseThrow(),
-            "-XX:+UseSerialGC",
-            "-Xmx256m",
-            "-Dslf4j.internal.verbosity=ERROR",
-            "-cp",
-            System.getProperty("bench.peer"),
-            "io.scheduleddb.bench.peer." + mainClass),
+            image + "/bin/java",
+            "@" + image + "/lib/scheduled-db.options",
+            "-Xmx512m",
+            "-Dorg.sqlite.lib.path=" + image + "/lib",
+            "-Dorg.sqlite.lib.name=libsqlitejdbc.so",
+            "--add-modules=ALL-SYSTEM"),
+        mainClass,
         arguments);
   }
 
-  /// Runs a script from this module's `node` directory.
-  static String node(String script, Object... arguments) throws IOException, InterruptedException {
-    return run(List.of("node", "modules/testing/bench/node/" + script), arguments);
+  private static PeerProcess java(List<String> jvm, String mainClass, String... arguments)
+      throws IOException {
+    List<String> command = new ArrayList<>(jvm);
+    command.addAll(
+        List.of("-Dslf4j.internal.verbosity=ERROR", "-cp", System.getProperty("bench.peer")));
+    command.add("io.scheduleddb.bench.peer." + mainClass);
+    command.addAll(List.of(arguments));
+    return new PeerProcess(command);
   }
 
-  private static String run(List<String> program, Object... arguments)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(program);
-    List.of(arguments).forEach(argument -> command.add(argument.toString()));
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IllegalStateException(program.getLast() + " failed: " + output);
+  /// Starts the Node.js client for a node or for Redis.
+  static PeerProcess node(String url) throws IOException {
+    return new PeerProcess(List.of("node", "modules/testing/bench/node/workloads.mjs", url));
+  }
+
+  /// Sends a command, and waits for its response.
+  String ask(String name, int... numbers) throws IOException {
+    Writer input = process.outputWriter(StandardCharsets.UTF_8).append(name);
+    for (int number : numbers) {
+      input.write(" " + number);
     }
-    return output.strip();
+    input.append('\n').flush();
+    String response = process.inputReader(StandardCharsets.UTF_8).readLine();
+    if (response == null) {
+      throw new IllegalStateException("the measuring program exited during " + name);
+    }
+    return response;
+  }
+
+  CpuTime cpu() {
+    return CpuTime.of(List.of(process.pid()));
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
   }
 }

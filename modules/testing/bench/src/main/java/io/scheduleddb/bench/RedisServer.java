@@ -1,0 +1,53 @@
+package io.scheduleddb.bench;
+
+import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.NodePlace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/// An empty Redis server that, like a node, syncs each change before it acknowledges it.
+final class RedisServer implements AutoCloseable {
+  /// A rewrite of the log would run in the background, during the other contender's turn.
+  private static final String SETTINGS =
+      """
+      bind 127.0.0.1
+      port %d
+      appendonly yes
+      appendfsync always
+      auto-aof-rewrite-percentage 0
+      save ""
+      """;
+
+  private final int port = NodePlace.freePort();
+  private final Path directory;
+  private final Process process;
+
+  RedisServer() throws IOException, InterruptedException {
+    directory = Files.createTempDirectory("redis");
+    Path settings = Files.writeString(directory.resolve("redis.conf"), SETTINGS.formatted(port));
+    Path log = directory.resolve("log");
+    process =
+        new ProcessBuilder("redis-server", settings.toString())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    Await.within(Duration.ofMinutes(1))
+        .untilValue(
+            "Redis is ready",
+            () -> Files.readString(log),
+            text -> text.contains("Ready to accept"));
+  }
+
+  String url() {
+    return "redis://127.0.0.1:" + port;
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+    BenchCluster.deleteAll(directory);
+  }
+}

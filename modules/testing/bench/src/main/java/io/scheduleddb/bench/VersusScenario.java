@@ -1,0 +1,101 @@
+package io.scheduleddb.bench;
+
+import io.scheduleddb.testkit.cluster.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/// Compares the client libraries with BullMQ and db-scheduler. Each client is a [PeerProcess] that
+/// runs these commands:
+///
+/// - `enqueue JOBS CALLERS` creates worker jobs for now. Each caller waits until its job is
+///   durable.
+/// - `drain JOBS CONCURRENCY` runs a worker until the server has recorded that many outcomes.
+/// - `both JOBS CALLERS CONCURRENCY` does the two at once.
+/// - `lateness JOBS RATE CONCURRENCY` responds with each job's microseconds from due time to
+///   handler.
+/// - `create-later JOBS CALLERS` and `enqueue-later JOBS CALLERS` create webhook jobs for tomorrow.
+final class VersusScenario {
+  private final BenchOptions options;
+  private final int jobs;
+  private final int callers;
+  private final int concurrency;
+
+  VersusScenario(BenchOptions options) {
+    this.options = options;
+    jobs = options.number("jobs", 20_000);
+    callers = options.number("callers", 64);
+    concurrency = options.number("concurrency", 100);
+  }
+
+  String typeScriptAndBullMq() throws IOException, InterruptedException {
+    try (BenchCluster nodes = BenchCluster.start(options);
+        PeerProcess ours = PeerProcess.node(nodes.leader().url())) {
+      return versusBullMq(nodes, ours);
+    }
+  }
+
+  String javaAndBullMq() throws IOException, InterruptedException {
+    try (BenchCluster nodes = BenchCluster.start(options);
+        PeerProcess ours = PeerProcess.java("ClientWorkloads", nodes.leader().url())) {
+      return versusBullMq(nodes, ours);
+    }
+  }
+
+  private String versusBullMq(BenchCluster nodes, PeerProcess ours)
+      throws IOException, InterruptedException {
+    try (RedisServer redis = new RedisServer();
+        PeerProcess theirs = PeerProcess.node(redis.url())) {
+      PairedRounds rounds = new PairedRounds(nodes, ours, theirs);
+      int singleJobs = Math.ceilDiv(jobs, 5);
+      String table =
+          rounds.measure(
+              options,
+              "BullMQ",
+              () -> {
+                rounds.time("enqueue, 1 caller", "enqueue", singleJobs, 1);
+                rounds.time("enqueue, " + callers + " callers", "enqueue", jobs, callers);
+                rounds.time("drain", "drain", singleJobs + jobs, concurrency);
+                rounds.time("enqueue and work at once", "both", jobs, callers, concurrency);
+              });
+      return table + lateness("Scheduled-DB", ours) + lateness("BullMQ", theirs);
+    }
+  }
+
+  /// Measures for `--seconds`, after as many that don't count.
+  private String lateness(String name, PeerProcess client) throws IOException {
+    int rate = options.number("rate", 200);
+    int counted = rate * options.number("seconds", 15);
+    if (counted == 0) {
+      return "";
+    }
+    long[] micros =
+        Arrays.stream(client.ask("lateness", 2 * counted, rate, concurrency).split(" "))
+            .skip(counted)
+            .mapToLong(Long::parseLong)
+            .toArray();
+    return "lateness of %s at %d jobs/s: %s%n"
+        .formatted(name, rate, new Percentiles(micros, counted).millis());
+  }
+
+  String javaAndDbScheduler() throws IOException, InterruptedException {
+    Path programs = PostgresServer.programs();
+    if (programs == null || PeerBenchmark.missing() != null) {
+      throw new IllegalStateException(PeerBenchmark.missing());
+    }
+    try (BenchCluster nodes = BenchCluster.start(options);
+        PostgresServer database = PostgresServer.start(programs);
+        PeerProcess ours = PeerProcess.java("ClientWorkloads", nodes.leader().url());
+        PeerProcess theirs =
+            PeerProcess.java("DbSchedulerWorkloads", database.url(), String.valueOf(callers))) {
+      PairedRounds rounds = new PairedRounds(nodes, ours, theirs);
+      return rounds.measure(
+          options,
+          "db-scheduler",
+          () -> {
+            rounds.time("create, " + callers + " callers", "create-later", jobs, callers);
+            rounds.time("enqueue, " + callers + " callers", "enqueue-later", jobs, callers);
+          });
+    }
+  }
+}
