@@ -26,6 +26,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -157,8 +158,8 @@ public final class RaftNode implements AutoCloseable {
     return transferGate;
   }
 
-  /// Appends a batch before returning, so calls from one thread keep their order. Ratis runs the
-  /// append on its own thread but waits for it.
+  /// Appends a batch before returning, so calls from one thread keep their order. The calling
+  /// thread must not be interrupted, because Ratis would treat that as a failure of the log.
   public CompletableFuture<?> append(ProposalBatch batch) {
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
@@ -174,7 +175,10 @@ public final class RaftNode implements AutoCloseable {
           new NotAppendedException("a leadership transfer is in progress"));
     }
     try {
-      return server.submitClientRequestAsync(request).handle(RaftNode::requireSuccess);
+      // The server's own method would pass the request to another thread and wait for it.
+      return ((RaftClientAsynchronousProtocol) division)
+          .submitClientRequestAsync(request)
+          .handle(RaftNode::requireSuccess);
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(refusal(e));
     } finally {

@@ -40,6 +40,7 @@ public final class Proposer implements AutoCloseable {
   private final Semaphore uncommitted = new Semaphore(1);
   private final Thread thread;
   private volatile boolean closed;
+  private boolean isAppending;
 
   /// @param log a function that appends a batch to the log before it returns. The returned future
   ///   completes when the batch is applied. The future fails with [NotAppendedException] if the
@@ -175,7 +176,22 @@ public final class Proposer implements AutoCloseable {
       return;
     }
     var _ = batch.committed().thenRun(uncommitted::release);
+    beginAppend();
     var _ = log.apply(batch).whenComplete((done, why) -> ended(batch, why));
+    endAppend();
+  }
+
+  /// Defers the interrupt of [#close] until [#endAppend], because the log can't tolerate it.
+  private synchronized void beginAppend() {
+    isAppending = true;
+    var _ = Thread.interrupted();
+  }
+
+  private synchronized void endAppend() {
+    isAppending = false;
+    if (closed) {
+      thread.interrupt();
+    }
   }
 
   private void ended(ProposalBatch batch, @Nullable Throwable why) {
@@ -192,9 +208,11 @@ public final class Proposer implements AutoCloseable {
 
   /// Stops accepting commands, and rejects the queued ones as retryable.
   @Override
-  public void close() {
+  public synchronized void close() {
     closed = true;
-    thread.interrupt();
+    if (!isAppending) {
+      thread.interrupt();
+    }
   }
 
   private static Problem unavailable(String why) {

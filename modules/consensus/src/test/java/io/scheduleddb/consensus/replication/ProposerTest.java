@@ -2,6 +2,7 @@ package io.scheduleddb.consensus.replication;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.Problem;
@@ -38,6 +39,7 @@ class ProposerTest {
   private final BlockingQueue<CompletableFuture<Void>> applied = new LinkedBlockingQueue<>();
   private final AtomicLong nowMillis = new AtomicLong(1_000);
   private final AtomicReference<Runnable> afterNextStamp = new AtomicReference<>(() -> {});
+  private volatile Runnable duringAppend = () -> {};
   private final Proposer proposer = proposer();
 
   private Proposer proposer() {
@@ -62,6 +64,7 @@ class ProposerTest {
 
   private CompletableFuture<Void> append(ProposalBatch batch) {
     CompletableFuture<Void> done = new CompletableFuture<>();
+    duringAppend.run();
     applied.add(done);
     log.add(batch);
     return done;
@@ -138,6 +141,21 @@ class ProposerTest {
       CompletableFuture.runAsync(() -> offer(1)).join();
       assertEquals(List.of(command(1)), assertDoesNotThrow(log::take).content().commands());
     });
+  }
+
+  @Test
+  void closingEndsTheThreadWithoutInterruptingAnAppend() throws Exception {
+    CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+    CompletableFuture<Thread> thread = new CompletableFuture<>();
+    duringAppend =
+        () -> {
+          proposer.close();
+          interrupted.complete(Thread.currentThread().isInterrupted());
+          thread.complete(Thread.currentThread());
+        };
+    offer(1);
+    assertFalse(interrupted.get());
+    thread.get().join();
   }
 
   @Test
