@@ -7,8 +7,6 @@ export const MAX_ITEMS = 500;
 export const MAX_CHARACTERS = 300_000;
 /** A batch that takes longer, for example because it waits for a retry, no longer holds up other items. */
 const SLOW_MS = 100;
-/** An idle batcher sends this many items as two batches, so that the server reads one while it stores the other. */
-const MIN_SPLIT_ITEMS = 32;
 
 /**
  * Combines concurrent items into batches without waiting for more to arrive. Items are combined only if they were added
@@ -16,14 +14,19 @@ const MIN_SPLIT_ITEMS = 32;
  */
 export class Batcher<T extends { json: string }> {
   readonly #send: (items: T[]) => Promise<void>;
+  readonly #minSplitItems: number;
   readonly #waiting: T[] = [];
   #inFlight = 0;
   #scheduled = false;
   #isHeld = false;
   readonly #sending = new Set<Promise<void>>();
 
-  /** @param send settles each item itself, and never rejects */
-  constructor(send: (items: T[]) => Promise<void>) {
+  /**
+   * @param send settles each item itself, and never rejects
+   * @param minSplitItems an idle batcher sends this many items as two batches
+   */
+  constructor(send: (items: T[]) => Promise<void>, minSplitItems = Infinity) {
+    this.#minSplitItems = minSplitItems;
     this.#send = send;
   }
 
@@ -73,7 +76,7 @@ export class Batcher<T extends { json: string }> {
   }
 
   #take(): T[] {
-    const splits = this.#inFlight === 0 && this.#waiting.length >= MIN_SPLIT_ITEMS;
+    const splits = this.#inFlight === 0 && this.#waiting.length >= this.#minSplitItems;
     const limit = Math.min(MAX_ITEMS, splits ? Math.ceil(this.#waiting.length / 2) : Infinity);
     let count = 0;
     let characters = 0;

@@ -11,6 +11,10 @@ import type { Transport } from './transport.js';
 
 /** How long to send creates one by one after a node has refused a batch, as release 1.0 does. */
 const REFUSAL_PAUSE_MS = 60_000;
+/** This many creates start as two batches, so that the server reads one while it stores the other. */
+const MIN_SPLIT_CREATES = 32;
+/** After this time, a finished job may be purged, and its ID no longer identifies a retry. */
+const SHORTEST_RETENTION_MS = 60_000;
 /** The keys that need no escaping in JSON or in a header. */
 const PLAIN_KEY = /^[\w.:@/+=~-]{1,255}$/;
 const SCHEDULES = [
@@ -57,7 +61,7 @@ function answerTo({ minimal }: PendingCreate, result: JobResult | undefined): Jo
  */
 export class JobCreator {
   readonly #transport: Transport;
-  readonly #batcher = new Batcher<PendingCreate>((creates) => this.#send(creates));
+  readonly #batcher = new Batcher<PendingCreate>((creates) => this.#send(creates), MIN_SPLIT_CREATES);
   readonly #order = new CreateOrder();
   readonly #openGroups = new Map<string, Group>();
   #refusedAt = -Infinity;
@@ -70,8 +74,9 @@ export class JobCreator {
     return this.#submit(job, once(options), false) as Promise<Job>;
   }
 
-  enqueue(job: JobRequest, options: IdempotentOptions = {}): Promise<JobReceipt> {
-    // With the caller's key, a repeated call must have the same body.
+  enqueue(job: JobRequest, given: IdempotentOptions = {}): Promise<JobReceipt> {
+    const options = (given.timeoutMs ?? this.#transport.timeoutMs) > SHORTEST_RETENTION_MS ? once(given) : given;
+    // With a key, a repeated call must have the same body.
     const id = job.id ?? (options.idempotencyKey === undefined ? nextJobId() : undefined);
     const delay = SCHEDULES.some((field) => (job[field] ?? false) !== false) ? job.delay : '0s';
     // Adding fields after a spread is several times slower.

@@ -169,6 +169,13 @@ describe('ScheduledDb', () => {
     ids.forEach((id) => assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/));
   });
 
+  it('enqueue uses a key if its retries can outlast the job', async (t) => {
+    const { url, exchanges } = await proxy(t, node().url);
+    const { jobs } = new ScheduledDb({ url, timeoutMs: 61_000 });
+    await Promise.all([jobs.enqueue(WORK), jobs.enqueue(WORK)]);
+    assert.match(exchanges[0]?.body ?? '', /idempotency_key/);
+  });
+
   it('enqueue and create keep their own results and their common order for a concurrency key', async () => {
     const { jobs } = node().client;
     const job = { ...WORK, ...LATER, concurrency_key: 'k' };

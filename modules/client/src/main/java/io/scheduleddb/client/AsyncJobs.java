@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class AsyncJobs {
   private static final String JOBS = "/jobs";
 
+  /** After this time, a finished job may be purged, and its ID no longer identifies a retry. */
+  private static final Duration SHORTEST_RETENTION = Duration.ofMinutes(1);
+
   private final Requests requests;
   private final CreateOrder order;
 
@@ -48,7 +51,10 @@ public final class AsyncJobs {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(job.fields(requests.codec()));
     ApiRequest request =
         ApiRequest.post(JOBS).body(fields).with(options).minimal(true).repeatable();
-    // With the caller's key, a repeated call must have the same body.
+    if (request.timeLimitOr(requests.timeLimit()).compareTo(SHORTEST_RETENTION) > 0) {
+      request.once();
+    }
+    // With a key, a repeated call must have the same body.
     if (request.key() == null && fields.get("id") == null) {
       fields.put("id", JobIds.next());
     }

@@ -213,4 +213,12 @@ class CreateBatchingTest {
       assertEquals(null, request.headers().get("idempotency-key"));
     }
   }
+
+  @Test
+  void anEnqueueWhoseRetriesCanOutlastTheJobHasAKey() throws Exception {
+    node = new ScriptedNode(ScriptedNode.response(201, "{\"id\":\"a\"}"));
+    RequestOption limit = RequestOption.timeLimit(Duration.ofSeconds(61));
+    assertEquals("a", ScheduledDbClient.of(node.url()).jobs().enqueue(NewJob.now(), limit).id());
+    assertTrue(node.requests().get(0).headers().containsKey("idempotency-key"));
+  }
 }
