@@ -57,6 +57,9 @@ export class AbandonedHandlers {
 
   /** Returns the report that declines a lease if its job is at its limit. */
   refusal({ job_id, token }: GrantedLease, running: Map<Attempt, unknown>): Report | undefined {
+    if (this.#handlers.size === 0) {
+      return undefined;
+    }
     const abandoned = ofJob(job_id, this.#handlers);
     const atRisk = this.#hangingJobs.has(job_id) ? ofJob(job_id, running).length : 0;
     const [oldest, newest] = [abandoned[0], abandoned.at(-1)];

@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ApiError, InvalidRequestError, messageOf } from './errors.js';
 import { decode, encode } from './json.js';
+import { withSignal } from './lazy-signal.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
 import { type Handler, HandlerAbandonedError, JobFailure, JobStoppedError, type LeasedJob } from './leased-job.js';
 import { abortable, startTimer } from './timing.js';
@@ -25,7 +26,7 @@ const EXPIRY_WAIT_MS = 3000;
 export const STILL_RUNNING = 'not started: an abandoned handler of this job is still running in the worker';
 
 /** The attempts whose handlers haven't ended, in all workers and clients, by cluster and execution. */
-const RUNNING = new Map<string, Attempt>();
+const RUNNING = new Map<string, Map<string, Attempt>>();
 
 export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'saveCheckpoint'>;
 
@@ -37,6 +38,8 @@ export interface AttemptContext {
   /** Whether the server takes the execution back after a shutdown without counting the attempt. */
   hasShutdownReturns: boolean;
   onAbandon?(): void;
+  /** Is called when the handler has ended, before its outcome is reported. */
+  onEnd?(): void;
   onError(error: unknown, job: LeasedJob): void;
   /** Is aborted when reports should no longer be repeated. */
   giveUp: AbortSignal;
@@ -70,16 +73,13 @@ export class Attempt {
   constructor(token: string, facts: JobFacts, context: AttemptContext) {
     this.#token = token;
     this.#context = context;
-    const stop = this.#stop;
-    this.#job = {
-      ...facts,
-      // Creating a signal is expensive, and the controller does it only on first use.
-      get signal() {
-        return stop.signal;
-      },
-      progress: (fraction, message) => this.#progress(fraction, message),
-      saveCheckpoint: (checkpoint) => this.#observed(this.#save(checkpoint)),
-    };
+    this.#job = withSignal(
+      Object.assign(facts, {
+        progress: (fraction: number, message?: string) => this.#progress(fraction, message),
+        saveCheckpoint: (checkpoint: unknown) => this.#observed(this.#save(checkpoint)),
+      }),
+      this.#stop,
+    );
     this.#fence = facts.fence;
     this.#deadline = performance.now() + context.workTimeoutMs;
     this.#cancelWorkTimer = startTimer(context.workTimeoutMs, () => {
@@ -87,12 +87,12 @@ export class Attempt {
       this.#timeout.abort(new JobStoppedError('lease_lost', true));
     });
     this.#schedule(context.heartbeatIntervalMs);
-    RUNNING.set(keyOf(context.reporter, facts.webhookId), this);
+    runningIn(context.reporter).set(facts.webhookId, this);
   }
 
   /** Returns the attempt of an execution whose handler is running in this process. */
   static running(reporter: LeaseReporter, webhookId: string): Attempt | undefined {
-    return RUNNING.get(keyOf(reporter, webhookId));
+    return runningIn(reporter).get(webhookId);
   }
 
   get job(): LeasedJob {
@@ -158,7 +158,7 @@ export class Attempt {
   #end(): void {
     this.#hasEnded = true;
     clearTimeout(this.#stopTimer);
-    RUNNING.delete(keyOf(this.#context.reporter, this.#job.webhookId));
+    runningIn(this.#context.reporter).delete(this.#job.webhookId);
   }
 
   /** Gives the lease back without starting the handler. Never rejects. */
@@ -172,6 +172,7 @@ export class Attempt {
     const report = await this.#outcome(handler);
     this.#end();
     await this.#saving;
+    this.#context.onEnd?.();
     if (report.action === 'fail' && this.#stopError?.timedOut) {
       const { giveUp } = this.#context;
       this.endHeartbeats();
@@ -322,8 +323,10 @@ export class Attempt {
   }
 }
 
-function keyOf({ cluster }: LeaseReporter, webhookId: string): string {
-  return `${cluster} ${webhookId}`;
+function runningIn({ cluster }: LeaseReporter): Map<string, Attempt> {
+  const attempts = RUNNING.get(cluster) ?? new Map<string, Attempt>();
+  RUNNING.set(cluster, attempts);
+  return attempts;
 }
 
 function isLeaseLost(error: unknown): boolean {

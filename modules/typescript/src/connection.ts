@@ -1,6 +1,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import { performance } from 'node:perf_hooks';
+import { urlToHttpOptions } from 'node:url';
 import { startResponseTimer } from './response-timer.js';
 import type { ClientOptions } from './transport.js';
 
@@ -28,7 +29,9 @@ export type HttpResult =
 /** The connections to one node. */
 export class Connection {
   readonly url: string;
-  readonly #base: URL;
+  /** Passing the URL itself would convert it again for each request. */
+  readonly #address: http.RequestOptions;
+  readonly #prefix: string;
   readonly #agent: http.Agent;
   readonly #urgentAgent: http.Agent;
   /** When a request on one of the limited connections last succeeded. */
@@ -42,7 +45,8 @@ export class Connection {
     if (!base || !/^https?:$/.test(base.protocol) || base.search || base.hash) {
       throw new TypeError(`"${url}" is not a node's URL; expected one such as http://localhost:8080`);
     }
-    this.#base = base;
+    this.#address = urlToHttpOptions(base);
+    this.#prefix = base.pathname.replace(/\/+$/, '');
     this.url = base.href.replace(/\/+$/, '');
     if ((cert === undefined) !== (key === undefined)) {
       throw new TypeError(
@@ -64,10 +68,11 @@ export class Connection {
     timeoutMs: number,
   ): Promise<HttpResult & { queuedMs: number }> {
     return new Promise((resolve) => {
-      const isSecure = this.#base.protocol === 'https:';
-      const path = this.#base.pathname.replace(/\/+$/, '') + target;
+      const { protocol, hostname, port } = this.#address;
+      const isSecure = protocol === 'https:';
+      const path = this.#prefix + target;
       const agent = urgent ? this.#urgentAgent : this.#agent;
-      const request = (isSecure ? https : http).request(this.#base, { method, path, headers, agent });
+      const request = (isSecure ? https : http).request({ protocol, hostname, port, method, path, headers, agent });
       let mayHaveArrived = false;
       const created = performance.now();
       let fixedStart = urgent || countsQueueTime ? created : undefined;
@@ -75,7 +80,7 @@ export class Connection {
       const finish = (result: HttpResult) => {
         cancelTimer();
         signal?.removeEventListener('abort', abort);
-        resolve({ ...result, queuedMs: start() - created });
+        resolve(Object.assign(result, { queuedMs: start() - created }));
         if (!urgent && result.kind === 'response' && result.status < 429) {
           this.#lastServed = performance.now();
         }

@@ -58,7 +58,8 @@ export class LeaseReporter {
         heldSince = performance.now();
       }
     }
-    void this.#batcher.resume();
+    // The next poll goes first, so that the server stores these reports while that poll's handlers run.
+    void setImmediate().then(() => this.#batcher.resume());
   }
 
   send(report: Report): Promise<ReportResult> {

@@ -129,7 +129,7 @@ export class Transport {
 
   #prepare(method: string, route: string, request: TransportRequest): HttpRequest {
     const body = request.json ?? (request.body === undefined ? undefined : encode(request.body));
-    const headers = { ...this.#headers, ...headersOf(request) };
+    const headers = Object.assign({}, this.#headers, headersOf(request));
     if (body !== undefined) {
       headers['content-type'] = request.contentType ?? 'application/json';
       headers['content-length'] = String(Buffer.byteLength(body));

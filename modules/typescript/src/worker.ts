@@ -14,6 +14,8 @@ import { milliseconds, within } from './timing.js';
 import { MAX_TIMEOUT_MS, pause, type Transport, WAIT_MS } from './transport.js';
 
 const MAX_LEASES_PER_POLL = 100;
+/** Further attempts whose outcomes are unconfirmed keep their slots, so that no backlog of reports builds up. */
+const MAX_REPORTS_PER_SLOT = 2;
 const MAX_RETRY_PAUSE_MS = 5000;
 /** How long a stopping worker waits for its last poll, and for the last reports. */
 const GRACE_MS = 5000;
@@ -42,8 +44,10 @@ export class Worker {
   readonly #onError: (error: unknown, job?: LeasedJob) => void;
   readonly #stopTimeoutMs: number;
   readonly #abandoned: AbandonedHandlers;
-  /** The attempts that have a slot, with a promise for when they give it up. */
+  /** The attempts that are neither reported nor abandoned, with a promise for when they are. */
   readonly #running = new Map<Attempt, Promise<void>>();
+  /** Those of them whose handler has ended. They free their slots, so that polls and reports overlap. */
+  readonly #reporting = new Set<Attempt>();
   readonly #stopping = new AbortController();
   readonly #giveUp = new AbortController();
   readonly #polling: Promise<void>;
@@ -114,7 +118,8 @@ export class Worker {
   }
 
   get #freeSlots(): number {
-    return this.#concurrency - this.#running.size - this.#abandoned.occupiedSlots;
+    const freed = Math.min(this.#reporting.size, MAX_REPORTS_PER_SLOT * this.#concurrency);
+    return this.#concurrency + freed - this.#running.size - this.#abandoned.occupiedSlots;
   }
 
   async #pollUntilStopped(): Promise<void> {
@@ -124,7 +129,7 @@ export class Worker {
         await new Promise<void>((resolve) => {
           this.#wake = resolve;
         });
-        // The reports of one batch free their slots together, and one poll can fill them all.
+        // One poll can fill all slots that are freed in this turn of the event loop.
         await setImmediate();
         continue;
       }
@@ -175,6 +180,7 @@ export class Worker {
     let resolveSlot = () => {};
     const freeSlot = () => {
       this.#running.delete(attempt);
+      this.#reporting.delete(attempt);
       resolveSlot();
       this.#wake();
     };
@@ -187,6 +193,13 @@ export class Worker {
       onAbandon: () => {
         this.#abandoned.add(attempt, lease.handler);
         freeSlot();
+      },
+      onEnd: () => {
+        if (this.#running.has(attempt)) {
+          this.#abandoned.delete(attempt);
+          this.#reporting.add(attempt);
+          this.#wake();
+        }
       },
       onError: this.#onError,
       giveUp: this.#giveUp.signal,

@@ -51,6 +51,23 @@ describe('workers and callbacks', () => {
     assert.equal((await finished('report')).attempts[0]?.response_excerpt, '{"rows":7}');
   });
 
+  it('work continues while outcomes are unconfirmed, but only up to a limit', async (t) => {
+    let refusals = 0;
+    let isDown = true;
+    const { url } = await proxy(t, node().url, ({ url }) =>
+      isDown && url === '/leases/batch' ? { status: 500, detail: `refusal ${++refusals}` } : undefined,
+    );
+    await Promise.all([...'abcde'].map((id) => create(id)));
+    const copies: LeasedJob[] = [];
+    const worker = new ScheduledDb(url).work('q', { run: (job) => copies.push({ ...job }) }, { concurrency: 1 });
+    await until('three jobs have run and reports were repeated', () => copies.length >= 3 && refusals > 4, Boolean);
+    const started = copies.length;
+    isDown = false;
+    await Promise.all([...'abcde'].map(finished));
+    await worker.stop();
+    assert.deepEqual([started, copies.length, copies[0]?.signal.aborted], [3, 5, false]);
+  });
+
   it('many jobs each run once, within the concurrency limit and with shared reports', async (t) => {
     const { url, exchanges } = await proxy(t, node().url);
     await node().client.jobs.createMany(Array(200).fill({ delay: '0s', queue: 'q', handler: 'run' }));
