@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.sqlite;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,11 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// once, both in their stored order. An index is intact if its entries are sorted, and if the sum
 /// of their hashes equals the sum for the entries that the table's rows require.
 public final class TableCheck {
+  private static final int MIN_SKIPPED_COLUMNS = 8;
+
   private final Session session;
   private final String table;
   private final @Nullable ChecksumScan checksums;
   private final List<String> columns;
   private final String source;
+
+  /// The number of leading columns that are read for every row. The others are often all NULL, and
+  /// SQLite tests that faster than they can be read.
+  private final int alwaysRead;
+
   private final List<Expected> indexes = new ArrayList<>();
 
   /// What the rows that have been read require of an index.
@@ -53,6 +61,10 @@ public final class TableCheck {
     Set<String> needed = new LinkedHashSet<>(checked == null ? List.of() : checked.covered());
     stored.forEach(index -> needed.addAll(index.columns()));
     columns = List.copyOf(needed);
+    alwaysRead =
+        checked != null && checked.searchColumns().size() >= MIN_SKIPPED_COLUMNS
+            ? checked.columns().size()
+            : columns.size();
     stored.forEach(index -> indexes.add(new Expected(index, columns)));
   }
 
@@ -67,6 +79,12 @@ public final class TableCheck {
 
   private String tableScan() {
     List<String> selected = new ArrayList<>(columns);
+    if (alwaysRead < columns.size()) {
+      selected.addFirst(
+          "coalesce("
+              + String.join(", ", columns.subList(alwaysRead, columns.size()))
+              + ") IS NULL");
+    }
     if (checksums != null) {
       selected.add("checksum");
     }
@@ -79,7 +97,9 @@ public final class TableCheck {
   }
 
   private boolean readRow(Row row) {
-    @Nullable Object[] values = row.values(columns.size());
+    int count = alwaysRead < columns.size() && row.flag() ? alwaysRead : columns.size();
+    @Nullable Object[] values = Arrays.copyOf(row.values(count), columns.size());
+    row.skip(columns.size() - count);
     if (checksums != null) {
       checksums.verify(row, values);
     }
