@@ -161,7 +161,8 @@ public final class ClusterEndpoints {
     }
     exchange.cluster().lead(form.peer);
     exchange.note(form.peer);
-    String leader = exchange.parts().replicator().view().leader();
+    // This node may not have heard from the new leader yet.
+    String leader = form.peer != null ? form.peer : exchange.parts().replicator().view().leader();
     JsonBuffer out = new JsonBuffer().open('{');
     if (leader != null) {
       out.name("leader").text(Peer.nodeOf(leader));

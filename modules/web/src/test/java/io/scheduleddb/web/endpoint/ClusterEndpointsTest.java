@@ -135,6 +135,7 @@ final class ClusterEndpointsTest {
         202, server.send(known("/cluster/check").POST(BodyPublishers.noBody())).statusCode());
     assertEquals(List.of("remove n2~b", "lead n1", "lead null", "check"), server.cluster.asked);
     assertEquals(400, post("/cluster/leader", "{\"node\":\"n1\"}").statusCode());
+    assertEquals("{\"leader\":\"n2\"}", post("/cluster/leader", "{\"node_id\":\"n2\"}").body());
   }
 
   @Test
