@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { inspect } from 'node:util';
 import { Batcher, MAX_CHARACTERS, MAX_ITEMS } from './batcher.js';
 import { CreateOrder, keyOf, keysOf } from './create-order.js';
 import { ApiError, UnavailableError } from './errors.js';
@@ -75,6 +76,9 @@ export class JobCreator {
   }
 
   enqueue(job: JobRequest, given: IdempotentOptions = {}): Promise<JobReceipt> {
+    if (typeof job !== 'object' || job === null || Symbol.iterator in job || job instanceof Promise) {
+      throw new TypeError(`The job is ${inspect(job, { depth: -1 })}; expected one object, such as { queue, handler }`);
+    }
     const options = (given.timeoutMs ?? this.#transport.timeoutMs) > SHORTEST_RETENTION_MS ? once(given) : given;
     // With a key, a repeated call must have the same body.
     const id = job.id ?? (options.idempotencyKey === undefined ? nextJobId() : undefined);

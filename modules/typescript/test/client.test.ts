@@ -94,6 +94,9 @@ describe('ScheduledDb', () => {
     for (const id of ['', '..', undefined]) {
       await assert.rejects(jobs.delete(id as string), /not a valid ID/);
     }
+    for (const job of [null, undefined, 'send', 7, [], [WORK], new Map(), Promise.resolve(WORK)]) {
+      await assert.rejects(jobs.enqueue(job as sdk.JobRequest), /^TypeError: The job is .*; expected one object/);
+    }
     await assert.rejects(jobs.delete('a?x'), sdk.ApiError);
     await assert.rejects(jobs.bulk({ action: 'delete' }, { status: ['pending'], label: [] }), /label is an empty list/);
     assert.throws(() => new ScheduledDb('localhost:8080'), /"localhost:8080" is not a node's URL/);
