@@ -9,24 +9,24 @@ import java.time.Duration;
 
 /// An empty Redis server that, like a node, syncs each change before it acknowledges it.
 final class RedisServer implements AutoCloseable {
-  /// A rewrite of the log would run in the background, during the other contender's turn.
-  private static final String SETTINGS =
-      """
-      bind 127.0.0.1
-      port %d
-      appendonly yes
-      appendfsync always
-      auto-aof-rewrite-percentage 0
-      save ""
-      """;
-
   private final int port = NodePlace.freePort();
   private final Path directory;
   private final Process process;
 
   RedisServer() throws IOException, InterruptedException {
     directory = Files.createTempDirectory("redis");
-    Path settings = Files.writeString(directory.resolve("redis.conf"), SETTINGS.formatted(port));
+    // A rewrite of the log would run in the background, during the other side's turn.
+    String lines =
+        """
+        bind 127.0.0.1
+        port %d
+        appendonly yes
+        appendfsync always
+        auto-aof-rewrite-percentage 0
+        save ""
+        """
+            .formatted(port);
+    Path settings = Files.writeString(directory.resolve("redis.conf"), lines);
     Path log = directory.resolve("log");
     process =
         new ProcessBuilder("redis-server", settings.toString())
