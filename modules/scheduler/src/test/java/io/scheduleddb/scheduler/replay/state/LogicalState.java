@@ -71,7 +71,7 @@ public final class LogicalState {
       Rows rows = new Rows(store.reader(), writer, new HashMap<>());
       for (Job job : rows.reader().jobs(JobFilter.ALL, 0, Rows.ALL)) {
         JobRows.add(job, rows);
-        Set<Instant> dues = ExecutionRows.add(job.number(), rows);
+        Set<Instant> dues = ExecutionStateRows.add(job.number(), rows);
         LeaseRows.add(job.number(), dues, rows);
         DependencyRows.add(job.number(), dues, rows);
         RetentionRows.addPastSpecs(job.number(), last, rows);

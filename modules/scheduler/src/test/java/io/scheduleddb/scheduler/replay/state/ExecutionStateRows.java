@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// A job's open executions, history and attempts.
-final class ExecutionRows {
-  private ExecutionRows() {}
+final class ExecutionStateRows {
+  private ExecutionStateRows() {}
 
   /// Adds the rows of a job's executions, and returns their due times.
   static Set<Instant> add(long job, Rows rows) {
@@ -46,7 +46,7 @@ final class ExecutionRows {
         "open " + key,
         new Fields()
             .add("origin", entry.cause().origin().text())
-            .add("overlap", entry.cause().overlap(), ExecutionRows::text)
+            .add("overlap", entry.cause().overlap(), ExecutionStateRows::text)
             .add("reason", entry.cause().reason())
             .add("attempt", entry.attempt())
             .add("earlier_attempts", entry.cause().before())
