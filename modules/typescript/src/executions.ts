@@ -46,7 +46,7 @@ export class Executions extends Resource {
   /** Runs a finished execution again, from its checkpoint or with its dependents. */
   redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed>;
   async redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed> {
-    return this.act(`${routeOf(id)}/redeliver`, body, once(options));
+    return this.act(`${routeOf(id)}/redeliver`, body, once(options, this.transport.timeoutMs));
   }
 }
 

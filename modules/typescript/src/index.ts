@@ -17,7 +17,7 @@ export {
 export type { ExecutionId, Executions } from './executions.js';
 export type { HandlerOptions } from './handler-options.js';
 export type { HandlerMethods } from './handlers.js';
-export type { BatchOptions, EnqueuedJob, JobPatch, Jobs, ReplaceOptions } from './jobs.js';
+export type { BatchOptions, CreatedJob, EnqueuedJob, JobPatch, Jobs, ReplaceOptions } from './jobs.js';
 export {
   type FailureOptions,
   type Handler,

@@ -8,7 +8,7 @@ import { encode } from './json.js';
 import { type IdempotentOptions, once, type RequestOptions } from './request.js';
 import type { BatchResult, Job, JobReceipt, JobRequest, JobResult } from './schemas.js';
 import { abortable } from './timing.js';
-import type { Transport } from './transport.js';
+import type { Answer, Transport } from './transport.js';
 
 /** How long to send creates one by one after a node has refused a batch, as release 1.0 does. */
 const REFUSAL_PAUSE_MS = 60_000;
@@ -31,12 +31,12 @@ const SCHEDULES = [
 
 interface PendingCreate {
   json: string;
-  /** Undefined if the job has an ID that identifies a retry. */
+  /** Undefined if the job has a generated ID, which identifies a retry. */
   idempotencyKey: string | undefined;
   /** Whether the caller needs only a receipt instead of the whole job. */
   minimal: boolean;
   signal: AbortSignal | undefined;
-  resolve(job: JobReceipt): void;
+  resolve(answer: Answer<JobReceipt>): void;
   reject(error: unknown): void;
 }
 
@@ -51,9 +51,12 @@ export function encodeJob(job: JobRequest): string {
 }
 
 /** Returns the part of a batch's result that answers a call, or undefined if the call must be sent again. */
-function answerTo({ minimal }: PendingCreate, result: JobResult | undefined): JobReceipt | undefined {
-  return minimal && result?.id !== undefined ? (result as JobReceipt) : result?.job;
+function answerTo({ minimal }: PendingCreate, result: JobResult | undefined): Answer<JobReceipt> | undefined {
+  const body = minimal && result?.id !== undefined ? (result as JobReceipt) : result?.job;
+  return result && body && { status: result.status, body };
 }
+
+const generatedFlag = (idempotencyKey: string | undefined) => (idempotencyKey === undefined ? '1' : '0');
 
 /**
  * Creates jobs, and combines concurrent calls into batches. Each job keeps its own idempotency key or ID in a batch, so
@@ -71,15 +74,18 @@ export class JobCreator {
     this.#transport = transport;
   }
 
-  async create(job: JobRequest, options: IdempotentOptions = {}): Promise<Job> {
-    return this.#submit(job, once(options), false) as Promise<Job>;
+  async create(job: JobRequest, options: IdempotentOptions = {}): Promise<Answer<Job>> {
+    return this.#submit(job, once(options, this.#transport.timeoutMs), false) as Promise<Answer<Job>>;
   }
 
-  enqueue(job: JobRequest, given: IdempotentOptions = {}): Promise<JobReceipt> {
+  enqueue(job: JobRequest, given: IdempotentOptions = {}): Promise<Answer<JobReceipt>> {
     if (typeof job !== 'object' || job === null || Symbol.iterator in job || job instanceof Promise) {
       throw new TypeError(`The job is ${inspect(job, { depth: -1 })}; expected one object, such as { queue, handler }`);
     }
-    const options = (given.timeoutMs ?? this.#transport.timeoutMs) > SHORTEST_RETENTION_MS ? once(given) : given;
+    const timeoutMs = given.timeoutMs ?? this.#transport.timeoutMs;
+    // Only a key tells a retry from another call with the same ID or unique key.
+    const needsKey = typeof (job.id ?? job.unique_key) === 'string' || timeoutMs > SHORTEST_RETENTION_MS;
+    const options = needsKey ? once(given, timeoutMs) : given;
     // With a key, a repeated call must have the same body.
     const id = job.id ?? (options.idempotencyKey === undefined ? nextJobId() : undefined);
     const delay = SCHEDULES.some((field) => (job[field] ?? false) !== false) ? job.delay : '0s';
@@ -87,18 +93,26 @@ export class JobCreator {
     return this.#submit(Object.assign({}, job, { id, delay }), options, true);
   }
 
-  #submit(job: JobRequest, options: IdempotentOptions, minimal: boolean): Promise<JobReceipt> {
+  #submit(job: JobRequest, options: IdempotentOptions, minimal: boolean): Promise<Answer<JobReceipt>> {
     const json = encodeJob(job);
     const { idempotencyKey, signal, timeoutMs } = options;
     const isRefused = performance.now() - this.#refusedAt < REFUSAL_PAUSE_MS;
     if (isRefused || timeoutMs !== undefined || (idempotencyKey !== undefined && !PLAIN_KEY.test(idempotencyKey))) {
       return this.inOrder([job], options, () =>
-        this.#transport.send('POST', '/jobs', { json, idempotencyKey, minimal, signal, timeoutMs, repeatable: true }),
+        this.#transport.exchange<JobReceipt>('POST', '/jobs', {
+          json,
+          generatedIds: generatedFlag(idempotencyKey),
+          idempotencyKey,
+          minimal,
+          signal,
+          timeoutMs,
+          repeatable: true,
+        }),
       );
     }
     signal?.throwIfAborted();
     const key = keyOf(job);
-    const created = new Promise<JobReceipt>((resolve, reject) => {
+    const created = new Promise<Answer<JobReceipt>>((resolve, reject) => {
       const create = { json, idempotencyKey, minimal, signal, resolve, reject };
       key === undefined ? this.#batcher.add(create) : this.#addToGroup(key, create);
     });
@@ -165,7 +179,14 @@ export class JobCreator {
       idempotencyKey === undefined ? `{"job":${json}}` : `{"idempotency_key":"${idempotencyKey}","job":${json}}`,
     );
     const minimal = creates.every((create) => create.minimal);
-    const request = { json: elements.join('\n'), contentType: 'application/x-ndjson', minimal, repeatable: true };
+    const generatedIds = creates.map((create) => generatedFlag(create.idempotencyKey)).join('');
+    const request = {
+      json: elements.join('\n'),
+      generatedIds,
+      contentType: 'application/x-ndjson',
+      minimal,
+      repeatable: true,
+    };
     try {
       const { results } = await this.#transport.send<BatchResult>('POST', '/jobs/batch?separate=true', request);
       const unanswered: PendingCreate[] = [];
@@ -186,7 +207,8 @@ export class JobCreator {
   }
 
   #sendAlone({ json, idempotencyKey, minimal, signal, resolve, reject }: PendingCreate): Promise<void> {
-    const request = { json, idempotencyKey, minimal, signal, repeatable: true };
-    return this.#transport.send<JobReceipt>('POST', '/jobs', request).then(resolve, reject);
+    const generatedIds = generatedFlag(idempotencyKey);
+    const request = { json, idempotencyKey, generatedIds, minimal, signal, repeatable: true };
+    return this.#transport.exchange<JobReceipt>('POST', '/jobs', request).then(resolve, reject);
   }
 }

@@ -5,6 +5,8 @@ import { type Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
 import type { TransportRequest } from './transport.js';
 
+const MAX_BATCH_REPEATS = 3;
+
 /** A JSON merge patch: objects are merged, and `null` removes a field. */
 export type JobPatch = { [Field in keyof Api.JobRequest]?: Patch<Api.JobRequest[Field]> };
 type Patch<T> = null | (T extends Date | unknown[] ? T : T extends object ? { [Key in keyof T]?: Patch<T[Key]> } : T);
@@ -19,6 +21,16 @@ export interface ReplaceOptions extends IdempotentOptions, RevisionOptions {}
 /** A job that `enqueue` has stored. */
 export interface EnqueuedJob {
   readonly id: string;
+  /** False if a job with the same ID, idempotency key or `unique_key` existed. */
+  readonly created: boolean;
+  /** Whether this is an earlier job that holds the `unique_key`. */
+  readonly duplicate: boolean;
+}
+
+/** A job that `create` has stored or found. */
+export interface CreatedJob extends Api.Job {
+  /** False if a job with the same ID, idempotency key or `unique_key` existed. It isn't enumerable, as it isn't a field. */
+  readonly created?: boolean;
 }
 
 /** The operations on jobs. */
@@ -26,8 +38,9 @@ export class Jobs extends Resource {
   readonly #creator = new JobCreator(this.transport);
 
   /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
-  create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job> {
-    return this.#creator.create(job, options);
+  async create(job: Api.JobRequest, options?: IdempotentOptions): Promise<CreatedJob> {
+    const { body, status } = await this.#creator.create(job, options);
+    return Object.defineProperty(body, 'created', { value: status === 201 });
   }
 
   /**
@@ -35,8 +48,8 @@ export class Jobs extends Resource {
    * the ID. Retries create one job, provided that nobody deletes or replaces the job before the promise resolves.
    */
   async enqueue(job: Api.JobRequest, options?: IdempotentOptions): Promise<EnqueuedJob> {
-    const { id } = await this.#creator.enqueue(job, options);
-    return { id };
+    const { body, status } = await this.#creator.enqueue(job, options);
+    return { id: body.id, created: status === 201, duplicate: body.duplicate === true };
   }
 
   /** Creates up to 10,000 jobs in one request. Unless it is `atomic`, check `refused` in the result. */
@@ -46,7 +59,8 @@ export class Jobs extends Resource {
     }
     const timeoutMs = options.timeoutMs ?? Math.max(this.transport.timeoutMs, jobs.length * 6);
     const json = `[${jobs.map(encodeJob).join()}]`;
-    const request = { ...once(options), timeoutMs, query: { atomic: options.atomic }, json };
+    const keyed = once({ ...options, timeoutMs: timeoutMs * (1 + MAX_BATCH_REPEATS) }, timeoutMs);
+    const request = { ...keyed, timeoutMs, query: { atomic: options.atomic }, json };
     return this.#creator.inOrder(jobs, request, () => this.#sendBatch(request));
   }
 
@@ -54,7 +68,7 @@ export class Jobs extends Resource {
     const isUncertain = ({ results }: Api.BatchResult) => results.some(({ status }) => status === 503);
     let result = await this.transport.send<Api.BatchResult>('POST', '/jobs/batch', request);
     // A failover can interrupt a batch. Repeating it with the same key stores only the remaining jobs.
-    for (let repeats = 0; repeats < 3 && isUncertain(result); repeats++) {
+    for (let repeats = 0; repeats < MAX_BATCH_REPEATS && isUncertain(result); repeats++) {
       result = await this.transport.send('POST', '/jobs/batch', request);
     }
     return result;
@@ -88,13 +102,13 @@ export class Jobs extends Resource {
   /** Creates the job with this ID, or replaces it. */
   async put(id: string, job: Api.JobRequest, options?: ReplaceOptions): Promise<Api.Job> {
     const route = path`/jobs/${id}`;
-    const request = { ...once(options), json: encodeJob(job) };
+    const request = { ...once(options, this.transport.timeoutMs), json: encodeJob(job) };
     return this.#creator.inOrder([job], request, () => this.transport.send('PUT', route, request));
   }
 
   /** Changes only the given fields. */
   async update(id: string, patch: JobPatch, options?: ReplaceOptions): Promise<Api.Job> {
-    return this.transport.send('PATCH', path`/jobs/${id}`, { ...once(options), body: patch });
+    return this.transport.send('PATCH', path`/jobs/${id}`, { ...once(options, this.transport.timeoutMs), body: patch });
   }
 
   /** Deletes the job and its history. */
@@ -117,12 +131,12 @@ export class Jobs extends Resource {
 
   /** Starts an extra execution now. */
   async trigger(id: string, body?: Api.TriggerRequest, options?: IdempotentOptions): Promise<Api.Placed> {
-    return this.act(path`/jobs/${id}/trigger`, body, once(options));
+    return this.act(path`/jobs/${id}/trigger`, body, once(options, this.transport.timeoutMs));
   }
 
   /** Starts the next attempt without waiting for its backoff. */
   async retry(id: string, options?: IdempotentOptions): Promise<Api.Job> {
-    return this.act(path`/jobs/${id}/retry`, undefined, once(options));
+    return this.act(path`/jobs/${id}/retry`, undefined, once(options, this.transport.timeoutMs));
   }
 
   /** Runs the scheduled times of a past period. */

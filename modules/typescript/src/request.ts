@@ -25,10 +25,14 @@ export interface ApiRequest extends IdempotentOptions, RevisionOptions {
   repeatable?: boolean | undefined;
 }
 
-/** Adds a random idempotency key, unless the caller chose one. */
-export function once<T extends IdempotentOptions>(options: T | undefined): Partial<T> & { idempotencyKey: string } {
-  // The key begins with the time, so that the server appends to its index instead of rewriting it.
-  const idempotencyKey = options?.idempotencyKey ?? `${Date.now().toString(16)}-${randomUUID()}`;
+/** Adds a random idempotency key, unless the caller chose one. The server keeps it only for the request's retries. */
+export function once<T extends IdempotentOptions>(
+  options: T | undefined,
+  defaultTimeoutMs: number,
+): Partial<T> & { idempotencyKey: string } {
+  const seconds = Math.min(Math.ceil((options?.timeoutMs ?? defaultTimeoutMs) / 1000), 86_400);
+  // The time comes before the random part, so that the server appends to its index instead of rewriting it.
+  const idempotencyKey = options?.idempotencyKey ?? `sdb-retry.${seconds}s.${Date.now().toString(16)}-${randomUUID()}`;
   return { ...(options as T), idempotencyKey };
 }
 

@@ -10,6 +10,8 @@ export interface JobReceipt {
   id: string;
   next_due?: string;
   revision: number;
+  /** Present and true if a create returns this job because it holds the `unique_key` */
+  duplicate?: boolean;
 }
 
 /** The default body of a call */
@@ -251,6 +253,16 @@ export interface JobRequest {
    */
   concurrency_key?: string;
   /**
+   * A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate:
+   * true`. Requires `timestamp` or `delay`, without `after`
+   */
+  unique_key?: string;
+  /**
+   * The job holds its `unique_key` for at least this long after its creation, even if it finishes earlier. At most the
+   * retention of the history. Range: 1 s to 10 years
+   */
+  unique_for?: string;
+  /**
    * The http or https URL to call. It must not contain credentials or a fragment. If it is omitted, and the job has no
    * `handler`, each execution is `completed` when it is due. Required with the other `webhook_` fields. A job in a
    * `queue` needs it or `handler`
@@ -370,6 +382,8 @@ export interface Job {
   queue?: string;
   priority?: number;
   concurrency_key?: string;
+  unique_key?: string;
+  unique_for?: string;
   /** Omitted, like the other `webhook_` fields, if the job makes no call */
   webhook_url?: string;
   webhook_method?: string;
@@ -419,6 +433,8 @@ export interface Job {
   attempts_made?: number;
   /** While `retrying`: `max_attempts`, or more if 429 responses have added attempts */
   attempts_limit?: number;
+  /** Present and true if a create returns this job because it holds the `unique_key` */
+  duplicate?: boolean;
   /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
   consecutive_failures?: number;
   created_at: string;
@@ -1025,11 +1041,16 @@ export interface ProblemError {
 
 export interface JobResult {
   index: number;
-  /** 201 if the job was created, 200 for a repeated request or a dry run, and otherwise the status of the problem */
+  /**
+   * 201 if the job was created, 200 for a repeated request, a duplicate or a dry run, and otherwise the status of the
+   * problem
+   */
   status: number;
   id?: string;
   next_due?: string;
   revision?: number;
+  /** Present and true if a create returns this job because it holds the `unique_key` */
+  duplicate?: boolean;
   job?: Job;
   problem?: Problem;
 }
@@ -1051,11 +1072,11 @@ export interface ExplanationReason {
   /**
    * One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
    * `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
-   * `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
-   * `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
-   * `lease`, `dependency`
+   * `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`,
+   * `uncertain`, `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`,
+   * `worker`, `lease`, `dependency`
    */
-  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
   text: string;
   /** The values in `text` in machine-readable form: strings, numbers and times */
   parameters: Record<string, unknown>;

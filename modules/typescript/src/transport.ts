@@ -44,12 +44,20 @@ export interface TransportRequest extends ApiRequest {
   contentType?: string;
   /** Lets the response omit the created jobs. Release 1.1 includes them anyway. */
   minimal?: boolean;
+  /** Marks with a 0 or 1 per job the IDs that only this request's retries can repeat. */
+  generatedIds?: string;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
   /** Doesn't wait for one of the connections that the application's requests share. Implied by `waitMs`. */
   urgent?: boolean;
   /** Omits the namespace from the path. */
   global?: boolean;
+}
+
+/** A successful response. */
+export interface Answer<T> {
+  status: number;
+  body: T;
 }
 
 type Response = Extract<HttpResult, { kind: 'response' }>;
@@ -92,6 +100,10 @@ export class Transport {
   }
 
   async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {
+    return (await this.exchange<T>(method, route, request)).body;
+  }
+
+  async exchange<T>(method: string, route: string, request: TransportRequest): Promise<Answer<T>> {
     const { signal, waitMs = 0 } = request;
     const http = this.#prepare(method, route, request);
     const timeoutMs = inRange('timeoutMs', request.timeoutMs ?? this.timeoutMs, 1, MAX_TIMEOUT_MS);
@@ -110,7 +122,7 @@ export class Transport {
       signal?.throwIfAborted();
       if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
         this.#preferred = index;
-        return this.#read(result, node, mayHaveBeenApplied) as T;
+        return { status: result.status, body: this.#read(result, node, mayHaveBeenApplied) as T };
       }
       const quota = result.kind === 'response' && result.status === 429 ? problemOf(result) : undefined;
       failures[node.url] = result.kind === 'failure' ? result.reason : problemOf(result).detail;
@@ -133,6 +145,9 @@ export class Transport {
     if (body !== undefined) {
       headers['content-type'] = request.contentType ?? 'application/json';
       headers['content-length'] = String(Buffer.byteLength(body));
+    }
+    if (request.generatedIds?.includes('1')) {
+      headers['scheduled-db-generated-ids'] = request.generatedIds;
     }
     if (request.minimal) {
       headers.prefer = 'return=minimal';

@@ -145,8 +145,8 @@ describe('ScheduledDb', () => {
       undefined,
     ]);
     const keyed = () => jobs.enqueue(WORK, { idempotencyKey: 'order-1' });
-    assert.deepEqual(await keyed(), await keyed());
-    assert.deepEqual(await jobs.enqueue({ id: 'a', ...WORK }), { id: 'a' });
+    assert.deepEqual({ ...(await keyed()), created: false }, await keyed());
+    assert.deepEqual(await jobs.enqueue({ id: 'a', ...WORK }), { id: 'a', created: true, duplicate: false });
     await Promise.all([
       assert.rejects(jobs.enqueue({ id: 'a', ...LATER }), sdk.ConflictError),
       assert.rejects(jobs.enqueue({ ...WORK, delay: '' }), sdk.InvalidRequestError),
@@ -170,6 +170,20 @@ describe('ScheduledDb', () => {
     assert.equal(await stored(), 21);
     assert.deepEqual(ids, [...ids].sort());
     ids.forEach((id) => assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/));
+  });
+
+  it('reports whether a job was created or is a duplicate, even if a response is lost', async (t) => {
+    const losing = async () => new ScheduledDb((await proxy(t, node().url, firstOnly('lose'))).url).jobs;
+    const job = { ...WORK, unique_key: 'sync' };
+    const { id, created } = await (await losing()).create({ ...job, ...LATER });
+    assert.equal(created, true);
+    assert.deepEqual(await (await losing()).enqueue(job), { id, created: false, duplicate: true });
+    const jobs = await losing();
+    const results = await Promise.all([job, WORK, { ...WORK, id: 'a' }].map((each) => jobs.enqueue(each)));
+    assert.deepEqual(
+      results.map((each) => each.created),
+      [false, true, true],
+    );
   });
 
   it('enqueue uses a key if its retries can outlast the job', async (t) => {

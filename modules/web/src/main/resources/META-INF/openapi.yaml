@@ -96,7 +96,7 @@ paths:
                 value: {rrule: 'FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1;BYHOUR=18;BYMINUTE=0;BYSECOND=0', time_zone: Europe/Madrid, webhook_url: 'https://example.com/close'}
       responses:
         '200':
-          description: The request is a repeat (returns the job's current state) or a dry run
+          description: The request is a repeat or a duplicate (returns the job's current state), or a dry run
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -544,7 +544,9 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/pause:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -571,7 +573,9 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/resume:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -597,7 +601,9 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/trigger:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -665,7 +671,9 @@ paths:
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '422': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/backfill:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -781,7 +789,9 @@ paths:
         '409': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/stats:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -842,7 +852,9 @@ paths:
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '422': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /executions:
     get:
       tags: [executions]
@@ -982,7 +994,9 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/status:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -1366,6 +1380,7 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
   /queues/{name}/resume:
@@ -1383,6 +1398,7 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
   /queues/{name}/leases:
@@ -1849,7 +1865,9 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /secrets:
     get:
       tags: [secrets]
@@ -2821,6 +2839,8 @@ components:
           description: |
             Jobs with the same queue and key run in order of scheduled time, one at a time or up to
             the queue's `key_concurrency`. A failing job blocks the others until its last attempt
+        unique_key: {type: string, minLength: 1, maxLength: 256, description: 'A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`'}
+        unique_for: {type: string, description: 'The job holds its `unique_key` for at least this long after its creation, even if it finishes earlier. At most the retention of the history. Range: 1 s to 10 years'}
         webhook_url:
           type: string
           maxLength: 2048
@@ -3102,6 +3122,8 @@ components:
         queue: {type: string}
         priority: {type: integer, format: int32}
         concurrency_key: {type: string}
+        unique_key: {type: string}
+        unique_for: {type: string, example: PT30S}
         webhook_url: {type: string, description: 'Omitted, like the other `webhook_` fields, if the job makes no call'}
         webhook_method: {type: string}
         webhook_headers: {type: object, additionalProperties: {type: string}}
@@ -3139,6 +3161,7 @@ components:
         next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
+        duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -3180,16 +3203,18 @@ components:
         id: {type: string}
         next_due: {type: string, format: date-time}
         revision: {type: integer, format: int64}
+        duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
     JobResult:
       type: object
       additionalProperties: true
       required: [index, status]
       properties:
         index: {type: integer, format: int32}
-        status: {type: integer, format: int32, description: '201 if the job was created, 200 for a repeated request or a dry run, and otherwise the status of the problem'}
+        status: {type: integer, format: int32, description: '201 if the job was created, 200 for a repeated request, a duplicate or a dry run, and otherwise the status of the problem'}
         id: {type: string}
         next_due: {type: string, format: date-time}
         revision: {type: integer, format: int64}
+        duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
         job: {$ref: '#/components/schemas/Job'}
         problem: {$ref: '#/components/schemas/Problem'}
     BatchResult:
@@ -4074,6 +4099,7 @@ components:
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         jobs: {type: integer, format: int64, description: The number of jobs}
         bytes: {type: integer, format: int64, description: The number of bytes that count toward `max_bytes`}
+        record_bytes: {type: integer, format: int64, description: 'The size of the idempotency keys, audit records and purge markers, if `max_bytes` limits them'}
         bytes_by_kind:
           type: object
           description: '`bytes`, broken down into jobs, history, calendars, secrets, queues and keys'
@@ -4274,12 +4300,12 @@ components:
           type: string
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
-                              concurrency_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
+                              concurrency_key, unique_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
                               grant, under_way, worker, lease, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
-            `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
+            `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
             `lease`, `dependency`
         text: {type: string}

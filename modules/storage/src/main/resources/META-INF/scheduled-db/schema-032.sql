@@ -3,3 +3,50 @@ DROP TABLE turn;
 DROP TABLE lease;
 DROP TABLE old_attempt;
 DROP TABLE old_spec;
+
+-- The job that took each unique key last. The key begins with the namespace.
+CREATE TABLE unique_key (
+  job        INTEGER PRIMARY KEY,
+  key        TEXT NOT NULL UNIQUE,
+  window_end INTEGER NOT NULL,
+  checksum   INTEGER
+) STRICT;
+
+-- The purge marks of IDs that a client library has generated.
+CREATE TABLE retry_mark (
+  key        INTEGER PRIMARY KEY,
+  through    INTEGER NOT NULL,
+  expires_at INTEGER NOT NULL
+) STRICT;
+CREATE INDEX retry_mark_by_expiry ON retry_mark (expires_at);
+
+CREATE TABLE audit_settings (
+  one         INTEGER PRIMARY KEY CHECK (one = 1),
+  new_cluster INTEGER NOT NULL,
+  mode        TEXT NOT NULL
+) STRICT;
+
+-- The summaries that aren't in the audit log yet. The key is empty if the request had none.
+CREATE TABLE audit_summary (
+  minute  INTEGER NOT NULL,
+  actor   TEXT NOT NULL,
+  key     TEXT NOT NULL,
+  address TEXT NOT NULL,
+  action  TEXT NOT NULL,
+  count   INTEGER NOT NULL,
+  PRIMARY KEY (minute, actor, key, address, action)
+) STRICT, WITHOUT ROWID;
+
+-- The size of the request records of each metered namespace, in total and by minute.
+CREATE TABLE record_total (
+  namespace TEXT PRIMARY KEY,
+  bytes     INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE TABLE record_usage (
+  namespace TEXT NOT NULL,
+  kind      TEXT NOT NULL,
+  minute    INTEGER NOT NULL,
+  bytes     INTEGER NOT NULL,
+  PRIMARY KEY (namespace, kind, minute)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX record_usage_by_age ON record_usage (kind, minute);

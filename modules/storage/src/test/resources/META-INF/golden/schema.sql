@@ -32,6 +32,20 @@ CREATE TABLE audit (
   count   INTEGER NOT NULL,
   hash    BLOB NOT NULL
 ) STRICT;
+CREATE TABLE audit_settings (
+  one         INTEGER PRIMARY KEY CHECK (one = 1),
+  new_cluster INTEGER NOT NULL,
+  mode        TEXT NOT NULL
+) STRICT;
+CREATE TABLE audit_summary (
+  minute  INTEGER NOT NULL,
+  actor   TEXT NOT NULL,
+  key     TEXT NOT NULL,
+  address TEXT NOT NULL,
+  action  TEXT NOT NULL,
+  count   INTEGER NOT NULL,
+  PRIMARY KEY (minute, actor, key, address, action)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE backup_label (
   cluster      TEXT NOT NULL,
   cluster_name TEXT NOT NULL,
@@ -272,6 +286,22 @@ CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL
 , checksum INTEGER) STRICT, WITHOUT ROWID;
+CREATE TABLE record_total (
+  namespace TEXT PRIMARY KEY,
+  bytes     INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE TABLE record_usage (
+  namespace TEXT NOT NULL,
+  kind      TEXT NOT NULL,
+  minute    INTEGER NOT NULL,
+  bytes     INTEGER NOT NULL,
+  PRIMARY KEY (namespace, kind, minute)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE retry_mark (
+  key        INTEGER PRIMARY KEY,
+  through    INTEGER NOT NULL,
+  expires_at INTEGER NOT NULL
+) STRICT;
 CREATE TABLE rollup (
   namespace INTEGER NOT NULL,
   span_ms   INTEGER NOT NULL,
@@ -333,6 +363,12 @@ CREATE TABLE status_count (
   jobs      INTEGER NOT NULL,
   PRIMARY KEY (namespace, status)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE unique_key (
+  job        INTEGER PRIMARY KEY,
+  key        TEXT NOT NULL UNIQUE,
+  window_end INTEGER NOT NULL,
+  checksum   INTEGER
+) STRICT;
 CREATE TABLE zone_data (
   one     INTEGER PRIMARY KEY CHECK (one = 1),
   version TEXT
@@ -358,6 +394,8 @@ CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE o
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX outcome_signal_by_age ON outcome_signal (idx);
 CREATE INDEX purge_mark_by_age ON purge_mark (through);
+CREATE INDEX record_usage_by_age ON record_usage (kind, minute);
+CREATE INDEX retry_mark_by_expiry ON retry_mark (expires_at);
 CREATE INDEX rollup_by_age ON rollup (span_ms, start);
 CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);
 CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;

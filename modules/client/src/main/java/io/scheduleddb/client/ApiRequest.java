@@ -36,6 +36,7 @@ public final class ApiRequest {
   private boolean isRepeatable;
   private boolean isMaybeMissing;
   private boolean isMinimal;
+  private String generatedIds = "0";
   private boolean mayHaveArrived;
   private @Nullable Duration timeLimit;
 
@@ -179,13 +180,22 @@ public final class ApiRequest {
   }
 
   /** Generates an idempotency key unless the request has one. */
-  ApiRequest once() {
-    return headers.containsKey("Idempotency-Key") ? this : idempotencyKey(newKey());
+  ApiRequest once(Duration standardTimeLimit) {
+    return headers.containsKey("Idempotency-Key")
+        ? this
+        : idempotencyKey(newKey(timeLimitOr(standardTimeLimit)));
   }
 
   /** Begins with the time, so that the server appends to its index instead of rewriting it. */
-  private static String newKey() {
-    return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
+  private static String newKey(Duration timeLimit) {
+    // The prefix tells the server for how long the key is needed.
+    long seconds = Math.min(timeLimit.toSeconds(), Duration.ofDays(1).toSeconds());
+    return "sdb-retry."
+        + seconds
+        + "s."
+        + Long.toHexString(System.currentTimeMillis())
+        + "-"
+        + UUID.randomUUID();
   }
 
   /** Returns the idempotency key, or null if there is none. */
@@ -201,6 +211,16 @@ public final class ApiRequest {
 
   boolean isMinimal() {
     return isMinimal;
+  }
+
+  /** Marks with a 0 or 1 per job the IDs that only this call's retries can repeat. */
+  ApiRequest generatedIds(String flags) {
+    generatedIds = flags;
+    return this;
+  }
+
+  String generatedIds() {
+    return generatedIds;
   }
 
   /** Treats status 404 as a normal response. */
@@ -254,6 +274,9 @@ public final class ApiRequest {
     Map<String, String> all = new LinkedHashMap<>(headers);
     if (body != null || !fields.isEmpty()) {
       all.putIfAbsent("Content-Type", "application/json");
+    }
+    if (generatedIds.contains("1")) {
+      all.put("Scheduled-Db-Generated-Ids", generatedIds);
     }
     if (isMinimal) {
       all.putIfAbsent("Prefer", "return=minimal");

@@ -87,7 +87,9 @@ public final class AsyncExecutions {
   public CompletableFuture<Occurrence> redeliver(
       String jobId, String webhookId, RequestOption... options) {
     return requests.send(
-        ApiRequest.post("/jobs", jobId, "executions", webhookId, "redeliver").with(options).once(),
+        ApiRequest.post("/jobs", jobId, "executions", webhookId, "redeliver")
+            .with(options)
+            .once(requests.timeLimit()),
         response -> new Occurrence(response.json()));
   }
 

@@ -38,7 +38,8 @@ public final class AsyncJobs {
 
   CompletableFuture<Job> create(NewJob job, boolean isAwaited, RequestOption... options) {
     var fields = job.fields(requests.codec());
-    ApiRequest request = ApiRequest.post(JOBS).body(fields).with(options).once();
+    ApiRequest request =
+        ApiRequest.post(JOBS).body(fields).with(options).once(requests.timeLimit());
     return order.create(CreateOrder.keys(List.of(fields)), request, isAwaited);
   }
 
@@ -51,19 +52,22 @@ public final class AsyncJobs {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(job.fields(requests.codec()));
     ApiRequest request =
         ApiRequest.post(JOBS).body(fields).with(options).minimal(true).repeatable();
-    if (request.timeLimitOr(requests.timeLimit()).compareTo(SHORTEST_RETENTION) > 0) {
-      request.once();
+    // Only a key tells a retry from another call with the same ID or unique key.
+    if (fields.get("id") != null
+        || fields.get("unique_key") != null
+        || request.timeLimitOr(requests.timeLimit()).compareTo(SHORTEST_RETENTION) > 0) {
+      request.once(requests.timeLimit());
     }
     // With a key, a repeated call must have the same body.
-    if (request.key() == null && fields.get("id") == null) {
+    if (request.key() == null) {
       fields.put("id", JobIds.next());
+      request.generatedIds("1");
     }
     if (!Schedules.isIn(fields)) {
       fields.putAll(Schedules.in(Duration.ZERO));
     }
     return Requests.map(
-        order.create(CreateOrder.keys(List.of(fields)), request, isAwaited),
-        stored -> new EnqueuedJob(stored.id()));
+        order.create(CreateOrder.keys(List.of(fields)), request, isAwaited), EnqueuedJob::new);
   }
 
   /** Runs {@link Jobs#preview} asynchronously. */
@@ -93,7 +97,7 @@ public final class AsyncJobs {
     var fields = jobs.stream().map(job -> job.fields(requests.codec())).toList();
     return order.send(
         CreateOrder.keys(fields),
-        request.body(fields).once(),
+        request.body(fields).once(requests.longTimeLimit()),
         batch -> requests.sendLong(batch, AsyncJobs::result));
   }
 
@@ -140,14 +144,17 @@ public final class AsyncJobs {
     var fields = job.fields(requests.codec());
     return order.send(
         CreateOrder.keys(List.of(fields)),
-        ApiRequest.put(JOBS, id).body(fields).with(options).once(),
+        ApiRequest.put(JOBS, id).body(fields).with(options).once(requests.timeLimit()),
         request -> requests.send(request, AsyncJobs::job));
   }
 
   /** Runs {@link Jobs#change} asynchronously. */
   public CompletableFuture<Job> change(String id, JobChange change, RequestOption... options) {
     return requests.send(
-        ApiRequest.patch(JOBS, id).body(change.fields(requests.codec())).with(options).once(),
+        ApiRequest.patch(JOBS, id)
+            .body(change.fields(requests.codec()))
+            .with(options)
+            .once(requests.timeLimit()),
         AsyncJobs::job);
   }
 
@@ -179,7 +186,7 @@ public final class AsyncJobs {
   /** Runs {@link Jobs#trigger} asynchronously. */
   public CompletableFuture<Occurrence> trigger(String id, RequestOption... options) {
     return requests.send(
-        ApiRequest.post(JOBS, id, "trigger").with(options).once(),
+        ApiRequest.post(JOBS, id, "trigger").with(options).once(requests.timeLimit()),
         response -> new Occurrence(response.json()));
   }
 
@@ -190,7 +197,7 @@ public final class AsyncJobs {
         ApiRequest.post(JOBS, id, "trigger")
             .field("payload", Payloads.encode(payload, requests.codec()))
             .with(options)
-            .once(),
+            .once(requests.timeLimit()),
         response -> new Occurrence(response.json()));
   }
 
@@ -210,7 +217,9 @@ public final class AsyncJobs {
 
   /** Runs {@link Jobs#retry} asynchronously. */
   public CompletableFuture<Job> retry(String id, RequestOption... options) {
-    return requests.send(ApiRequest.post(JOBS, id, "retry").with(options).once(), AsyncJobs::job);
+    return requests.send(
+        ApiRequest.post(JOBS, id, "retry").with(options).once(requests.timeLimit()),
+        AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#cancel} asynchronously. */
@@ -259,6 +268,6 @@ public final class AsyncJobs {
   }
 
   private static Job job(ApiResponse response) {
-    return new Job(response.json());
+    return new Job(response.json(), response.status());
   }
 }

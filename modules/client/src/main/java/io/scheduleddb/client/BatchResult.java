@@ -69,6 +69,11 @@ public final class BatchResult extends ApiObject {
       return status() / 100 == 2;
     }
 
+    /** Returns whether {@link #id} is that of another job, which holds the unique key. */
+    public boolean isDuplicate() {
+      return Boolean.TRUE.equals(json().value("duplicate"));
+    }
+
     /** Returns the job's ID, or empty if the job was rejected. */
     public Optional<String> id() {
       return json().string("id");

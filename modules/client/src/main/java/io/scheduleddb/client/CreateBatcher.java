@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Combines concurrent creates into batches.
@@ -142,6 +143,8 @@ final class CreateBatcher {
             .parameter("separate", true)
             .body("application/x-ndjson", content(calls))
             .minimal(calls.stream().allMatch(PendingCreate::isMinimal))
+            .generatedIds(
+                calls.stream().map(PendingCreate::generatedIds).collect(Collectors.joining()))
             .repeatable();
     return requests
         .exchange(batch)
@@ -184,7 +187,7 @@ final class CreateBatcher {
       Optional<JsonObject> job =
           calls.get(i).isMinimal() ? result.string("id").map(id -> result) : result.object("job");
       if (job.isPresent()) {
-        calls.get(i).complete(new Job(job.get()));
+        calls.get(i).complete(new Job(job.get(), result.integer("status").orElse(0L)));
       } else {
         boolean isRejected = result.integer("status").orElse(0L) / 100 == 4;
         calls.get(i).resend(requests, !isRejected || response.followsLostResponse());

@@ -11,9 +11,34 @@ import org.jspecify.annotations.Nullable;
 
 /** A job as stored on the server. {@link #json()} provides the fields that have no accessor. */
 public final class Job extends ApiObject {
+  private final boolean wasCreated;
+
   /** Creates a job from the JSON that the API returns. Use this to test code that accepts jobs. */
   public Job(JsonObject json) {
+    this(json, 200);
+  }
+
+  Job(JsonObject json, long httpStatus) {
     super(json);
+    wasCreated = httpStatus == 201;
+  }
+
+  /**
+   * Returns whether the call of {@link Jobs#create} that returned this job has created it. If not,
+   * a job with the same ID, idempotency key or unique key existed.
+   */
+  public boolean wasCreated() {
+    return wasCreated;
+  }
+
+  /** Returns whether {@link Jobs#create} returned this job because it holds the unique key. */
+  public boolean isDuplicate() {
+    return Boolean.TRUE.equals(json().value("duplicate"));
+  }
+
+  /** Returns the job's unique key, if any. */
+  public Optional<String> uniqueKey() {
+    return json().string("unique_key");
   }
 
   /** Returns the job's ID, which is unique within its namespace. */

@@ -242,6 +242,19 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("concurrency_key", key);
   }
 
+  /**
+   * Allows one unfinished job with this key in the namespace. Creating another returns the stored
+   * job; see {@link Job#isDuplicate}. Only for one-time jobs without predecessors.
+   */
+  public T uniqueKey(String key) {
+    return set("unique_key", key);
+  }
+
+  /** Keeps the {@link #uniqueKey} for at least this long after the job's creation. */
+  public T uniqueFor(Duration window) {
+    return set("unique_for", window.toString());
+  }
+
   /** Adds a label, which filters can match. */
   public T label(String key, String value) {
     return put("labels", key, value);

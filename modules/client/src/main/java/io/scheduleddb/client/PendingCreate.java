@@ -50,6 +50,10 @@ final class PendingCreate {
     return request.isMinimal();
   }
 
+  String generatedIds() {
+    return request.generatedIds();
+  }
+
   /** Returns whether the request means the same as an element of a batch. */
   boolean isCombinable(int maxBytes) {
     String key = key();
@@ -71,7 +75,7 @@ final class PendingCreate {
             request,
             response -> {
               requests.warnings().log(response);
-              return new Job(response.json());
+              return new Job(response.json(), response.status());
             });
     result.whenComplete((job, thrown) -> {
       if (result.isCancelled()) {

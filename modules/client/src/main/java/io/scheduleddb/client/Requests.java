@@ -34,6 +34,10 @@ final class Requests {
     return timeLimit;
   }
 
+  Duration longTimeLimit() {
+    return timeLimit.multipliedBy(BULK_TIME_FACTOR);
+  }
+
   List<URI> nodes() {
     return nodes.nodes();
   }
@@ -65,7 +69,7 @@ final class Requests {
 
   /** Sends a request with the extended time limit. */
   <T> CompletableFuture<T> sendLong(ApiRequest request, Function<ApiResponse, T> reader) {
-    return send(request, timeLimit.multipliedBy(BULK_TIME_FACTOR), reader);
+    return send(request, longTimeLimit(), reader);
   }
 
   private <T> CompletableFuture<T> send(

@@ -7,6 +7,7 @@ import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.audit.AuditEntry;
+import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notification;
@@ -563,6 +564,7 @@ public final class LogSamples {
     all.put(
         "redeliver-occurrences",
         new ManualRunCommand.RedeliverExecutions(List.of(recorded, recorded), "mended", false));
+    all.put("set-audit-mode", new HistoryCommand.SetAuditMode(AuditMode.SUMMARIES));
     all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));
     all.put(
         "redeliver-occurrences-least",

@@ -69,7 +69,7 @@ final class FieldRules {
       case "exclude_calendars" -> names(16);
       case "time_zone" -> word(64);
       case "name" -> text(200);
-      case "cron_expression", "concurrency_key" -> word(256);
+      case "cron_expression", "concurrency_key", "unique_key" -> word(256);
       case "rrule", "oidc_audience" -> word(1024);
       case "description" -> text(1024);
       case "priority" -> number(0, 9);
@@ -78,7 +78,7 @@ final class FieldRules {
       case "retry.max_attempts", "retry.multiplier" -> number(1, 100);
       case "delay", "retry.max_age" -> duration("PT0S", "P3650D");
       case "interval" -> duration("PT1S", "P3660D");
-      case "fixed_delay" -> duration("PT1S", "P3650D");
+      case "fixed_delay", "unique_for" -> duration("PT1S", "P3650D");
       case "misfire_max_age" -> duration("PT10S", "P3650D");
       case "jitter" -> duration("PT0.001S", "PT24H");
       case "timeout" -> duration("PT0.001S", "PT1H");

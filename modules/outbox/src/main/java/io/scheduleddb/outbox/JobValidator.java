@@ -58,6 +58,7 @@ final class JobValidator {
     JobValidator validator = new JobValidator(job);
     validator.fields.forEach(FieldRules::check);
     validator.checkSchedule();
+    validator.checkUnique();
     validator.checkTarget();
     validator.checkBackoff();
   }
@@ -118,6 +119,15 @@ final class JobValidator {
     }
     if (fields.get("cron_expression") instanceof String expression) {
       CronCheck.check(expression, String.valueOf(fields.getOrDefault("cron_dialect", "unix")));
+    }
+  }
+
+  private void checkUnique() {
+    if (!has("unique_key")) {
+      forbid(List.of("unique_for"), "requires unique_key");
+    }
+    if (!has("timestamp") || has("cron_expression")) {
+      forbid(List.of("unique_key"), "is allowed only for one-time jobs without after");
     }
   }
 

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Rewrites jobs so that they mean the same however late and however often they are sent. */
 final class OutboxJobs {
-  /** The fields that a placeholder drops, because they schedule the job or make it recurring. */
+  /**
+   * The fields that a placeholder drops, because they schedule the job, make it recurring or keep
+   * other jobs from being created.
+   */
   private static final List<String> SCHEDULE_FIELDS =
       List.of(
           "type",
@@ -39,7 +42,9 @@ final class OutboxJobs {
           "exclude",
           "exclude_calendars",
           "overlap_policy",
-          "pause_after_failures");
+          "pause_after_failures",
+          "unique_key",
+          "unique_for");
 
   private static final Duration PLACEHOLDER_DELAY = Duration.ofDays(3650);
 

@@ -142,7 +142,7 @@ final class RowSender {
   }
 
   private static void warnIfFinished(Job job) {
-    if (FINISHED.contains(job.status())) {
+    if (FINISHED.contains(job.status()) && !job.isDuplicate()) {
       OutboxRelay.LOG.log(
           Level.WARNING,
           "Creating the job \"%s\" had no effect, because it is already %s; use replace to run it again"

@@ -163,8 +163,7 @@ public final class Scheduler {
         dispatcher(capacity, commandSender, searches, callSender, tracing, tokens, delegation);
     CommandClient commandClient = new CommandClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
-    JobAdmission admission =
-        new JobAdmission(options.defaults(), ids, dueTimes, commandClient, callSender);
+    JobAdmission admission = new JobAdmission(options, ids, dueTimes, commandClient, callSender);
     ReplicatedJobService jobs =
         new ReplicatedJobService(
             options,
@@ -211,7 +210,7 @@ public final class Scheduler {
                     clock)),
             notifications(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)));
-    EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
+    EarlyPurger purger = new EarlyPurger(options, store.reader(), replicator);
     return new Running(dispatcher, purger, services, fence, inbox, delegation, searches);
   }
 
@@ -266,7 +265,7 @@ public final class Scheduler {
             new NotificationSender(context, capacity),
             processor,
             new CalendarRescheduler(context),
-            new Housekeeper(context));
+            new Housekeeper(context, capacity));
     SlotGranter granter = new SlotGranter(context, slotReader, tracing, delegation::owners);
     return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, delegation);
   }

@@ -4,6 +4,7 @@ import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
@@ -26,6 +27,7 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.log.StorageDemand;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.schedule.Bounds;
@@ -165,8 +167,12 @@ class QuotaTest {
             Simulation.options("n", new Simulation.Limits(Duration.ofSeconds(10), 1, 1)),
             simulation.store());
 
-    growing().forEach(command -> assertTrue(machine.grows(command), command::toString));
-    notGrowing().forEach(command -> assertFalse(machine.grows(command), command::toString));
+    growing()
+        .forEach(command ->
+            assertEquals(StorageDemand.DATA, machine.demand(command), command::toString));
+    notGrowing()
+        .forEach(command ->
+            assertNotEquals(StorageDemand.DATA, machine.demand(command), command::toString));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
@@ -44,6 +45,7 @@ public final class TestSchedulers implements SchedulerFactory {
         new SchedulerOptions.Defaults(
             null, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),
         EarlyPurge.AUTO,
+        AuditSummaries.AUTO,
         "");
   }
 

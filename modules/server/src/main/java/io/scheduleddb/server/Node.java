@@ -76,7 +76,7 @@ final class Node implements AutoCloseable {
 
   private final ModuleOptionsFactory options;
   private final FailStop failStop;
-  private final ClusterClock clock = new ClusterClock(InstantSource.system(), System::nanoTime);
+  private final ClusterClock clock;
   private final DataDirectory directory;
   private final Tracing tracing;
   private final RestServer web;
@@ -101,7 +101,12 @@ final class Node implements AutoCloseable {
   private volatile boolean stopping;
   private volatile @Nullable ClusterMember member;
 
-  private Node(ModuleOptionsFactory options, FailStop exit, MigrationProgress migration) {
+  private Node(
+      ModuleOptionsFactory options,
+      FailStop exit,
+      MigrationProgress migration,
+      ClusterClock clock) {
+    this.clock = clock;
     this.options = options;
     Configuration configuration = options.configuration();
     TlsSettings tls = configuration.tls();
@@ -146,7 +151,11 @@ final class Node implements AutoCloseable {
     diskWatch = DiskWatch.start(directory, new SpaceReclaimer(store, directory.copies()), failStop);
     disk =
         new DiskCapacity(
-            directory.path(), configuration.limits().storage(), clock, diskWatch::footprint);
+            directory.path(),
+            configuration.limits().storage(),
+            clock,
+            diskWatch::footprint,
+            diskWatch::contents);
     web.introduce(clusterService);
     watch = new ReadinessWatch(this::readiness, this::shortage);
     zoneWatch =
@@ -161,7 +170,19 @@ final class Node implements AutoCloseable {
   /// is a member of a cluster.
   static Node start(
       Configuration configuration, String version, FailStop failStop, MigrationProgress migration) {
-    Node node = new Node(new ModuleOptionsFactory(configuration, version), failStop, migration);
+    return start(
+        new ModuleOptionsFactory(configuration, version),
+        failStop,
+        migration,
+        new ClusterClock(InstantSource.system(), System::nanoTime));
+  }
+
+  static Node start(
+      ModuleOptionsFactory options,
+      FailStop failStop,
+      MigrationProgress migration,
+      ClusterClock clock) {
+    Node node = new Node(options, failStop, migration, clock);
     node.formation.start();
     node.watch.start();
     node.zoneWatch.start();

@@ -30,6 +30,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.Scheduler;
+import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.server.data.TemporarySqliteStores;
@@ -76,6 +77,7 @@ class SimulateTest {
           new SchedulerOptions.Defaults(
               null, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),
           EarlyPurge.AUTO,
+          AuditSummaries.AUTO,
           "");
 
   @TempDir Path directory;

@@ -10,4 +10,14 @@ record AuditReader(SqliteJobStore store) implements AuditStore.Reader {
   public AuditStore.Found records(AuditFilter filter, long before, int limit) {
     return store.search(null, session -> new AuditTable(session).records(filter, before, limit));
   }
+
+  @Override
+  public long count() {
+    return store.read(open -> open.readers().read(session -> new AuditTable(session).count()));
+  }
+
+  @Override
+  public AuditStore.Settings settings() {
+    return store.read(open -> open.readers().read(session -> new AuditTable(session).settings()));
+  }
 }

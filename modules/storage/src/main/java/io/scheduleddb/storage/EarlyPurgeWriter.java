@@ -30,10 +30,11 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
-  public void markNewIfUnused() {
+  public boolean markNewIfUnused() {
     if (meta.isUnused()) {
       table.markNew();
     }
+    return meta.isUnused();
   }
 
   @Override
@@ -53,8 +54,14 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
-  public int expireMarks(Instant before, int limit) {
-    return mayHaveMarks ? table.expireMarks(before, limit) : 0;
+  public void markUntil(JobId id, Instant through, Instant expiry) {
+    mayHaveMarks = true;
+    table.markUntil(id, through, expiry);
+  }
+
+  @Override
+  public int expireMarks(Instant before, Instant now, int limit) {
+    return mayHaveMarks ? table.expireMarks(before, now, limit) : 0;
   }
 
   @Override
@@ -64,10 +71,12 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
-  public void removeIfWithoutHistory(Job job) {
-    if (!table.hasHistory(job.number())) {
-      history.attempts(job.number(), Integer.MAX_VALUE); // Only its inputs are left.
-      writer.forget(job);
+  public boolean removeIfWithoutHistory(Job job) {
+    if (table.hasHistory(job.number())) {
+      return false;
     }
+    history.attempts(job.number(), Integer.MAX_VALUE); // Only its inputs are left.
+    writer.forget(job);
+    return true;
   }
 }

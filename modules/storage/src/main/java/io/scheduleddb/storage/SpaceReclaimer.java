@@ -80,4 +80,9 @@ public final class SpaceReclaimer {
     return usage.freeBytes() * USED_PER_FREE >= usage.usedBytes()
         && room >= usage.usedBytes() + SPARE_BYTES;
   }
+
+  /// Estimates what takes the space, which can take seconds in a large store.
+  public StoreContents contents() {
+    return store.read(open -> open.readers().read(StoreContents::of));
+  }
 }

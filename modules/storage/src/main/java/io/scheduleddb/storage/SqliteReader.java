@@ -25,8 +25,10 @@ import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;
@@ -35,7 +37,9 @@ import io.scheduleddb.storage.table.HistoryTable;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
+import io.scheduleddb.storage.table.RecordUsageTable;
 import io.scheduleddb.storage.table.SlotTable;
+import io.scheduleddb.storage.table.UniqueKeyTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
 import java.util.List;
@@ -80,6 +84,19 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public EarlyPurgeStore.Reader earlyPurge() {
     return new EarlyPurgeReader(store);
+  }
+
+  @Override
+  public UniqueKeyStore.Reader uniqueKeys() {
+    return (namespace, key) ->
+        this.<@Nullable Long>read(
+            session -> new UniqueKeyTable(session).lastHolder(namespace, key));
+  }
+
+  @Override
+  public RecordUsageStore.Reader recordUsage() {
+    return namespace ->
+        this.<@Nullable Long>read(session -> new RecordUsageTable(session).bytes(namespace));
   }
 
   @Override

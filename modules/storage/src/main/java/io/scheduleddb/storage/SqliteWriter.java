@@ -22,10 +22,12 @@ import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.table.ApiKeyTable;
@@ -48,11 +50,13 @@ import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.NamespaceTable;
 import io.scheduleddb.storage.table.NotificationTable;
 import io.scheduleddb.storage.table.PastSpecTable;
+import io.scheduleddb.storage.table.RecordUsageTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.RollupTable;
 import io.scheduleddb.storage.table.SecretTable;
 import io.scheduleddb.storage.table.SlotTable;
 import io.scheduleddb.storage.table.StatusCountTable;
+import io.scheduleddb.storage.table.UniqueKeyTable;
 import io.scheduleddb.storage.table.UsageTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
@@ -202,6 +206,16 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public UniqueKeyStore.Writer uniqueKeys() {
+    return new UniqueKeyTable(session);
+  }
+
+  @Override
+  public RecordUsageStore.Writer recordUsage() {
+    return new RecordUsageTable(session);
+  }
+
+  @Override
   public StatisticsStore.Writer statistics() {
     return rollups;
   }
@@ -311,6 +325,9 @@ final class SqliteWriter implements JobStore.Writer {
 
   /// Removes a job but keeps its history.
   void forget(Job job) {
+    if (job.spec().policies().unique() != null) {
+      uniqueKeys().release(job.number());
+    }
     recent.forget(job.number());
     backlogs.forget(job.number());
     executions.removeAll(job.number());

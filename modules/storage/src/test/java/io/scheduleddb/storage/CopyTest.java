@@ -35,6 +35,7 @@ import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.namespace.Namespace;
@@ -112,6 +113,7 @@ class CopyTest {
       writer.putIdempotencyKey("key" + i, new KeyUse(number, "print"), at(i));
     }
     if (i == 5) {
+      writer.uniqueKeys().take(writer.job(number), new Uniqueness("unique", null));
       writer.put(new Grant(100, 3, List.of("n1"), 17, at(9), null));
       writer.claim(new SlotEntry(100, at(1), 1, at(1), 1), 3);
       writer.delete(Objects.requireNonNull(writer.job(number)));
@@ -265,6 +267,11 @@ class CopyTest {
     Path file = directory.resolve("a.db");
     RawDatabase.run(file, "INSERT INTO new_cluster VALUES (1)");
     RawDatabase.run(file, "INSERT INTO purge_mark VALUES (7, 9)");
+    RawDatabase.run(file, "INSERT INTO retry_mark VALUES (7, 9, 11)");
+    RawDatabase.run(file, "INSERT INTO audit_settings VALUES (1, 1, 'DETAILED')");
+    RawDatabase.run(file, "INSERT INTO audit_summary VALUES (0, 'a', 'k', 'ip', 'POST', 2)");
+    RawDatabase.run(file, "INSERT INTO record_total VALUES ('team', 46)");
+    RawDatabase.run(file, "INSERT INTO record_usage VALUES ('team', 'PURGE_MARK', 0, 46)");
     String before = hash(file);
     Set<String> tables = new TreeSet<>(Set.of("turn", "lease")); // Stored in slot_entry.
 

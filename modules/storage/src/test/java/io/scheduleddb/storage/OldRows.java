@@ -29,6 +29,9 @@ final class OldRows {
       new Schema(old, session).migrate(_ -> {}, _ -> {});
       session.enter();
       for (DigestLayout.Table table : DigestLayout.of(Schema.CURRENT).tables()) {
+        if (table.isOptional()) {
+          continue;
+        }
         List<String> columns =
             session
                 .sql(

@@ -24,7 +24,8 @@ import { TestCall } from './test-call.js';
 /** @type {(stored: StoredJob|undefined, job: Fields, formId: string) => Promise<{id: string, message: string}>} */
 async function save(stored, job, formId) {
   if (!stored) {
-    return { id: (await createJob(objectText(job), formId)).id, message: 'The job was created.' };
+    const { id, duplicate } = await createJob(objectText(job), formId);
+    return { id, message: duplicate ? 'No job was created: this job holds the unique key.' : 'The job was created.' };
   }
   if (changedNames(stored.settings, job).length === 0) {
     return { id: stored.job.id, message: 'There were no changes to save.' };

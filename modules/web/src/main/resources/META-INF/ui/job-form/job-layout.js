@@ -45,7 +45,7 @@ export const SECTION_FIELDS = [
   ]],
   ['Misfires and concurrency', [
     'misfire_policy', 'misfire_max_age', 'worker_absence', 'overlap_policy', 'triggered_runs', 'priority',
-    'concurrency_key',
+    'concurrency_key', 'unique_key', 'unique_for',
   ]],
   ['Notifications', ['pause_after_failures', 'on_failure', 'on_success']],
 ];
@@ -63,6 +63,8 @@ const SCHEDULES_OF = {
   ...Object.fromEntries(SCHEDULES.map(([name]) => [name, [name]])),
   delay: ['delay', 'after'],
   max_delay: ['delay'],
+  unique_key: ['timestamp', 'delay'],
+  unique_for: ['timestamp', 'delay'],
   after_outcome: ['after'],
   triggered_runs: ['after'],
   cron_dialect: ['cron_expression'],

@@ -23,14 +23,16 @@ function quotasOf({ max_jobs: jobs, max_bytes: bytes, concurrency, create_rate: 
 }
 
 /** @type {(namespace: Api.Namespace) => View} */
-const storageOf = ({ name, bytes, max_bytes: limit, bytes_by_kind: kinds = {} }) => bytes !== undefined && html`
+const storageOf = ({ name, bytes, max_bytes: limit, bytes_by_kind: kinds = {}, record_bytes: records }) =>
+  bytes !== undefined && html`
   ${byteSize(bytes)}
   ${limit && html`
     <${Progress} label="Storage quota of ${name}" fraction=${bytes / limit} bad=${bytes >= limit * .9} />`}
   <div class="sub">
     ${Object.entries(kinds).filter(([, size]) => size > 0)
       .map(([kind, size]) => `${kind} ${byteSize(size)}`).join(', ')}
-  </div>`;
+  </div>
+  ${records ? html`<div class="sub">plus request records ${byteSize(records)}</div>` : null}`;
 
 /** @param {PageProps} props */
 export function NamespacesPage({ can, onNamespacesChange }) {

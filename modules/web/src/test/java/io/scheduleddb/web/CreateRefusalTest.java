@@ -178,6 +178,8 @@ final class CreateRefusalTest {
         row("oauth2", "1", "an object with token_url"),
         row("oidc_audience", "\" \"", "must not be empty"),
         row("concurrency_key", "\" \"", "must not be empty"),
+        row("unique_key", text(257), "at most 256"),
+        row("unique_for", "\"0s\"", "PT1S"),
         row("concurrency_key", text(257), "at most 256"),
         row("jitter", "\"25h\"", "PT24H"),
         row("exclude_calendars", "\"holidays\"", "an array"),

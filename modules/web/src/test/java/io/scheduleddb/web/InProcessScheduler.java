@@ -7,6 +7,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.SteppedScheduler;
+import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
@@ -47,6 +48,7 @@ public final class InProcessScheduler implements AutoCloseable {
           new SchedulerOptions.Defaults(
               5, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),
           EarlyPurge.AUTO,
+          AuditSummaries.AUTO,
           "");
 
   private static final TemporaryStores IN_MEMORY =

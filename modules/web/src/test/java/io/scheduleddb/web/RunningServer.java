@@ -276,8 +276,10 @@ public final class RunningServer implements AutoCloseable {
     }
     return RELEASED.clientIncompatibilities(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
-        // Only dependent jobs, which the first release can't create, have this reason.
-        .filter(each -> !each.matches(".*/code: does not have a value .*\"code\":\"dependency\".*"))
+        // Only dependent and unique jobs, which the first release can't create, have these reasons.
+        .filter(each ->
+            !each.matches(
+                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key)\".*"))
         // Only jobs with leases, which the first release can't create, have these error types.
         .filter(each ->
             !each.matches(

@@ -110,4 +110,18 @@ final class WriteOnlyKeyTest {
         .issue("'scopes':['read','write']")
         .expect(200, "PATCH", "/jobs/j", "{'webhook_url':'http://b.test/'}", "cGFzcw");
   }
+
+  @Test
+  void aDuplicateRevealsNeitherAPasswordNorAJobThatTheKeyDoesNotCover() {
+    KeyedClient writer = writer(",'labels':{'team':'a'}");
+    admin.expect(200, "PATCH", "/jobs/j", "{'unique_key':'k'}");
+    String duplicate = JOB.replace("'id':'j'", "'unique_key':'k'");
+    writer.expect(200, "POST", "/jobs", duplicate, "********");
+
+    admin.expect(200, "PATCH", "/jobs/j", "{'labels':{'team':'b'}}");
+    writer.expect(409, "POST", "/jobs", duplicate, "held by another job");
+    writer.expect(409, "PUT", "/jobs/other", duplicate, "held by another job");
+    writer.expect(
+        409, "POST", "/jobs/batch?atomic=true", "[" + duplicate + "]", "held by another job");
+  }
 }

@@ -2,8 +2,10 @@ package io.scheduleddb.api.codec;
 
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.audit.AuditEntry;
+import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -41,6 +43,11 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(Policies.TriggeredRuns.WAIT, Policies.TriggeredRuns.SKIP));
   public static final ProtoEnums<Policies.WorkerAbsence> WORKER_ABSENCE =
       new ProtoEnums<>(List.of(Policies.WorkerAbsence.WAIT, Policies.WorkerAbsence.MISFIRE));
+  public static final ProtoEnums<IdOrigin> ID_ORIGIN =
+      new ProtoEnums<>(List.of(IdOrigin.CALLER, IdOrigin.SERVER, IdOrigin.LIBRARY));
+  public static final ProtoEnums<AuditMode> AUDIT_MODE =
+      new ProtoEnums<>(
+          List.of(AuditMode.DETAILED, AuditMode.SUMMARIES_NEAR_QUOTA, AuditMode.SUMMARIES));
   public static final ProtoEnums<Dialect> DIALECT =
       new ProtoEnums<>(List.of(Dialect.UNIX, Dialect.QUARTZ, Dialect.SPRING));
   public static final ProtoEnums<DstRules.Gap> DST_GAP =

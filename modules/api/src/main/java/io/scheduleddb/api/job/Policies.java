@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///   null for no limit
 /// @param pauseAfterFailures the number of consecutive failures after which a recurring job is
 ///   paused; 0 for never
+/// @param unique the job's unique key, or null
 public record Policies(
     Misfire misfire,
     Overlap overlap,
@@ -16,7 +17,8 @@ public record Policies(
     @Nullable Duration misfireMaxAge,
     int pauseAfterFailures,
     TriggeredRuns triggeredRuns,
-    WorkerAbsence workerAbsence) {
+    WorkerAbsence workerAbsence,
+    @Nullable Uniqueness unique) {
   /// Creates policies under which triggered runs and executions without a worker wait.
   public Policies(
       Misfire misfire,
@@ -31,7 +33,8 @@ public record Policies(
         misfireMaxAge,
         pauseAfterFailures,
         TriggeredRuns.WAIT,
-        WorkerAbsence.WAIT);
+        WorkerAbsence.WAIT,
+        null);
   }
 
   /// Creates policies with no age limit for misfires.
@@ -42,7 +45,14 @@ public record Policies(
   /// Returns a copy with another rule for triggered runs.
   public Policies with(TriggeredRuns other) {
     return new Policies(
-        misfire, overlap, delivery, misfireMaxAge, pauseAfterFailures, other, workerAbsence);
+        misfire,
+        overlap,
+        delivery,
+        misfireMaxAge,
+        pauseAfterFailures,
+        other,
+        workerAbsence,
+        unique);
   }
 
   /// Returns whether the triggered runs of a dependent job wait, although others are skipped.

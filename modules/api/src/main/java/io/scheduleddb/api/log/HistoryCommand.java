@@ -5,6 +5,7 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.audit.AuditEntry;
+import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -43,6 +44,9 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
+  /// Starts or stops summarizing creates in the audit log.
+  record SetAuditMode(AuditMode mode) implements HistoryCommand {}
+
   /// Makes every replica hash its content at this log position for comparison. Changes nothing.
   record CheckContent() implements HistoryCommand, ClientCommand<Reply.Done> {}
 
@@ -76,6 +80,15 @@ public sealed interface HistoryCommand extends Command {
                 .read(in -> new NoteAudit(in.messages(1, Types::readEntry)))
                 .since(VERSION_1_0)
                 .auditSubject(_ -> null)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(140, SetAuditMode.class)
+                .write((out, it) -> out.number(1, ProtoEnums.AUDIT_MODE.number(it.mode())))
+                .read(in ->
+                    new SetAuditMode(
+                        in.has(1) ? in.constant(1, ProtoEnums.AUDIT_MODE) : AuditMode.DETAILED))
+                .since(LogFormat.VERSION_1_2)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),

@@ -5,9 +5,11 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schedule.Schedule;
@@ -26,17 +28,29 @@ public sealed interface JobCommand extends Command {
   ///   idempotency key, which makes it safe to repeat
   /// @param idempotencyKey the client's key, or null
   /// @param trace the span of the client's request, or null; ignored by nodes that predate tracing
+  /// @param idOrigin ignored in formats without [LogFeature#BOUNDED_RECORDS]
   record CreateJob(
       JobSpec spec,
       Instant firstDue,
       @Nullable String fingerprint,
       @Nullable String idempotencyKey,
-      @Nullable TraceContext trace)
+      @Nullable TraceContext trace,
+      IdOrigin idOrigin)
       implements JobCommand, ClientCommand<Reply.Stored>, StoringCommand {
 
     /// Returns a copy with a different spec.
     public CreateJob with(JobSpec other) {
-      return new CreateJob(other, firstDue, fingerprint, idempotencyKey, trace);
+      return new CreateJob(other, firstDue, fingerprint, idempotencyKey, trace, idOrigin);
+    }
+
+    /// Creates the command for a job whose ID the caller chose.
+    public CreateJob(
+        JobSpec spec,
+        Instant firstDue,
+        @Nullable String fingerprint,
+        @Nullable String idempotencyKey,
+        @Nullable TraceContext trace) {
+      this(spec, firstDue, fingerprint, idempotencyKey, trace, IdOrigin.CALLER);
     }
 
     /// Creates the command for an untraced request.
@@ -250,6 +264,7 @@ public sealed interface JobCommand extends Command {
       out.maybeText(4, create.idempotencyKey());
       TraceContext trace = create.trace();
       out.maybeText(5, trace == null ? null : trace.traceparent());
+      out.number(6, ProtoEnums.ID_ORIGIN.number(create.idOrigin()));
     }
 
     static CreateJob readCreate(ProtoReader in) {
@@ -258,6 +273,7 @@ public sealed interface JobCommand extends Command {
       @Nullable String fingerprint = null;
       @Nullable String key = null;
       @Nullable TraceContext trace = null;
+      IdOrigin idOrigin = IdOrigin.CALLER;
       while (in.next()) {
         switch (in.field()) {
           case 1 -> spec = in.message(JobSpecCodec::read);
@@ -265,10 +281,12 @@ public sealed interface JobCommand extends Command {
           case 3 -> fingerprint = in.text();
           case 4 -> key = in.text();
           case 5 -> trace = TraceContext.parse(in.text());
+          case 6 -> idOrigin = ProtoEnums.ID_ORIGIN.read(in);
           default -> in.skip();
         }
       }
-      return new CreateJob(ProtoFields.required(spec, "spec"), firstDue, fingerprint, key, trace);
+      return new CreateJob(
+          ProtoFields.required(spec, "spec"), firstDue, fingerprint, key, trace, idOrigin);
     }
 
     static void writeKey(ProtoWriter out, IdempotencyKey key) {

@@ -75,7 +75,11 @@ public enum LogFeature {
   /// The runs of a dependent job wait for each other, and a job that wasn't needed doesn't fail.
   GRAPH_RUNS(VERSION_1_2),
   /// A worker job that is due when it is created is queued by the same command.
-  QUEUED_AT_CREATION(VERSION_1_2);
+  QUEUED_AT_CREATION(VERSION_1_2),
+
+  /// Generated keys and IDs leave only short-lived records, and namespaces have a quota for
+  /// records.
+  BOUNDED_RECORDS(VERSION_1_2);
 
   private final int since;
 

@@ -19,7 +19,32 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Reply {
 
   /// The stored job. `created` is false if the same request had already been processed.
-  record Stored(Job job, boolean created) implements Reply {}
+  record Stored(Job job, boolean created, Match match) implements Reply {
+    public Stored(Job job, boolean created) {
+      this(job, created, Match.NONE);
+    }
+
+    /// Returns whether the client's call created the job, with this request or an earlier try.
+    public boolean isNewToClient() {
+      return created || match == Match.OWN_RETRY;
+    }
+
+    public boolean isDuplicate() {
+      return match == Match.UNIQUE_KEY;
+    }
+  }
+
+  /// Why a create returned an existing job.
+  enum Match {
+    /// It didn't, or the caller repeated their idempotency key.
+    NONE,
+    /// A client library repeated a request with a key or an ID that it had generated.
+    OWN_RETRY,
+    /// The job has the same ID and content.
+    ID,
+    /// The job holds the request's `unique_key`.
+    UNIQUE_KEY
+  }
 
   /// The stored jobs, in request order.
   record StoredAll(List<Stored> jobs) implements Reply {

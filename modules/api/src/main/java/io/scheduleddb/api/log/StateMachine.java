@@ -13,11 +13,10 @@ public interface StateMachine {
   /// the proposing thread, in log order. Must be quick and never throw.
   Command prepare(Command command);
 
-  /// Returns whether a command would increase the amount of stored data. Called only on the leader,
-  /// on the proposing thread. It may read the store, so it is called only while a disk is over its
-  /// limit.
-  default boolean grows(Command command) {
-    return true;
+  /// Returns how a client's command would use storage. Called only on the leader, on the proposing
+  /// thread. It may read the store, so it is called only while a disk is over its limit.
+  default StorageDemand demand(Command command) {
+    return command.unwrapped() instanceof StoringCommand ? StorageDemand.DATA : StorageDemand.NONE;
   }
 
   /// Undoes the reservations of `prepare` for a command that will get no reply, because its append

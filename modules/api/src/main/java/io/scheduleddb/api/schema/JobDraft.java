@@ -1,6 +1,7 @@
 package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,27 @@ public record JobDraft(
     JobValues values,
     @Nullable String fingerprint,
     @Nullable String idempotencyKey,
-    NamespaceName namespace) {
+    NamespaceName namespace,
+    boolean hasGeneratedId) {
+  /// Creates a draft whose ID, if it has one, the caller chose.
+  public JobDraft(
+      JobValues values,
+      @Nullable String fingerprint,
+      @Nullable String idempotencyKey,
+      NamespaceName namespace) {
+    this(values, fingerprint, idempotencyKey, namespace, false);
+  }
+
+  /// Returns a copy whose ID a client library has generated.
+  public JobDraft withGeneratedId() {
+    return new JobDraft(values, fingerprint, idempotencyKey, namespace, true);
+  }
+
+  public IdOrigin idOrigin() {
+    return get(JobSchema.ID) == null
+        ? IdOrigin.SERVER
+        : hasGeneratedId ? IdOrigin.LIBRARY : IdOrigin.CALLER;
+  }
 
   public <T> @Nullable T get(JobField<T> field) {
     return values.get(field);
@@ -25,7 +46,8 @@ public record JobDraft(
 
   /// Returns a copy with one field changed.
   public <T> JobDraft with(JobField<T> field, @Nullable T value) {
-    return new JobDraft(values.copy().set(field, value), fingerprint, idempotencyKey, namespace);
+    return new JobDraft(
+        values.copy().set(field, value), fingerprint, idempotencyKey, namespace, hasGeneratedId);
   }
 
   /// Returns the ID that the client chose, if any.

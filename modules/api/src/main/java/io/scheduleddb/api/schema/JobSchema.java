@@ -19,6 +19,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -68,7 +69,8 @@ public final class JobSchema {
           "paused",
           "paused_until",
           "resume_policy",
-          "reason");
+          "reason",
+          "duplicate");
 
   /// The upper limit for most durations.
   private static final Duration TEN_YEARS = Duration.ofDays(3650);
@@ -392,6 +394,28 @@ public final class JobSchema {
           """
           Jobs with the same queue and key run in order of scheduled time, one at a time or up to
           the queue's `key_concurrency`. A failing job blocks the others until its last attempt\
+          """);
+
+  public static final JobField<String> UNIQUE_KEY =
+      add(
+          row("unique_key", word(256))
+              .from(spec ->
+                  spec.policies().unique() instanceof Uniqueness unique ? unique.key() : null)
+              .optional(POLICIES, 8, 19),
+          """
+          A namespace has at most one unfinished job with this key. Creating another returns the \
+          stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`\
+          """);
+
+  public static final JobField<Duration> UNIQUE_FOR =
+      add(
+          row("unique_for", new FieldType.Span(Duration.ofSeconds(1), TEN_YEARS))
+              .from(spec ->
+                  spec.policies().unique() instanceof Uniqueness unique ? unique.window() : null)
+              .optional(POLICIES, 9, 19),
+          """
+          The job holds its `unique_key` for at least this long after its creation, even if it \
+          finishes earlier. At most the retention of the history\
           """);
 
   public static final JobField<String> WEBHOOK_URL =

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
@@ -89,7 +90,8 @@ public final class JobValues {
             get(JobSchema.MISFIRE_MAX_AGE),
             get(JobSchema.PAUSE_AFTER_FAILURES, 0L).intValue(),
             get(JobSchema.TRIGGERED_RUNS, Policies.TriggeredRuns.WAIT),
-            get(JobSchema.WORKER_ABSENCE, Policies.WorkerAbsence.WAIT)),
+            get(JobSchema.WORKER_ABSENCE, Policies.WorkerAbsence.WAIT),
+            unique()),
         target(),
         retry(),
         new JobMetadata(
@@ -127,6 +129,11 @@ public final class JobValues {
     return calendars.isEmpty() && own == null
         ? JobExclusions.NOTHING
         : new JobExclusions(calendars, own);
+  }
+
+  private @Nullable Uniqueness unique() {
+    String key = get(JobSchema.UNIQUE_KEY);
+    return key == null ? null : new Uniqueness(key, get(JobSchema.UNIQUE_FOR));
   }
 
   private Target target() {

@@ -115,6 +115,8 @@ public record Explanation(
     QUEUE,
     /// The execution is waiting, or waited, for other jobs with the same key.
     CONCURRENCY_KEY,
+    /// The job holds its unique key, or another job does.
+    UNIQUE_KEY,
     /// The job is waiting for its predecessors, or their outcomes made it skip the execution.
     DEPENDENCY,
     /// An earlier execution was open.

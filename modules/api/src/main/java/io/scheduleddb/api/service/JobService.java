@@ -70,6 +70,9 @@ public interface JobService {
   /// that request hasn't taken effect, or if the job no longer exists.
   @Nullable Job storedBy(IdempotencyKey key);
 
+  /// Returns the job that holds the draft's `unique_key`, or null.
+  @Nullable Job uniqueHolder(JobDraft draft);
+
   /// Returns the job that [#replace] would store, with its next scheduled times.
   Preview previewReplacement(JobDraft draft, Precondition expected, int count);
 

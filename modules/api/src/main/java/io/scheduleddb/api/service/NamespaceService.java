@@ -11,6 +11,7 @@ import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.service.JobService.Page;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Port for managing namespaces. Blocks and reports errors like [JobService].
 public interface NamespaceService {
@@ -46,5 +47,7 @@ public interface NamespaceService {
   Map<JobStatus, Long> counts(NamespaceName name);
 
   /// A namespace with its job count and storage usage.
-  record Details(Namespace namespace, long jobs, Usage usage) {}
+  ///
+  /// @param recordBytes the size of its request records; null if they aren't metered
+  record Details(Namespace namespace, long jobs, Usage usage, @Nullable Long recordBytes) {}
 }

@@ -15,6 +15,15 @@ public interface Capacity {
     return false;
   }
 
+  /// Returns the disk usage at which new jobs are refused, in bytes.
+  default long limitBytes() {
+    return Long.MAX_VALUE;
+  }
+
+  /// A [#shortage] contains this text once the remaining space is needed for existing work. Members
+  /// report their shortage to the leader as text.
+  String FULL = "the disk is full";
+
   /// Always has room.
   Capacity UNLIMITED = () -> null;
 }

@@ -36,8 +36,9 @@ public interface EarlyPurgeStore {
 
   /// Write operations, valid only inside [JobStore#write].
   interface Writer {
-    /// Makes [Reader#isNewCluster] true, unless a job or a namespace has ever been stored.
-    void markNewIfUnused();
+    /// Makes [Reader#isNewCluster] true, unless a job or a namespace has ever been stored. Returns
+    /// whether none has.
+    boolean markNewIfUnused();
 
     /// As [Reader#purgedThrough].
     @Nullable Instant purgedThrough(JobId id);
@@ -45,17 +46,21 @@ public interface EarlyPurgeStore {
     /// Sets the purge mark of a job.
     void mark(JobId id, Instant through);
 
+    /// Sets a purge mark that is needed only until `expiry`.
+    void markUntil(JobId id, Instant through, Instant expiry);
+
     /// Removes the purge mark of a job; returns false if it has none.
     boolean unmark(JobId id);
 
-    /// Removes up to `limit` marks older than `before`, and returns how many.
-    int expireMarks(Instant before, int limit);
+    /// Removes up to `limit` marks that are older than `before` or have expired by `now`, and
+    /// returns how many.
+    int expireMarks(Instant before, Instant now, int limit);
 
     /// Removes the outcome and the attempts of an execution.
     void removeExecution(long job, Instant due);
 
-    /// Removes a job unless it has any history left.
-    void removeIfWithoutHistory(Job job);
+    /// Removes a job unless it has any history left, and returns whether it did.
+    boolean removeIfWithoutHistory(Job job);
   }
 
   /// The result of [Reader#scan].

@@ -78,6 +78,10 @@ public interface JobStore extends AutoCloseable {
 
     EarlyPurgeStore.Writer earlyPurge();
 
+    UniqueKeyStore.Writer uniqueKeys();
+
+    RecordUsageStore.Writer recordUsage();
+
     StatisticsStore.Writer statistics();
 
     PastSpecStore.Writer pastSpecs();
@@ -206,6 +210,10 @@ public interface JobStore extends AutoCloseable {
     NotificationStore.Reader notifications();
 
     EarlyPurgeStore.Reader earlyPurge();
+
+    UniqueKeyStore.Reader uniqueKeys();
+
+    RecordUsageStore.Reader recordUsage();
 
     StatisticsStore.Reader statistics();
 

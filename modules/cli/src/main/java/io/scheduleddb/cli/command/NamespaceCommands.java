@@ -38,7 +38,15 @@ final class NamespaceCommands {
 
   /// The read-only fields of a namespace.
   private static final List<String> READ_ONLY_FIELDS =
-      List.of("name", "jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
+      List.of(
+          "name",
+          "jobs",
+          "bytes",
+          "bytes_by_kind",
+          "record_bytes",
+          "deleting",
+          "created_at",
+          "updated_at");
 
   private NamespaceCommands() {}
 

@@ -35,6 +35,8 @@ final class JobFlags {
     FIELDS.put("--url", "webhook_url");
     FIELDS.put("--method", "webhook_method");
     FIELDS.put("--queue", "queue");
+    FIELDS.put("--unique-key", "unique_key");
+    FIELDS.put("--unique-for", "unique_for");
     FIELDS.put("--timeout", "timeout");
     FIELDS.put("--handler", "handler");
     FIELDS.put("--completion", "completion");
@@ -82,6 +84,8 @@ final class JobFlags {
             "FILE",
             "file to send byte for byte as the request body, instead of a payload")
         .option("--queue", "NAME", "queue whose limits apply to the job")
+        .option("--unique-key", "KEY", "create no job while an unfinished one has this key")
+        .option("--unique-for", "DURATION", "keep --unique-key for at least this long")
         .option("--timeout", "DURATION", "timeout for each attempt")
         .option("--handler", "NAME", "handler that a worker of --queue runs, instead of --url")
         .option(

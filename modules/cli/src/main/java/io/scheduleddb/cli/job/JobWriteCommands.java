@@ -107,6 +107,9 @@ public final class JobWriteCommands {
         terminal
             .out()
             .println("job/" + id + (response.status() == CREATED ? " created" : " unchanged"));
+        if (response.body().containsKey("duplicate")) {
+          terminal.say("  no job was created, because this one holds the unique key");
+        }
         printNextTimes(response.body(), terminal);
       }
       case "name" -> terminal.out().println(id);

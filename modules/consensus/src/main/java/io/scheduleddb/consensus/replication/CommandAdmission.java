@@ -3,7 +3,7 @@ package io.scheduleddb.consensus.replication;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.StateMachine;
-import io.scheduleddb.api.log.StoringCommand;
+import io.scheduleddb.api.log.StorageDemand;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import java.util.function.Supplier;
@@ -34,11 +34,19 @@ public final class CommandAdmission {
     if (unsupported != null) {
       return unsupported;
     }
-    String shortage = command.unwrapped() instanceof StoringCommand ? capacity.shortage() : null;
-    if (shortage != null && machine.grows(command)) {
+    String shortage = command.isFromClient() ? capacity.shortage() : null;
+    if (shortage != null && isRefused(machine.demand(command), shortage)) {
       return Problem.of(Problem.Kind.CAPACITY, shortage);
     }
     String held = command.isFromClient() ? notReadyReason.get() : null;
     return held == null ? null : Problem.of(Problem.Kind.UNAVAILABLE, held);
+  }
+
+  private static boolean isRefused(StorageDemand demand, String shortage) {
+    return switch (demand) {
+      case NONE -> false;
+      case RECORD -> shortage.contains(Capacity.FULL);
+      case DATA -> true;
+    };
   }
 }

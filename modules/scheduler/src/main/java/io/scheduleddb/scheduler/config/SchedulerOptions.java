@@ -41,6 +41,7 @@ public record SchedulerOptions(
     Duration fenceWindow,
     Defaults defaults,
     EarlyPurge earlyPurge,
+    AuditSummaries auditSummaries,
     String apiUrl) {
   /// The upper limit of the fence window. It is a constant because the state machine depends on it
   /// and must behave the same on every node.
@@ -103,6 +104,7 @@ public record SchedulerOptions(
         fenceWindow,
         defaults,
         EarlyPurge.OFF,
+        auditSummaries,
         apiUrl);
   }
 
@@ -125,6 +127,7 @@ public record SchedulerOptions(
         fenceWindow,
         new Defaults(defaults.maxAttempts, defaults.timeout, defaults.signingSecret, notifications),
         earlyPurge,
+        auditSummaries,
         apiUrl);
   }
 

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.Explanation.Code;
@@ -12,6 +13,7 @@ import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.statemachine.UniqueJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
@@ -83,9 +85,30 @@ public final class Explainer {
               ? executionExplainer.unknownSchedule(job, at, now, reasons)
               : Verdict.NOT_DUE;
     }
+    if (job.spec().policies().unique() instanceof Uniqueness unique) {
+      addUniqueKey(job, unique, now, reasons);
+    }
     Instant before = Boolean.FALSE.equals(dueStatus.due) ? before(job, at) : null;
     Instant after = Boolean.FALSE.equals(dueStatus.due) ? dueTimes.next(job.spec(), at) : null;
     return new Explanation(job, at, verdict, dueStatus.due, reasons, execution, before, after);
+  }
+
+  private void addUniqueKey(Job job, Uniqueness unique, Instant now, List<Reason> reasons) {
+    Job holder = UniqueJobs.holder(job.id().namespace(), unique.key(), reader, now);
+    if (holder == null) {
+      return;
+    }
+    Instant end = unique.windowEnd(job);
+    boolean isOwn = holder.number() == job.number();
+    String text =
+        isOwn
+            ? "new jobs with its unique_key are duplicates until "
+                + (end.isAfter(now) ? "at least " + end : "it has finished")
+            : "it can't run again while another job holds its unique_key";
+    reasons.add(
+        Reason.of(Code.UNIQUE_KEY, text)
+            .with("unique_key", unique.key())
+            .with("until", isOwn && end.isAfter(now) ? end : null));
   }
 
   private @Nullable SlotEntry entry(Job job, Instant at) {

@@ -2,30 +2,36 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.ZoneData;
+import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.NotificationCommand;
+import io.scheduleddb.api.store.AuditStore;
+import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
 
 /// Once a minute, purges expired data and replicates this node's settings.
-
 public final class Housekeeper implements LeaderTask {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final int PURGE_LIMIT = 1_000;
 
-  /// How long an idempotency key is honored.
-  private static final Duration KEY_RETENTION = Duration.ofHours(24);
+  /// The fraction of the storage limit above which the audit log summarizes creates.
+  private static final double AUDIT_SHARE = 0.1;
 
   private final LeaderContext context;
+  private final Capacity capacity;
   private Instant purgeAt = Instant.MIN;
   private long purgedRows;
 
-  public Housekeeper(LeaderContext context) {
+  public Housekeeper(LeaderContext context, Capacity capacity) {
+    this.capacity = capacity;
     this.context = context;
   }
 
@@ -47,6 +53,33 @@ public final class Housekeeper implements LeaderTask {
     if (!context.reader().notifications().defaults().equals(defaults)) {
       context.commandSender().sendOnce(new NotificationCommand.SetDefaultNotifications(defaults));
     }
+    replicateAuditMode();
+  }
+
+  private void replicateAuditMode() {
+    AuditStore.Reader audit = context.reader().audit();
+    AuditStore.Settings settings = audit.settings();
+    boolean isEnabled =
+        switch (context.options().auditSummaries()) {
+          case ON -> true;
+          case OFF -> false;
+          case AUTO -> settings.isNewCluster();
+        };
+    long bytes = audit.count() * RecordUsageStore.Kind.AUDIT_RECORD.typicalBytes();
+    boolean isLarge = bytes > capacity.limitBytes() * AUDIT_SHARE;
+    AuditMode mode =
+        !isEnabled
+            ? AuditMode.DETAILED
+            : isLarge ? AuditMode.SUMMARIES : AuditMode.SUMMARIES_NEAR_QUOTA;
+    if (mode != settings.mode()) {
+      context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(mode));
+      if (mode == AuditMode.SUMMARIES) {
+        Event.of("audit-summarized")
+            .with("bytes", bytes)
+            .warn(
+                "the audit log exceeds its share of the volume; summarizing creates of worker jobs");
+      }
+    }
   }
 
   @Override
@@ -58,7 +91,7 @@ public final class Housekeeper implements LeaderTask {
       Command purge =
           new HistoryCommand.PurgeHistory(
               now.minus(options.retention()),
-              now.minus(KEY_RETENTION),
+              now.minus(IdempotencyKey.RETENTION),
               PURGE_LIMIT,
               now.minus(options.auditRetention()));
       context.commandSender().send(purge);

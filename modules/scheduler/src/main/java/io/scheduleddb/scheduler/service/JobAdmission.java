@@ -34,6 +34,7 @@ public final class JobAdmission {
   private static final int GAPS = 100;
 
   private final JobDefaults defaults;
+  private final Duration retention;
   private final JobIdGenerator ids;
   private final DueTimes dueTimes;
   private final CommandClient commandClient;
@@ -43,7 +44,7 @@ public final class JobAdmission {
   ///
   /// @param callSender decides which receivers may be called
   public JobAdmission(
-      SchedulerOptions.Defaults defaults,
+      SchedulerOptions options,
       JobIdGenerator ids,
       DueTimes dueTimes,
       CommandClient commandClient,
@@ -51,7 +52,8 @@ public final class JobAdmission {
     this.commandClient = commandClient;
     this.callSender = callSender;
     this.dueTimes = dueTimes;
-    this.defaults = new JobDefaults(defaults);
+    this.defaults = new JobDefaults(options.defaults());
+    this.retention = options.retention();
     this.ids = ids;
   }
 
@@ -89,6 +91,7 @@ public final class JobAdmission {
   JobSpec spec(JobDraft draft, Instant now) {
     Schedule schedule = new ScheduleParser(draft, now).schedule();
     checkType(draft, schedule);
+    checkUnique(draft, schedule);
     JobValues all = draft.values().copy();
     all.complete(JobSchema.ID, () -> draft.namespace().qualify(ids.next().value()));
     completeBounds(draft, schedule, all);
@@ -99,6 +102,21 @@ public final class JobAdmission {
     checkRetry(draft, spec);
     checkReceiver(spec);
     return spec;
+  }
+
+  private void checkUnique(JobDraft draft, Schedule schedule) {
+    boolean hasKey = draft.get(JobSchema.UNIQUE_KEY) != null;
+    Duration window = draft.get(JobSchema.UNIQUE_FOR);
+    if (hasKey && !(schedule instanceof Schedule.Once)) {
+      throw bad("/unique_key", "is allowed only for one-time jobs without after");
+    }
+    if (window != null && !hasKey) {
+      throw bad("/unique_for", "requires unique_key");
+    }
+    if (window != null && window.compareTo(retention) > 0) {
+      throw bad(
+          "/unique_for", window + " must not exceed EXECUTION_HISTORY_RETENTION, " + retention);
+    }
   }
 
   /// Rejects the retry options that the rest of the job would override.

@@ -22,6 +22,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
@@ -36,6 +37,7 @@ import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.statemachine.UniqueJobs;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -102,7 +104,10 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public CompletableFuture<Reply.Stored> propose(JobDraft draft) {
-    refusals.check(draft.namespace());
+    // A duplicate needs no room in its namespace.
+    if (draft.get(JobSchema.UNIQUE_KEY) == null) {
+      refusals.check(draft.namespace());
+    }
     long index = dueTimes.index();
     JobCommand.CreateJob create = command(draft);
     checkCapacity(1);
@@ -123,7 +128,8 @@ public final class ReplicatedJobService implements JobService {
         admitted.firstDue(),
         draft.fingerprint(),
         draft.idempotencyKey(),
-        CommandClient.trace());
+        CommandClient.trace(),
+        draft.idOrigin());
   }
 
   @Override
@@ -162,7 +168,9 @@ public final class ReplicatedJobService implements JobService {
     }
     if (jobs + more > options.jobLimit()) {
       throw new ProblemException(
-          Problem.Kind.CAPACITY, "limit: %d jobs, current: %d".formatted(options.jobLimit(), jobs));
+          Problem.Kind.CAPACITY,
+          "limit: %d jobs, current: %d; delete jobs, set keep_completed or raise QUEUE_JOB_LIMIT"
+              .formatted(options.jobLimit(), jobs));
     }
   }
 
@@ -308,6 +316,16 @@ public final class ReplicatedJobService implements JobService {
     return use != null && key.fingerprint().equals(use.fingerprint())
         ? reader.job(use.job())
         : null;
+  }
+
+  @Override
+  public @Nullable Job uniqueHolder(JobDraft draft) {
+    String key = draft.get(JobSchema.UNIQUE_KEY);
+    if (key == null) {
+      return null;
+    }
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    return UniqueJobs.holder(draft.namespace(), key, reader, clock.instant());
   }
 
   @Override

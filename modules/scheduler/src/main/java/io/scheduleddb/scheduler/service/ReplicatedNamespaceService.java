@@ -55,7 +55,10 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
   private Details shown(Namespace namespace) {
     long jobs = counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum();
     return new Details(
-        namespace, jobs, commandClient.reader().namespaces().usage(namespace.name()));
+        namespace,
+        jobs,
+        commandClient.reader().namespaces().usage(namespace.name()),
+        commandClient.reader().recordUsage().bytes(namespace.name()));
   }
 
   @Override

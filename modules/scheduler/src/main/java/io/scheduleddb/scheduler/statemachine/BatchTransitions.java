@@ -42,8 +42,10 @@ final class BatchTransitions {
       return new Reply.Refused(rejectionReason);
     }
     Map<Integer, JobSpec> added = new LinkedHashMap<>();
+    Set<String> uniqueKeys = new HashSet<>();
     for (int i = 0; i < repeats.size(); i++) {
-      if (repeats.get(i) == null) {
+      if (repeats.get(i) == null
+          && UniqueJobs.isFirstInBatch(create.jobs().get(i).spec(), uniqueKeys)) {
         added.put(i, create.jobs().get(i).spec());
       }
     }
@@ -97,6 +99,7 @@ final class BatchTransitions {
   private static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
     Reply repeated = NewJobs.repeatedRequestReply(create, context);
     if (repeated instanceof Reply.Stored stored) {
+      NewJobs.remember(create, stored, context);
       return stored;
     }
     Invariant.check(repeated == null, "refusal of a batch that was already accepted", create);

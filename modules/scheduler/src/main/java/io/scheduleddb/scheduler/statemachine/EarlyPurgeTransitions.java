@@ -1,13 +1,18 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.RecordUsageStore;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 /// replacing a job with a time at which it has already run, and a backfill. Purging therefore
 /// leaves a *purge mark* for the job: the time up to which its successes may have been removed. The
 /// three requests check the mark, which is kept until the purged history would have expired anyway.
+/// If the whole job is purged and its ID was generated, only the retries of a client library need a
+/// mark.
 public final class EarlyPurgeTransitions {
+  /// How long after a job's creation a request can arrive with the ID that a library generated.
+  private static final Duration RETRY_WINDOW = IdempotencyKey.MAX_DELAY.plusMinutes(1);
+
   private EarlyPurgeTransitions() {}
 
   static Reply purge(HistoryCommand.PurgeSuccesses command, ApplyContext context) {
@@ -36,7 +46,7 @@ public final class EarlyPurgeTransitions {
   /// Returns whether an execution that the leader selected can still be purged. It can't be purged
   /// if it was redelivered in the meantime, or if the job hasn't advanced past the execution's
   /// scheduled time. In the second case, only the recorded outcome prevents a second run at that
-  /// time.
+  /// time. A job is also kept during its `unique_for`, because duplicates return it.
   private static boolean isPurgeable(
       Job job, HistoryCommand.Recorded execution, ApplyContext context) {
     Instant due = execution.due();
@@ -45,6 +55,8 @@ public final class EarlyPurgeTransitions {
         && execution.at().equals(context.writer().redeliveries().recordedAt(job.number(), due))
         && (next == null || due.isBefore(next))
         && due.isBefore(context.now())
+        && !(job.spec().policies().unique() instanceof Uniqueness unique
+            && unique.windowEnd(job).isAfter(context.now()))
         && context.entry(job, due) == null;
   }
 
@@ -52,13 +64,34 @@ public final class EarlyPurgeTransitions {
     EarlyPurgeStore.Writer store = context.writer().earlyPurge();
     store.removeExecution(job.number(), execution.due());
     Instant through = execution.at().isAfter(execution.due()) ? execution.at() : execution.due();
-    if (!isPurged(through, store.purgedThrough(job.id()))) {
-      store.mark(job.id(), through);
+    boolean isOver =
+        job.status() == JobStatus.COMPLETED
+            && !job.spec().schedule().recurring()
+            && !context.hasOpen(job.number());
+    String fingerprint = isOver ? context.writer().fingerprint(job.number()) : null;
+    boolean isRemoved = isOver && store.removeIfWithoutHistory(job);
+    switch (isRemoved ? IdOrigin.of(fingerprint) : IdOrigin.CALLER) {
+      case CALLER -> mark(job.id(), through, context);
+      case LIBRARY -> markForRetries(job, through, context);
+      case SERVER -> {}
     }
-    if (job.status() == JobStatus.COMPLETED
-        && !job.spec().schedule().recurring()
-        && !context.hasOpen(job.number())) {
-      store.removeIfWithoutHistory(job);
+  }
+
+  private static void mark(JobId id, Instant through, ApplyContext context) {
+    Instant before = context.writer().earlyPurge().purgedThrough(id);
+    if (!isPurged(through, before)) {
+      context.writer().earlyPurge().mark(id, through);
+    }
+    if (before == null) {
+      RequestRecords.charge(
+          id.namespace(), RecordUsageStore.Kind.PURGE_MARK, null, through, context);
+    }
+  }
+
+  private static void markForRetries(Job job, Instant through, ApplyContext context) {
+    Instant expiry = job.createdAt().plus(RETRY_WINDOW);
+    if (expiry.isAfter(context.now())) {
+      context.writer().earlyPurge().markUntil(job.id(), through, expiry);
     }
   }
 
@@ -85,7 +118,7 @@ public final class EarlyPurgeTransitions {
         ? null
         : Refusals.refused(
             Problem.Kind.CONFLICT,
-            ("job \"%s\" completed at %s and was purged early to free space; to run it again,"
+            ("job \"%s\" completed at %s and was purged early; to run it again,"
                     + " delete it first or use another id")
                 .formatted(id, through));
   }

@@ -52,7 +52,7 @@ final class GraphTransitions {
       return new Reply.Refused(refusal.problem());
     }
     Reply reply = store.apply(links.spec(), spec.schedule() instanceof Schedule.After);
-    return reply instanceof Reply.Stored(Job job, boolean created)
+    return reply instanceof Reply.Stored(Job job, boolean created, _)
         ? new Reply.Stored(link(job, stored, links, context), created)
         : reply;
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.api.store.RecordUsageStore;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -61,8 +62,15 @@ final class IdempotencyTransitions {
     }
   }
 
+  /// Stores a key. A short-lived one is backdated, so that one cutoff purges all keys.
   static void put(String key, KeyUse use, ApplyContext context) {
-    context.writer().putIdempotencyKey(key, use, context.now());
+    Instant usedAt =
+        RequestRecords.areBounded(context)
+            ? context.now().plus(IdempotencyKey.lifetime(key)).minus(IdempotencyKey.RETENTION)
+            : context.now();
+    context.writer().putIdempotencyKey(key, use, usedAt);
+    RequestRecords.charge(
+        IdempotencyKey.namespace(key), RecordUsageStore.Kind.IDEMPOTENCY_KEY, key, usedAt, context);
   }
 
   /// Reserves the key of a request that is split into several commands, each of which has its own
@@ -85,8 +93,7 @@ final class IdempotencyTransitions {
   }
 
   private static Reply.Refused reused(String key) {
-    // The stored key is the namespace, a double quote and the client's key.
-    String own = key.substring(key.lastIndexOf('"') + 1);
+    String own = IdempotencyKey.local(key);
     return refused(
         Problem.Kind.KEY_REUSED,
         "Idempotency-Key \"" + own + "\" was already used for a different request");

@@ -18,6 +18,7 @@ final class JobTransitions {
   static Reply create(JobCommand.CreateJob create, ApplyContext context) {
     Reply repeated = NewJobs.repeatedRequestReply(create, context);
     if (repeated != null) {
+      NewJobs.remember(create, repeated, context);
       return repeated;
     }
     return GraphTransitions.withLinks(

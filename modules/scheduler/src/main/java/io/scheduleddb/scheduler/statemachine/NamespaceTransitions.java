@@ -47,6 +47,8 @@ public final class NamespaceTransitions {
                 put.name(), put.quota(), false, context.now(), context.now(), put.notifications())
             : before.with(put.quota(), put.notifications(), context.now());
     namespaces.put(after);
+    RequestRecords.quotaChanged(
+        put.name(), before == null ? Quota.NONE : before.quota(), put.quota(), context);
     WorkerTransitions.quotaChanged(
         put.name(), before == null ? Quota.NONE : before.quota(), put.quota(), context);
     if (before != null
@@ -106,6 +108,7 @@ public final class NamespaceTransitions {
     int removed = jobs.size() + others.size();
     if (removed < limit) {
       WorkerTransitions.quotaChanged(namespace.name(), namespace.quota(), Quota.NONE, context);
+      context.writer().recordUsage().stop(namespace.name());
       namespaces.remove(namespace.name());
       context.effects().add(new Inbox.Message.NamespacesChanged());
     }

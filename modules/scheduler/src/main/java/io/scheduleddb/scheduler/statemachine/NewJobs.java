@@ -2,11 +2,13 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -15,6 +17,7 @@ import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Stores new jobs, and recognizes repeated requests for them.
@@ -39,7 +42,9 @@ final class NewJobs {
             create.trace(),
             null,
             Streak.NONE);
-    context.writer().insert(job, create.fingerprint());
+    IdOrigin origin = RequestRecords.areBounded(context) ? create.idOrigin() : IdOrigin.CALLER;
+    context.writer().insert(job, origin.stored(create.fingerprint()));
+    UniqueJobs.take(job, context);
     if (first != null && isReadyForWorker(create.spec(), first, context)) {
       QueueTicketTransitions.enqueueNew(job, first, context);
     } else if (first != null) {
@@ -73,21 +78,67 @@ final class NewJobs {
         key == null
             ? null
             : IdempotencyTransitions.repeatedRequestReply(
-                key, create.fingerprint(), context, (job, _) -> new Reply.Stored(job, false));
+                key,
+                create.fingerprint(),
+                context,
+                (job, use) -> new Reply.Stored(job, false, match(key, use)));
     if (repeated != null) {
       return repeated;
     }
     Job job = context.writer().job(create.spec().id());
-    if (job == null) {
-      return EarlyPurgeTransitions.rejectionReason(create.spec().id(), context);
+    Reply purged =
+        job == null && create.idOrigin() != IdOrigin.SERVER
+            ? EarlyPurgeTransitions.rejectionReason(create.spec().id(), context)
+            : null;
+    if (purged != null) {
+      return purged;
     }
+    Job holder = UniqueJobs.holder(create.spec(), context);
+    if (holder != null && (job == null || job.number() == holder.number())) {
+      return new Reply.Stored(holder, false, Reply.Match.UNIQUE_KEY);
+    }
+    return job == null ? null : sameIdReply(create, job, context);
+  }
+
+  private static Reply sameIdReply(JobCommand.CreateJob create, Job job, ApplyContext context) {
     String stored = context.writer().fingerprint(job.number());
-    return stored != null && stored.equals(create.fingerprint())
-        ? new Reply.Stored(job, false)
+    IdOrigin origin = IdOrigin.of(stored);
+    return stored != null
+            && origin != IdOrigin.SERVER
+            && stored.equals(origin.stored(create.fingerprint()))
+        ? new Reply.Stored(
+            job,
+            false,
+            create.idOrigin() == IdOrigin.LIBRARY ? Reply.Match.OWN_RETRY : Reply.Match.ID)
         : Refusals.refused(
             Problem.Kind.CONFLICT,
             "job \""
                 + job.id()
                 + "\" already exists with different content; replace it, or use another ID");
+  }
+
+  private static Reply.Match match(String key, KeyUse use) {
+    return use.due() != null
+        ? Reply.Match.UNIQUE_KEY
+        : IdempotencyKey.isGenerated(key) ? Reply.Match.OWN_RETRY : Reply.Match.NONE;
+  }
+
+  /// Returns whether [#remember] would store an idempotency key.
+  static boolean storesKey(JobCommand.CreateJob create, Reply reply, ApplyContext context) {
+    return reply instanceof Reply.Stored stored
+        && stored.isDuplicate()
+        && create.idempotencyKey() != null
+        && context.writer().idempotencyKey(create.idempotencyKey()) == null;
+  }
+
+  /// Records that a request was a duplicate, so that its retry creates no job after the holder has
+  /// finished. The use of its key has a time, unlike that of any other create.
+  static void remember(JobCommand.CreateJob create, Reply reply, ApplyContext context) {
+    if (reply instanceof Reply.Stored(Job holder, _, _) && storesKey(create, reply, context)) {
+      IdempotencyTransitions.put(
+          Objects.requireNonNull(create.idempotencyKey()),
+          new KeyUse(holder.number(), context.now(), create.fingerprint()),
+          context);
+    }
   }
 }

@@ -88,7 +88,7 @@ public final class RedeliveryTransitions {
       return Problem.of(Problem.Kind.CONFLICT, which + " isn't due yet");
     }
     return !RedeliveryPacing.isFull(job, context)
-        ? null
+        ? UniqueJobs.conflict(job.spec(), context)
         : Problem.of(
             Problem.Kind.UNAVAILABLE,
             "job \""
@@ -116,6 +116,7 @@ public final class RedeliveryTransitions {
       if (past
           && taken < room
           && open == null
+          && UniqueJobs.conflict(job.spec(), context) == null
           && isMissing(job, due, presumed, wanted.again())
           && (!wanted.includesDependents() || RepeatedRuns.repeat(job, due, context) == null)) {
         int before = outcome == null ? 0 : context.executions().reopen(job.number(), due, false);
@@ -139,6 +140,7 @@ public final class RedeliveryTransitions {
   /// Opens an execution that has neither an entry nor an outcome. Attempt numbers continue from any
   /// earlier attempts.
   private static Job open(Job job, Instant due, Cause cause, ApplyContext context) {
+    UniqueJobs.take(job, context);
     Job after = revived(job, due, context);
     context.executions().open(after, due, cause, PARKED);
     return after;

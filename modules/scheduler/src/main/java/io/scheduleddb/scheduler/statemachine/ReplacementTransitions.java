@@ -45,6 +45,10 @@ final class ReplacementTransitions {
       return repeated;
     }
     Job job = context.writer().job(request.id());
+    Problem conflict = UniqueJobs.conflict(job, request.job().spec(), context);
+    if (conflict != null) {
+      return new Reply.Refused(conflict);
+    }
     Reply reply =
         GraphTransitions.withLinks(
             request.job().spec(),
@@ -52,6 +56,9 @@ final class ReplacementTransitions {
             context,
             (spec, relinks) -> replace(request.with(spec), job, relinks, context));
     if (reply instanceof Reply.Stored stored) {
+      if (job != null) {
+        UniqueJobs.replaced(job, stored.job(), context);
+      }
       DebounceTransitions.supersedeRetries(stored.job(), request, context);
       IdempotencyTransitions.note(request.key(), stored.job(), null, context);
     }

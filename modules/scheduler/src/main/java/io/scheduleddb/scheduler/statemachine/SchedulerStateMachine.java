@@ -24,7 +24,9 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.log.StorageDemand;
 import io.scheduleddb.api.log.StoringCommand;
+import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
@@ -117,9 +119,8 @@ public final class SchedulerStateMachine implements StateMachine {
   }
 
   @Override
-  public boolean grows(Command command) {
-    return command.unwrapped() instanceof StoringCommand storing
-        && StorageGrowth.in(store.reader()).of(storing) > 0;
+  public StorageDemand demand(Command command) {
+    return StorageGrowth.in(store.reader()).demand(command);
   }
 
   @Override
@@ -159,7 +160,7 @@ public final class SchedulerStateMachine implements StateMachine {
           new ApplyContext(
               writer, slots, entry, effects, telemetry, EventProcessing.beginEntry(), deliveries);
       if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
-        writer.earlyPurge().markNewIfUnused();
+        markNewCluster(context);
       }
       if (context.has(LogFeature.PAST_SPECS) && !entry.commands().isEmpty()) {
         writer.pastSpecs().startAt(entry.position().index());
@@ -167,7 +168,9 @@ public final class SchedulerStateMachine implements StateMachine {
       List<Reply> entryReplies = new ArrayList<>(entry.commands().size());
       for (Command command : entry.commands()) {
         SignalTransitions.begin(context);
-        Reply reply = apply(command, context);
+        Reply refusal =
+            command.isFromClient() ? StorageQuotas.tooManyRecords(command, context) : null;
+        Reply reply = refusal != null ? refusal : apply(command, context);
         entryReplies.add(compact(reply));
         DependencyTransitions.applied(reply, context);
         EventProcessing.finishCommand(context);
@@ -180,6 +183,16 @@ public final class SchedulerStateMachine implements StateMachine {
     }
     writer.applied(entries.getLast().position());
     return replies;
+  }
+
+  /// Records that a cluster is new, which enables the defaults that an upgrade must not change.
+  private static void markNewCluster(ApplyContext context) {
+    AuditStore.Writer audit = context.writer().audit();
+    if (context.writer().earlyPurge().markNewIfUnused()
+        && RequestRecords.areBounded(context)
+        && !audit.settings().isNewCluster()) {
+      audit.put(AuditStore.Settings.NEW);
+    }
   }
 
   /// Strips the job's spec from the reply to a small command, to save memory. Every replica may
@@ -198,6 +211,7 @@ public final class SchedulerStateMachine implements StateMachine {
         command instanceof StoringCommand storing
             ? StorageQuotas.rejectionReason(storing, context)
             : null;
+
     return rejectionReason != null ? rejectionReason : execute(command, context);
   }
 
@@ -266,6 +280,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case CredentialCommand.NoteKeyUse use -> ApiKeyTransitions.use(use, context);
       case HistoryCommand.NoteAudit note -> AuditTransitions.note(note, context);
 
+      case HistoryCommand.SetAuditMode set -> AuditTransitions.setMode(set, context);
       case CredentialCommand.PutSecret put -> SecretTransitions.put(put, context);
       case CredentialCommand.DeleteSecret delete -> SecretTransitions.delete(delete, context);
       case NotificationCommand.SendNotifications send ->
@@ -328,7 +343,13 @@ public final class SchedulerStateMachine implements StateMachine {
     if (command.auditBefore() != null && context.has(LogFeature.AUDIT_LOG)) {
       rows += context.writer().audit().purge(command.auditBefore(), command.limit() - rows);
     }
-    rows += context.writer().earlyPurge().expireMarks(command.before(), command.limit() - rows);
+    rows +=
+        context
+            .writer()
+            .earlyPurge()
+            .expireMarks(command.before(), context.now(), command.limit() - rows);
+    rows += RequestRecords.expire(command, command.limit() - rows, context);
+    rows += AuditTransitions.writeSummaries(command.limit() - rows, context);
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
     rows += QuotaPurge.run(command.limit() - rows, context);
     rows += context.writer().statistics().compact(context.now(), command.limit() - rows);

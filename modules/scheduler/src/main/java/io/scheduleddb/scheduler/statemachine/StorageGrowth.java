@@ -1,24 +1,38 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
+import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.api.log.StorageDemand;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.StoredSize;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Computes how many bytes a client's command adds to the store. Byte quotas and the storage limit
-/// refuse only commands that add bytes, so deleting and shrinking always work.
+/// Computes how many bytes a client's command adds to the store. Byte quotas refuse only commands
+/// that add bytes, so deleting and shrinking always work.
 ///
 /// Operations that may be needed in an emergency count as no growth: pausing a queue, rotating a
 /// key or a secret, and creating keys outside of team namespaces.
@@ -26,7 +40,9 @@ record StorageGrowth(
     Function<JobId, @Nullable Job> jobs,
     Function<String, @Nullable Calendar> calendars,
     Function<String, @Nullable Secret> secrets,
-    Function<String, @Nullable Queue> queues) {
+    Function<String, @Nullable Queue> queues,
+    Function<String, JobStore.@Nullable KeyUse> keys,
+    BiFunction<Long, Instant, @Nullable StoredLease> leases) {
 
   /// A secret can always be rotated to a value of up to this many characters, measured after
   /// encryption.
@@ -37,7 +53,9 @@ record StorageGrowth(
         writer::job,
         writer.calendars()::calendar,
         writer.secrets()::secret,
-        writer.queues()::queue);
+        writer.queues()::queue,
+        writer::idempotencyKey,
+        writer.leases()::lease);
   }
 
   static StorageGrowth in(JobStore.Reader reader) {
@@ -45,7 +63,9 @@ record StorageGrowth(
         reader::job,
         reader.calendars()::calendar,
         reader.secrets()::secret,
-        reader.queues()::queue);
+        reader.queues()::queue,
+        reader::idempotencyKey,
+        reader.leases()::lease);
   }
 
   /// Returns the growth in the logical bytes of [StoredSize]; negative if the command shrinks data.
@@ -75,6 +95,84 @@ record StorageGrowth(
           create.key().binding().owner().isDefault() ? 0 : StoredSize.of(create.key());
       case QueueCommand.PauseQueue _ -> 0;
     };
+  }
+
+  /// Returns how a command uses storage. It has no record to store unless it is audited or has a
+  /// key, so the scheduler's own commands are never refused.
+  StorageDemand demand(Command sent) {
+    StorageDemand demand = demandIfRecorded(sent.unwrapped());
+    return demand != StorageDemand.RECORD || leavesRecord(sent) ? demand : StorageDemand.NONE;
+  }
+
+  private static boolean leavesRecord(Command sent) {
+    return switch (sent.unwrapped()) {
+      case JobCommand.ReplaceJob replace when replace.key() != null -> true;
+      case ManualRunCommand.RetryJob retry when retry.key() != null -> true;
+      // The record of an operator's action, such as a backup, must not be dropped.
+      case HistoryCommand.NoteAudit(var entries) ->
+          entries.stream().noneMatch(entry -> entry.result() == AuditEntry.Result.DONE);
+      default ->
+          sent instanceof Envelope envelope && envelope.request() != null && sent.isAudited();
+    };
+  }
+
+  /// A command that can be repeated at will has at least [StorageDemand#RECORD].
+  private StorageDemand demandIfRecorded(Command command) {
+    return switch (command) {
+      case JobCommand.DeleteJob _,
+          QueueCommand.DeleteQueue _,
+          CalendarCommand.DeleteCalendar _,
+          NamespaceCommand.DeleteNamespace _,
+          CredentialCommand.DeleteKey _,
+          CredentialCommand.DeleteSecret _,
+          CredentialCommand.NoteKeyUse _,
+          PauseCommand.PassPause _,
+          PauseCommand.EndPause _,
+          PauseCommand.PauseDeliveries _,
+          PauseCommand.ResumeDeliveries _,
+          HistoryCommand.CheckContent _,
+          LeaseCommand _ ->
+          StorageDemand.NONE;
+      case JobCommand.CancelJob cancel ->
+          recordIf(
+              jobs.apply(cancel.id()) instanceof Job job && job.status() == JobStatus.CANCELLED);
+      case ManualRunCommand.CancelExecution cancel ->
+          recordIf(
+              jobs.apply(cancel.id()) instanceof Job job
+                  && leases.apply(job.number(), cancel.due()) instanceof StoredLease lease
+                  && lease.phase() == StoredLease.Phase.CANCELLING);
+      case JobCommand.ReplaceJob replace -> dataIf(isNew(replace.key()) && addsData(replace));
+      case ManualRunCommand.TriggerJob trigger -> dataIf(isNew(trigger.key()));
+      case ManualRunCommand.RedeliverExecution redeliver -> dataIf(isNew(redeliver.key()));
+      case ManualRunCommand.RedeliverExecutions _ -> StorageDemand.DATA;
+      case JobCommand.UseKey use -> dataIf(isNew(use.key()));
+      case StoringCommand storing -> dataIf(of(storing) > 0);
+      default -> StorageDemand.RECORD;
+    };
+  }
+
+  private static StorageDemand recordIf(boolean isRepeated) {
+    return isRepeated ? StorageDemand.RECORD : StorageDemand.NONE;
+  }
+
+  private static StorageDemand dataIf(boolean addsData) {
+    return addsData ? StorageDemand.DATA : StorageDemand.RECORD;
+  }
+
+  private boolean isNew(@Nullable IdempotencyKey key) {
+    return key == null || keys.apply(key.value()) == null;
+  }
+
+  /// Returns whether a replacement enlarges a job, or reschedules a one-time job without shrinking
+  /// it.
+  private boolean addsData(JobCommand.ReplaceJob replace) {
+    long bytes = of(replace);
+    JobSpec spec = replace.job().spec();
+    return bytes > 0
+        || (bytes == 0
+            && !spec.schedule().recurring()
+            && jobs.apply(replace.id()) instanceof Job before
+            && !spec.isDueAs(before.spec()));
   }
 
   private long ofSecret(CredentialCommand.PutSecret put) {

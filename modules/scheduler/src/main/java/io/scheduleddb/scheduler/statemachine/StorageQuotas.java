@@ -4,12 +4,14 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.CalendarCommand;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.StorageDemand;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
@@ -73,6 +75,39 @@ final class StorageQuotas {
     };
   }
 
+  /// Returns a refusal if the namespace of a client's command has too many [RequestRecords], or
+  /// null.
+  static Reply.@Nullable Refused tooManyRecords(Command command, ApplyContext context) {
+    NamespaceName name = RequestRecords.owner(command.unwrapped(), context);
+    double used = name == null ? 0 : RequestRecords.usedFraction(name, context);
+    if (name == null || used < 1 || isRepeatedCreate(command.unwrapped(), context)) {
+      return null;
+    }
+    StorageDemand demand = StorageGrowth.in(context.writer()).demand(command);
+    if (demand == StorageDemand.NONE || (demand == StorageDemand.RECORD && used < 2)) {
+      return null;
+    }
+    String detail =
+        ("max_bytes of namespace \"%s\" allows %d bytes of idempotency keys, audit records and"
+                + " purge markers, and it has %d; raise max_bytes, or wait until they expire")
+            .formatted(
+                name,
+                RequestRecords.allowance(name, context),
+                context.writer().recordUsage().bytes(name));
+    return new Reply.Refused(Problem.limited(detail, RETRY_AFTER));
+  }
+
+  /// Returns whether a command is a create that stores nothing.
+  private static boolean isRepeatedCreate(Command command, ApplyContext context) {
+    return switch (command) {
+      case JobCommand.CreateJob create ->
+          NewJobs.repeatedRequestReply(create, context) instanceof Reply reply
+              && !NewJobs.storesKey(create, reply, context);
+      case JobCommand.CreateJobs all -> IdempotencyTransitions.isUsed(all.key(), context);
+      default -> false;
+    };
+  }
+
   private static Reply.@Nullable Refused queue(
       String name, StoringCommand command, ApplyContext context) {
     boolean exists = context.writer().queues().queue(name) != null;
@@ -116,11 +151,13 @@ final class StorageQuotas {
   static Reply.@Nullable Refused newJobs(List<JobCommand.CreateJob> jobs, ApplyContext context) {
     Map<NamespaceName, Long> bytes = new LinkedHashMap<>();
     Set<JobId> seen = new HashSet<>();
+    Set<String> seenKeys = new HashSet<>();
     for (JobCommand.CreateJob job : jobs) {
       NamespaceName name = job.spec().id().namespace();
       if (maxBytes(name, context) > 0
           && seen.add(job.spec().id())
-          && NewJobs.repeatedRequestReply(job, context) == null) {
+          && NewJobs.repeatedRequestReply(job, context) == null
+          && UniqueJobs.isFirstInBatch(job.spec(), seenKeys)) {
         bytes.merge(name, StoredSize.of(job.spec()), Long::sum);
       }
     }

@@ -53,7 +53,8 @@ final class TriggerTransitions {
     if (job.status() == JobStatus.CANCELLED) {
       return Refusals.refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is cancelled");
     }
-    return place(job, trigger, context);
+    Problem conflict = UniqueJobs.conflict(job.spec(), context);
+    return conflict != null ? new Reply.Refused(conflict) : place(job, trigger, context);
   }
 
   private static Reply place(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
@@ -75,6 +76,7 @@ final class TriggerTransitions {
       return OpenExecutionLimit.refusal(job);
     }
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
+    UniqueJobs.take(job, context);
     DependentRuns.triggered(job, context);
     if (trigger.payload() != null) {
       context.dependencies().putNote(job.number(), due, ExecutionNote.PAYLOAD, trigger.payload());

@@ -25,6 +25,7 @@ public final class GateDetector implements Predicate<String> {
           "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
           "WorkerAvailabilityTest#aLeaseOffersReturnsOnlyAfterARollingUpgrade",
           "PhaseRulesTest#inFormat18AnyReplacementRenewsTheDeadlineOfATicket",
+          "RequestRecordsTest#aGeneratedKeyLastsADayDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -2,6 +2,7 @@ package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.tracing.TracingOptions;
 import io.scheduleddb.web.WebOptions;
@@ -114,6 +115,7 @@ public record Configuration(
       int requestBytes,
       Duration retention,
       EarlyPurge earlyPurge,
+      AuditSummaries auditSummaries,
       Duration auditRetention,
       @Nullable Integer attempts,
       Duration attemptTimeout,
@@ -253,6 +255,7 @@ public record Configuration(
             Duration.ofMinutes(1),
             Duration.ofDays(3660)),
         settings.choice(Setting.EARLY_HISTORY_PURGE, EarlyPurge.AUTO, EarlyPurge.class),
+        settings.choice(Setting.AUDIT_SUMMARIES, AuditSummaries.AUTO, AuditSummaries.class),
         settings.duration(
             Setting.AUDIT_RETENTION,
             Duration.ofHours(720),

@@ -257,6 +257,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
             new SchedulerOptions.Notifications(
                 configuration.notifications(), configuration.publicUrl())),
         limits.earlyPurge(),
+        limits.auditSummaries(),
         apiUrl);
   }
 }

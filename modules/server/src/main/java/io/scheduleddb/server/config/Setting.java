@@ -126,6 +126,9 @@ public enum Setting {
       "purge the oldest successful history when space runs short: on, off or auto; default auto,"
           + " which is on unless the cluster was upgraded from 1.0"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
+  AUDIT_SUMMARIES(
+      "summarize creates of worker jobs once the audit log is large: on, off or auto; default auto,"
+          + " which is on unless the cluster was upgraded from 1.1 or earlier"),
   MAX_EXECUTION_ATTEMPTS(
       "attempts for jobs without retry settings, 1 to 100, with a backoff that starts at one second; default: 14"
           + " in three days"),

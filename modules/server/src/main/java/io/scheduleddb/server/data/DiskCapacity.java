@@ -2,6 +2,7 @@ package io.scheduleddb.server.data;
 
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.server.config.StorageLimit;
+import io.scheduleddb.storage.StoreContents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
@@ -37,11 +38,18 @@ public final class DiskCapacity implements Capacity {
   /// system itself must have this much free space.
   private static final long MIN_FREE_BYTES = 4 << 20;
 
+  /// Beyond the limit, the disk counts as full once only a quarter of the headroom is free, but
+  /// within these bounds.
+  private static final long MIN_KEPT_BYTES = 16 << 20;
+
+  private static final long MAX_KEPT_BYTES = 256 << 20;
+
   private final Supplier<Footprint> footprint;
+  private final Supplier<StoreContents> contents;
   private final FileStore disk;
   private final StorageLimit limit;
   private final InstantSource clock;
-  private volatile Look latest = new Look(Instant.EPOCH, 0, 0, null, false);
+  private volatile Look latest = new Look(Instant.EPOCH, 0, 0, null, false, Long.MAX_VALUE);
 
   /// A measurement.
   ///
@@ -50,7 +58,12 @@ public final class DiskCapacity implements Capacity {
   /// @param shortage see [Capacity#shortage]
   /// @param pressure see [Capacity#isUnderPressure]
   public record Look(
-      Instant at, double used, double limit, @Nullable String shortage, boolean pressure) {}
+      Instant at,
+      double used,
+      double limit,
+      @Nullable String shortage,
+      boolean pressure,
+      long limitBytes) {}
 
   /// How the data directory uses the disk.
   ///
@@ -65,7 +78,12 @@ public final class DiskCapacity implements Capacity {
   }
 
   public DiskCapacity(
-      Path directory, StorageLimit limit, InstantSource clock, Supplier<Footprint> footprint) {
+      Path directory,
+      StorageLimit limit,
+      InstantSource clock,
+      Supplier<Footprint> footprint,
+      Supplier<StoreContents> contents) {
+    this.contents = contents;
     this.footprint = footprint;
     try {
       this.disk = Files.getFileStore(directory);
@@ -86,6 +104,11 @@ public final class DiskCapacity implements Capacity {
     return look().pressure;
   }
 
+  @Override
+  public long limitBytes() {
+    return look().limitBytes;
+  }
+
   /// Returns a measurement that is at most one second old.
   public Look look() {
     Instant now = clock.instant();
@@ -102,7 +125,8 @@ public final class DiskCapacity implements Capacity {
     try {
       return assess(now, disk.getTotalSpace(), disk.getUsableSpace());
     } catch (IOException e) {
-      return new Look(now, 0, 0, "cannot read disk usage: " + e.getMessage(), false);
+      return new Look(
+          now, 0, 0, "cannot read disk usage: " + e.getMessage(), false, latest.limitBytes);
     }
   }
 
@@ -110,16 +134,32 @@ public final class DiskCapacity implements Capacity {
     Footprint own = footprint.get();
     long used = Math.max(0, total - free - own.reusableBytes);
     String shortage = limit.exceeded(used, total);
-    if (shortage == null && total > 0 && free < MIN_FREE_BYTES) {
-      shortage = "the disk is full: %d KB are free".formatted(free >> 10);
-    }
     double limitBytes = limit.part(total) * total;
+    long kept =
+        shortage == null
+            ? MIN_FREE_BYTES
+            : Math.clamp((long) (total - limitBytes) / 4, MIN_KEPT_BYTES, MAX_KEPT_BYTES);
+    if (total > 0 && free < kept) {
+      shortage =
+          (shortage == null ? "" : shortage + "; ") + FULL + ": " + (free >> 10) + " KB are free";
+    }
+    // The contents are requested before the limit, so that the first refusal can name them.
+    if (shortage != null || used >= limitBytes * PRESSURE_BEGINS) {
+      StoreContents known = contents.get();
+      shortage =
+          shortage == null ? null : shortage + ". " + SpaceAdvice.of(used, own.storeBytes, known);
+    }
     double threshold = limitBytes * (latest.pressure ? PRESSURE_ENDS : PRESSURE_BEGINS);
     boolean pressure =
         total > 0
             && used - own.temporaryBytes >= threshold
             && (own.storeBytes >= limitBytes * SIGNIFICANT_STORE || free < SCARCE_BYTES);
     return new Look(
-        now, total <= 0 ? 0 : (double) used / total, limit.part(total), shortage, pressure);
+        now,
+        total <= 0 ? 0 : (double) used / total,
+        limit.part(total),
+        shortage,
+        pressure,
+        total <= 0 ? Long.MAX_VALUE : (long) limitBytes);
   }
 }

@@ -2,6 +2,7 @@ package io.scheduleddb.server.data;
 
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.storage.SpaceReclaimer;
+import io.scheduleddb.storage.StoreContents;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -10,6 +11,9 @@ import java.util.concurrent.TimeUnit;
 /// Returns unused space to the file system, refills the [DiskReserve], and measures how the data
 /// directory uses the disk. Runs once a second on the thread `disk-watch`.
 public final class DiskWatch implements AutoCloseable {
+  /// After measuring the store's contents, the thread waits this many times as long as that took.
+  private static final int CONTENTS_PAUSE_FACTOR = 200;
+
   private final SpaceReclaimer reclaimer;
   private final DiskReserve reserve;
   private final Path copies;
@@ -19,6 +23,9 @@ public final class DiskWatch implements AutoCloseable {
   private final Thread thread =
       Thread.ofPlatform().name("disk-watch").daemon().unstarted(this::run);
   private volatile DiskCapacity.Footprint footprint = DiskCapacity.Footprint.NONE;
+  private volatile StoreContents contents = StoreContents.UNKNOWN;
+  private volatile boolean areContentsWanted = true;
+  private long nextContentsNanos = System.nanoTime();
 
   private DiskWatch(DataDirectory directory, SpaceReclaimer reclaimer, FailStop failStop) {
     this.reclaimer = reclaimer;
@@ -50,12 +57,29 @@ public final class DiskWatch implements AutoCloseable {
     return footprint;
   }
 
+  /// Returns the last known contents of the store, and has them measured again. Thread-safe and
+  /// non-blocking.
+  public StoreContents contents() {
+    areContentsWanted = true;
+    return contents;
+  }
+
+  private void measureContents() {
+    long start = System.nanoTime();
+    if (areContentsWanted && start - nextContentsNanos >= 0) {
+      areContentsWanted = false;
+      contents = reclaimer.contents();
+      nextContentsNanos = start + (System.nanoTime() - start) * CONTENTS_PAUSE_FACTOR;
+    }
+  }
+
   private void run() {
     try {
       do {
         reclaimer.reclaim();
         reserve.refill();
         measure();
+        measureContents();
       } while (!closed.await(1, TimeUnit.SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

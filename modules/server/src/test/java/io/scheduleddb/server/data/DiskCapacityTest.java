@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.server.config.StorageLimit;
 import io.scheduleddb.server.data.DiskCapacity.Footprint;
+import io.scheduleddb.storage.StoreContents;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -21,11 +22,20 @@ class DiskCapacityTest {
   void isShortOnceTheLimitIsReached(@TempDir Path directory) {
     InstantSource clock = InstantSource.system();
     assertNotNull(
-        new DiskCapacity(directory, new StorageLimit(0, 1), clock, () -> Footprint.NONE)
+        new DiskCapacity(
+                directory,
+                new StorageLimit(0, 1),
+                clock,
+                () -> Footprint.NONE,
+                () -> StoreContents.UNKNOWN)
             .shortage());
     assertNull(
         new DiskCapacity(
-                directory, new StorageLimit(0, Long.MAX_VALUE), clock, () -> Footprint.NONE)
+                directory,
+                new StorageLimit(0, Long.MAX_VALUE),
+                clock,
+                () -> Footprint.NONE,
+                () -> StoreContents.UNKNOWN)
             .shortage());
   }
 
@@ -33,7 +43,11 @@ class DiskCapacityTest {
   void measuresDiskUsage(@TempDir Path directory) throws IOException {
     DiskCapacity.Look look =
         new DiskCapacity(
-                directory, new StorageLimit(80, 0), InstantSource.system(), () -> Footprint.NONE)
+                directory,
+                new StorageLimit(80, 0),
+                InstantSource.system(),
+                () -> Footprint.NONE,
+                () -> StoreContents.UNKNOWN)
             .look();
     FileStore disk = Files.getFileStore(directory);
     double used = 1 - (double) disk.getUsableSpace() / disk.getTotalSpace();
@@ -45,7 +59,8 @@ class DiskCapacityTest {
   private static DiskCapacity limited(Path directory, double factor, Footprint footprint)
       throws IOException {
     StorageLimit limit = new StorageLimit(0, (long) (used(directory) * factor));
-    return new DiskCapacity(directory, limit, InstantSource.system(), () -> footprint);
+    return new DiskCapacity(
+        directory, limit, InstantSource.system(), () -> footprint, () -> StoreContents.UNKNOWN);
   }
 
   private static long used(Path directory) throws IOException {
@@ -66,5 +81,22 @@ class DiskCapacityTest {
     assertTrue(limited(directory, 1, new Footprint(half, 0, 0)).isUnderPressure());
     assertFalse(limited(directory, 1, new Footprint(half, 0, half)).isUnderPressure());
     assertFalse(limited(directory, 1, new Footprint(1_000, 0, 0)).isUnderPressure());
+  }
+
+  @Test
+  void aShortageNamesWhatTakesTheSpaceAndHowToFreeIt(@TempDir Path directory) {
+    StoreContents contents = new StoreContents(0, 1, 30 << 20, 40 << 20, 2);
+    String shortage =
+        new DiskCapacity(
+                directory,
+                new StorageLimit(0, 1),
+                InstantSource.system(),
+                () -> Footprint.NONE,
+                () -> contents)
+            .shortage();
+    assertTrue(
+        shortage.matches(
+            "limit: .*idempotency keys, 40 MB .*audit records, 30 MB .shorten AUDIT_RETENTION.*"),
+        shortage);
   }
 }

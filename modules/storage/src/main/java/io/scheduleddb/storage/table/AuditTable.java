@@ -2,6 +2,7 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditFilter;
+import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.store.AuditStore;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The audit log.
@@ -35,7 +37,23 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
   private static final String REMOVE =
       "DELETE FROM audit WHERE number <= ? AND number < (SELECT max(number) FROM audit)";
 
+  private static final String COUNT =
+      "SELECT coalesce((SELECT max(number) FROM audit) - (SELECT min(number) FROM audit) + 1, 0)";
+  private static final String SETTINGS =
+      "SELECT new_cluster, mode FROM audit_settings WHERE one = 1";
+  private static final String PUT_SETTINGS = "REPLACE INTO audit_settings VALUES (1, ?, ?)";
+  private static final String OF_SUMMARY =
+      " WHERE minute = ? AND actor = ? AND key = ? AND address = ? AND action = ?";
+  private static final String COUNT_CREATE =
+      "UPDATE audit_summary SET count = count + 1" + OF_SUMMARY;
+  private static final String ADD_SUMMARY = "INSERT INTO audit_summary VALUES (?, ?, ?, ?, ?, 1)";
+  private static final String REMOVE_SUMMARY = "DELETE FROM audit_summary" + OF_SUMMARY;
+  private static final String SUMMARIES =
+      "SELECT minute, actor, nullif(key, ''), address, action, count FROM audit_summary"
+          + " WHERE minute < ? ORDER BY minute, actor, key, address, action LIMIT ?";
+
   private final Session session;
+  private AuditStore.@Nullable Settings settings;
 
   /// The record that the writer added last; null before its first, and after a rollback.
   private @Nullable AuditRecord added;
@@ -126,6 +144,7 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
   /// Called after a rollback.
   public void forget() {
     added = null;
+    settings = null;
   }
 
   @Override
@@ -140,5 +159,66 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
           return isOld && old.add(number);
         });
     return old.isEmpty() ? 0 : session.sql(REMOVE).number(old.getLast()).run();
+  }
+
+  @Override
+  public long count() {
+    return Objects.requireNonNull(session.sql(COUNT).first(Row::number));
+  }
+
+  @Override
+  public AuditStore.Settings settings() {
+    if (settings == null) {
+      settings =
+          Objects.requireNonNullElse(
+              session
+                  .sql(SETTINGS)
+                  .first(row -> new AuditStore.Settings(row.flag(), AuditMode.valueOf(row.text()))),
+              AuditStore.Settings.UPGRADED);
+    }
+    return settings;
+  }
+
+  @Override
+  public void put(AuditStore.Settings changed) {
+    session.sql(PUT_SETTINGS).flag(changed.isNewCluster()).text(changed.mode().name()).run();
+    settings = changed;
+  }
+
+  @Override
+  public boolean countCreate(Instant minute, AuditedRequest request) {
+    return !changeSummary(COUNT_CREATE, minute, request)
+        && changeSummary(ADD_SUMMARY, minute, request);
+  }
+
+  @Override
+  public List<AuditEntry> takeSummaries(Instant minute, int limit) {
+    record Summary(Instant minute, AuditedRequest request, int count) {}
+    List<Summary> ended =
+        session
+            .sql(SUMMARIES)
+            .instant(minute)
+            .number(limit)
+            .all(row ->
+                new Summary(
+                    row.instant(),
+                    new AuditedRequest(row.text(), row.textOrNull(), row.text(), row.text()),
+                    row.code()));
+    ended.forEach(each -> changeSummary(REMOVE_SUMMARY, each.minute, each.request));
+    return ended.stream()
+        .map(each -> new AuditEntry(each.request, null, AuditEntry.Result.DONE, each.count))
+        .toList();
+  }
+
+  private boolean changeSummary(String change, Instant minute, AuditedRequest request) {
+    return session
+            .sql(change)
+            .instant(minute)
+            .text(request.actor())
+            .text(Objects.requireNonNullElse(request.key(), ""))
+            .text(request.address())
+            .text(request.action())
+            .run()
+        > 0;
   }
 }

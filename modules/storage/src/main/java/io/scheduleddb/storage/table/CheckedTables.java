@@ -92,6 +92,8 @@ public final class CheckedTables {
       CheckedTable.of("notice_default", "one", "one, on_failure, on_success");
   public static final CheckedTable IDEMPOTENCY_KEY =
       CheckedTable.of("idempotency_key", "key", "key, job, due, fingerprint, used_at");
+  public static final CheckedTable UNIQUE_KEY =
+      CheckedTable.of("unique_key", "job", "job, key, window_end");
   public static final CheckedTable DELIVERY_STATE =
       CheckedTable.of("delivery_state", "one", "one, paused, since, reason, term, started_until");
 
@@ -149,6 +151,7 @@ public final class CheckedTables {
           NOTIFICATION,
           NOTIFICATION_DEFAULT,
           IDEMPOTENCY_KEY,
+          UNIQUE_KEY,
           DELIVERY_STATE,
           ROLLUP,
           PAST_SPEC,

@@ -49,6 +49,9 @@ public final class ContentHash {
     DigestLayout layout = DigestLayout.of(Schema.version(session));
     ContentHash additions = new ContentHash();
     for (DigestLayout.Table table : layout.tables()) {
+      if (table.isOptional() && session.sql(table.query()).first(_ -> true) == null) {
+        continue;
+      }
       if (table.baseColumns() > 0) {
         text(table.name());
       }

@@ -31,12 +31,13 @@ public record DigestLayout(List<Table> tables) {
   ///
   /// @param baseColumns how many leading columns the base hash covers at most
   /// @param query selects the rows in key order
-  public record Table(String name, int baseColumns, String query) {
+  /// @param isOptional whether the table leaves the digest unchanged while it is empty
+  public record Table(String name, int baseColumns, String query, boolean isOptional) {
     private static Table parse(String line) {
       String[] fields = line.split(" +", 3);
       Invariant.check(fields.length == 3, "an incomplete line in a digest layout", line);
       int base = fields[1].equals("all") ? ALL_COLUMNS : Integer.parseInt(fields[1]);
-      return new Table(fields[0], base, fields[2]);
+      return new Table(fields[0].replace("+", ""), base, fields[2], line.startsWith("+"));
     }
   }
 

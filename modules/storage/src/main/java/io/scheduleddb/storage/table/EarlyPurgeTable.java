@@ -15,13 +15,23 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The tables `purge_mark` and `new_cluster`, and the scan that finds successful executions to
-/// purge early.
+/// The tables `purge_mark`, `retry_mark` and `new_cluster`, and the scan that finds successful
+/// executions to purge early.
 public final class EarlyPurgeTable {
   private static final String IS_NEW = "SELECT one FROM new_cluster";
   private static final String MARK_NEW = "INSERT OR IGNORE INTO new_cluster VALUES (1)";
-  private static final String ANY_MARK = "SELECT key FROM purge_mark LIMIT 1";
-  private static final String THROUGH = "SELECT through FROM purge_mark WHERE key = ?";
+  private static final String ANY_MARK =
+      "SELECT key FROM purge_mark UNION ALL SELECT key FROM retry_mark LIMIT 1";
+  private static final String THROUGH =
+      "SELECT through FROM purge_mark WHERE key = ?1"
+          + " UNION ALL SELECT through FROM retry_mark WHERE key = ?1";
+  private static final String MARK_UNTIL = "REPLACE INTO retry_mark VALUES (?, ?, ?)";
+  private static final String UNMARK_RETRY = "DELETE FROM retry_mark WHERE key = ?";
+  private static final String EXPIRE_RETRY =
+      """
+      DELETE FROM retry_mark WHERE key IN (
+        SELECT key FROM retry_mark WHERE expires_at < ? ORDER BY expires_at, key LIMIT ?)\
+      """;
   private static final String MARK = "INSERT OR REPLACE INTO purge_mark VALUES (?, ?)";
   private static final String UNMARK = "DELETE FROM purge_mark WHERE key = ?";
   private static final String EXPIRE =
@@ -82,11 +92,18 @@ public final class EarlyPurgeTable {
   }
 
   public boolean unmark(JobId id) {
-    return session.sql(UNMARK).number(key(id)).run() > 0;
+    long key = key(id);
+    return session.sql(UNMARK).number(key).run() + session.sql(UNMARK_RETRY).number(key).run() > 0;
   }
 
-  public int expireMarks(Instant before, int limit) {
-    return session.sql(EXPIRE).instant(before).number(limit).run();
+  public void markUntil(JobId id, Instant through, Instant expiry) {
+    long key = key(id);
+    session.sql(MARK_UNTIL).number(key).instant(through).instant(expiry).run();
+  }
+
+  public int expireMarks(Instant before, Instant now, int limit) {
+    int rows = session.sql(EXPIRE).instant(before).number(limit).run();
+    return rows + session.sql(EXPIRE_RETRY).instant(now).number((long) limit - rows).run();
   }
 
   /// Returns the key of a job's purge mark: 64 bits of a hash of its ID, so that every mark has a

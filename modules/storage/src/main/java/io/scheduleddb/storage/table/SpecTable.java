@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.scheduleddb.api.codec.UnreadableMessageException;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.schema.SplitSpec;
@@ -24,6 +25,9 @@ final class SpecTable {
 
   /// Precedes a hexadecimal fingerprint that is stored in binary. No UTF-8 text contains this byte.
   private static final String BINARY = "ff";
+
+  /// Replaces [#BINARY] if the fingerprint begins with [IdOrigin#GENERATED].
+  private static final String GENERATED = "fe";
 
   private static final HexFormat HEX = HexFormat.of();
 
@@ -97,17 +101,24 @@ final class SpecTable {
     return whole;
   }
 
-  private static byte[] pack(String fingerprint) {
+  private static byte[] pack(String stored) {
+    boolean isGenerated = stored.startsWith(IdOrigin.GENERATED);
+    String fingerprint = isGenerated ? stored.substring(IdOrigin.GENERATED.length()) : stored;
     boolean isHex = fingerprint.length() % 2 == 0;
     for (int i = 0; i < fingerprint.length(); i++) {
       char c = fingerprint.charAt(i);
       isHex &= (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
     }
-    return isHex ? HEX.parseHex(BINARY + fingerprint) : fingerprint.getBytes(UTF_8);
+    return isHex
+        ? HEX.parseHex((isGenerated ? GENERATED : BINARY) + fingerprint)
+        : stored.getBytes(UTF_8);
   }
 
   private static String unpack(byte[] packed) {
     String hex = HEX.formatHex(packed);
+    if (hex.startsWith(GENERATED)) {
+      return IdOrigin.GENERATED + hex.substring(GENERATED.length());
+    }
     return hex.startsWith(BINARY) ? hex.substring(BINARY.length()) : new String(packed, UTF_8);
   }
 }

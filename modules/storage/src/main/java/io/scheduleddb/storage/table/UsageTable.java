@@ -38,6 +38,8 @@ public final class UsageTable {
       CROSS JOIN namespace_usage ON namespace_usage.namespace = number
       WHERE ?1 < 0 OR kind = ?1 GROUP BY name ORDER BY sum(bytes) DESC, name LIMIT ?2\
       """;
+  private static final String TOTAL =
+      "SELECT coalesce(sum(bytes), 0) FROM namespace_usage WHERE kind = ?";
   private static final String JOB_BYTES = "SELECT size FROM spec WHERE number = ?";
 
   private final Session session;
@@ -138,5 +140,11 @@ public final class UsageTable {
         .number(kind == null ? -1 : EnumCodes.USAGE.of(kind))
         .number(limit)
         .all(row -> new NamespaceName(row.text()));
+  }
+
+  /// Returns the stored bytes of one kind in all namespaces.
+  public long total(Usage.Kind kind) {
+    return Objects.requireNonNull(
+        session.sql(TOTAL).number(EnumCodes.USAGE.of(kind)).first(Row::number));
   }
 }

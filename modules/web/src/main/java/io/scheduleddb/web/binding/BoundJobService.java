@@ -26,15 +26,30 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public Reply.Stored create(JobDraft draft) {
     jobs.require(draft);
-    Reply.Stored stored = jobs.all().create(draft);
-    // A repeated request returns the job as it is now, and others may have changed it since.
-    return stored.created() ? stored : new Reply.Stored(jobs.shown(stored.job()), false);
+    return shown(jobs.all().create(draft));
+  }
+
+  /// Restricts a reply with an existing job, which others may have created or changed.
+  private Reply.Stored shown(Reply.Stored stored) {
+    if (stored.isDuplicate()) {
+      jobs.requireHolder(stored.job());
+    }
+    return stored.created()
+        ? stored
+        : new Reply.Stored(jobs.shown(stored.job()), false, stored.match());
+  }
+
+  @Override
+  public @Nullable Job uniqueHolder(JobDraft draft) {
+    Job holder = jobs.all().uniqueHolder(draft);
+    jobs.requireHolder(holder);
+    return holder == null ? null : jobs.shown(holder);
   }
 
   @Override
   public CompletableFuture<Reply.Stored> propose(JobDraft draft) {
     jobs.require(draft);
-    return jobs.all().propose(draft);
+    return jobs.all().propose(draft).thenApply(this::shown);
   }
 
   @Override
@@ -45,6 +60,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
     jobs.requireEach(drafts);
+    if (jobs.binding().isBound()) {
+      drafts.forEach(draft -> jobs.requireHolder(jobs.all().uniqueHolder(draft)));
+    }
+    // A holder that has appeared since can no longer fail the batch, whose response has only its
+    // ID.
     return jobs.all().createAll(drafts, key);
   }
 
@@ -72,7 +92,9 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public Reply.Stored replace(JobDraft draft, @Nullable IdempotencyKey key, Precondition expected) {
-    Reply.Stored stored = jobs.all().replace(draft, key, jobs.requireReplaceable(draft, expected));
+    Reply.Stored stored =
+        jobs.hidingHolder(
+            () -> jobs.all().replace(draft, key, jobs.requireReplaceable(draft, expected)));
     // A repeated request returns the job as it is now, and others may have changed it since.
     return key == null || stored.created()
         ? stored
@@ -103,7 +125,8 @@ record BoundJobService(BoundJobs jobs) implements JobService {
       @Nullable String payload,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    return jobs.all().trigger(id, overlap, reason, payload, key, jobs.require(id, expected));
+    return jobs.hidingHolder(
+        () -> jobs.all().trigger(id, overlap, reason, payload, key, jobs.require(id, expected)));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.AfterOutcome;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -203,6 +205,28 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
       }
       throw e;
     }
+  }
+
+  /// Throws if a unique key is held by a job that the API key doesn't cover.
+  void requireHolder(@Nullable Job holder) {
+    if (holder != null && !binding.covers(holder.spec())) {
+      throw hiddenHolder();
+    }
+  }
+
+  /// Runs a change, and keeps its refusal from naming the holder of a unique key.
+  <T> T hidingHolder(Supplier<T> change) {
+    try {
+      return change.get();
+    } catch (ProblemException refusal) {
+      throw binding.isBound() && refusal.problem().detail().startsWith(Uniqueness.CONFLICT)
+          ? hiddenHolder()
+          : refusal;
+    }
+  }
+
+  private static ProblemException hiddenHolder() {
+    return new ProblemException(Problem.Kind.CONFLICT, Uniqueness.CONFLICT + "another job");
   }
 
   static ProblemException forbidden(String why) {

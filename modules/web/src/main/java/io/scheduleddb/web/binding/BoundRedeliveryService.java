@@ -25,7 +25,8 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
     if (options.includesDependents()) {
       jobs.requireAll("include_dependents can repeat others");
     }
-    return all.redeliver(id, due, options, key, jobs.require(id, expected));
+    return jobs.hidingHolder(
+        () -> all.redeliver(id, due, options, key, jobs.require(id, expected)));
   }
 
   @Override

@@ -150,7 +150,7 @@ public final class BatchEndpoints {
   private ApiResponse storeAll() {
     List<Reply.Stored> stored = scheduling.createAll(drafts(), key);
     for (int i = 0; i < stored.size(); i++) {
-      response.stored(i, stored.get(i));
+      response.stored(i, review.created(stored.get(i)));
     }
     return response.respond(response.anyCreated() ? Status.CREATED_201 : Status.OK_200);
   }
@@ -207,7 +207,7 @@ public final class BatchEndpoints {
     Proposed first = window.removeFirst();
     windowBytes -= body.length(first.index);
     try {
-      response.stored(first.index, first.stored.join());
+      response.stored(first.index, review.created(first.stored.join()));
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof ProblemException refusal)) {
         throw e;

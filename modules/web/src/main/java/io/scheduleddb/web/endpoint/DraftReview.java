@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 
 /// Checks the jobs of one request against the caller's rights, and collects warnings about them.
 final class DraftReview {
+  /// Warnings are headers, so a large batch gets only this many.
+  private static final int MAX_WARNINGS = 5;
+
   private final CallerIdentityCheck identity;
   private final SecretWarnings secrets;
   private final List<String> warnings = new ArrayList<>();
@@ -31,6 +35,28 @@ final class DraftReview {
   void check(JobDraft draft) {
     identity.require(draft);
     secrets.check(draft);
+  }
+
+  /// Warns if a create has the ID of a finished job, and returns `stored`.
+  Reply.Stored created(Reply.Stored stored) {
+    Job job = stored.job();
+    if (stored.match() == Reply.Match.ID
+        && job.status().isFinal()
+        && warnings.size() < MAX_WARNINGS) {
+      warnings.add(
+          "job %s has already finished as %s and won't run again; trigger it, or use unique_key instead of an ID"
+              .formatted(job.id().name(), job.status().text()));
+    }
+    return stored;
+  }
+
+  /// Warns if the job of a dry run has a key that another job holds.
+  void previewed(JobDraft draft, JobService jobs) {
+    Job holder = jobs.uniqueHolder(draft);
+    if (holder != null && !holder.id().equals(draft.id())) {
+      warnings.add(
+          Uniqueness.CONFLICT + "job " + holder.id().name() + ", so this job can't run now");
+    }
   }
 
   /// Warns if a replaced one-time job will run more than once.

@@ -40,16 +40,18 @@ public final class JobWriteEndpoints {
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
     if (dryRun) {
+      review.previewed(draft, scheduling);
       return review.warned(preview(scheduling.preview(draft, PREVIEWED)));
     }
-    Reply.Stored stored = scheduling.create(draft);
+    Reply.Stored stored =
+        review.created(scheduling.create(GeneratedIds.of(exchange, 1).mark(0, draft)));
     return review.warned(
         MinimalResponse.isPreferred(exchange) ? receipt(stored) : stored(scheduling, stored));
   }
 
   private static ApiResponse receipt(Reply.Stored stored) {
     JsonBuffer out = new JsonBuffer(128).open('{');
-    JobWriter.writeReceipt(stored.job(), out);
+    JobWriter.writeReceipt(stored, out);
     return respond(stored, out.close('}'));
   }
 
@@ -61,7 +63,7 @@ public final class JobWriteEndpoints {
   }
 
   private static ApiResponse respond(Reply.Stored stored, JsonBuffer body) {
-    return ApiResponse.json(stored.created() ? Status.CREATED_201 : Status.OK_200, body)
+    return ApiResponse.json(stored.isNewToClient() ? Status.CREATED_201 : Status.OK_200, body)
         .creating(stored.created() ? 1 : 0)
         .with(etag(stored.job()))
         .with(location(stored.job().id()));
@@ -70,7 +72,7 @@ public final class JobWriteEndpoints {
   /// Writes the job as the body of [#stored] has it.
   static void write(JobService scheduling, Reply.Stored stored, JsonBuffer out) {
     PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
-    JobWriter.write(stored.job(), outlook(scheduling, stored.job()), retry, out);
+    JobWriter.write(stored, outlook(scheduling, stored.job()), retry, out);
   }
 
   /// Computes the job's upcoming scheduled times. If that is too expensive, computes only the next

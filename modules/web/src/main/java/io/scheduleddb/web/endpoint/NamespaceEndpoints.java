@@ -103,6 +103,9 @@ public final class NamespaceEndpoints {
   private static void write(Details shown, AccessRights rights, JsonBuffer out) {
     write(shown.namespace(), rights, out.open('{'));
     out.name("jobs").number(shown.jobs());
+    if (shown.recordBytes() != null) {
+      out.name("record_bytes").number(shown.recordBytes());
+    }
     out.name("bytes").number(shown.usage().total()).name("bytes_by_kind").open('{');
     for (Usage.Kind kind : Usage.Kind.values()) {
       out.name(kind.text()).number(shown.usage().bytes(kind));

@@ -55,16 +55,17 @@ final class SeparateCreates {
           "a batch with separate is limited to " + MAX_JOBS + " jobs and " + MAX_BYTES + " bytes");
     }
     List<CompletableFuture<Reply.Stored>> proposals = new ArrayList<>(body.count());
+    GeneratedIds generated = GeneratedIds.of(exchange, body.count());
     scheduling.together(() -> {
       for (int i = 0; i < body.count(); i++) {
-        proposals.add(propose(body, i));
+        proposals.add(propose(body, i, generated));
       }
     });
     boolean isMinimal = MinimalResponse.isPreferred(exchange);
     BatchResponse response = new BatchResponse();
     for (int i = 0; i < proposals.size(); i++) {
       try {
-        Reply.Stored stored = proposals.get(i).join();
+        Reply.Stored stored = review.created(proposals.get(i).join());
         if (isMinimal) {
           response.stored(i, stored);
         } else {
@@ -84,11 +85,12 @@ final class SeparateCreates {
     return response.respond(Status.OK_200);
   }
 
-  private CompletableFuture<Reply.Stored> propose(BatchBody body, int index) {
+  private CompletableFuture<Reply.Stored> propose(
+      BatchBody body, int index, GeneratedIds generated) {
     try {
       JobDraft draft = exchange.qualified(KeyedJob.read(body.text(index), exchange.namespace()));
       review.check(draft);
-      return scheduling.propose(draft);
+      return scheduling.propose(generated.mark(index, draft));
     } catch (ProblemException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }

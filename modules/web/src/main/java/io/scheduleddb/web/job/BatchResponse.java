@@ -44,13 +44,13 @@ public final class BatchResponse {
   }
 
   private void beginStored(int index, Reply.Stored stored) {
-    if (stored.created()) {
+    if (stored.isNewToClient()) {
       created++;
     } else {
       existing++;
     }
-    begin(index, stored.created() ? 201 : 200);
-    JobWriter.writeReceipt(stored.job(), out);
+    begin(index, stored.isNewToClient() ? 201 : 200);
+    JobWriter.writeReceipt(stored, out);
   }
 
   /// Adds the result of a dry run. Nothing is stored, so the result has an ID only if the client

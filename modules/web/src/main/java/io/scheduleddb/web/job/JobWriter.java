@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobField;
@@ -29,7 +30,26 @@ public final class JobWriter {
 
   /// Writes a job together with the interpretation of its schedule.
   public static void write(Job job, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
-    out.open('{');
+    writeFields(job, outlook, retry, out.open('{'));
+    out.close('}');
+  }
+
+  /// Writes the job that a request has stored or found.
+  public static void write(
+      Reply.Stored stored, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
+    writeFields(stored.job(), outlook, retry, out.open('{'));
+    writeDuplicate(stored, out);
+    out.close('}');
+  }
+
+  private static void writeDuplicate(Reply.Stored stored, JsonBuffer out) {
+    if (stored.isDuplicate()) {
+      out.name("duplicate").bool(true);
+    }
+  }
+
+  private static void writeFields(
+      Job job, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
     writeSpec(job.spec(), out);
     writeOutlook(job.spec(), outlook, out);
     out.name("status").text(job.status().text());
@@ -44,16 +64,17 @@ public final class JobWriter {
     }
     writeRetry(retry, out);
     writeState(job, out);
-    out.close('}');
   }
 
   /// Writes the fields that acknowledge a create without repeating the job.
-  public static void writeReceipt(Job job, JsonBuffer out) {
+  public static void writeReceipt(Reply.Stored stored, JsonBuffer out) {
+    Job job = stored.job();
     out.name("id").text(job.id().name());
     if (job.nextDue() != null) {
       out.name("next_due").instant(job.nextDue());
     }
     out.name("revision").number(job.revision());
+    writeDuplicate(stored, out);
   }
 
   /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, because

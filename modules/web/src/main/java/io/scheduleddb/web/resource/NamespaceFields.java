@@ -40,7 +40,8 @@ public final class NamespaceFields {
 
   /// The read-only fields, which appear only in responses.
   static final Set<String> SHOWN =
-      Set.of("jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
+      Set.of(
+          "jobs", "bytes", "bytes_by_kind", "record_bytes", "deleting", "created_at", "updated_at");
 
   private static final ObjectReader<NamespaceFields> READER =
       new ObjectReader<>(TABLE, SHOWN).ignoringReadOnly();

@@ -5,6 +5,7 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.Scheduler;
+import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
@@ -62,7 +63,21 @@ public final class LogReplayer {
     Duration slotGap = Duration.ofSeconds(10);
     Duration unused = Duration.ofSeconds(1);
     return new SchedulerOptions(
-        "replay", slotGap, 1, 1, 1, 1, 1, 1, unused, unused, unused, null, EarlyPurge.AUTO, "");
+        "replay",
+        slotGap,
+        1,
+        1,
+        1,
+        1,
+        1,
+        1,
+        unused,
+        unused,
+        unused,
+        null,
+        EarlyPurge.AUTO,
+        AuditSummaries.AUTO,
+        "");
   }
 
   private String run(String name, int[] numbers) {

@@ -163,4 +163,27 @@ class ReusedIdsIT extends OutboxTestBase {
     }
     NODE.receiver().assertCalls("/call", 3);
   }
+
+  @Test
+  void aDuplicateCountsAsSentAndACancelledJobHoldsNoKey() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    outbox.create(connection, job(HOUR).id("cancelled").uniqueKey("k").uniqueFor(DAY));
+    outbox.cancel(connection, "cancelled");
+    outbox.create(connection, job(HOUR).id("a").uniqueKey("k"));
+    commitAndFlush();
+    outbox.create(connection, job(DAY).id("b").uniqueKey("k"));
+    commitAndFlush();
+    assertEquals(EMPTY, outbox.status());
+    assertTrue(NODE.client().jobs().find("b").isEmpty());
+    var duplicate = NODE.client().jobs().enqueue(job(DAY).uniqueKey("k"));
+    assertEquals(
+        List.of("a", true, false),
+        List.of(duplicate.id(), duplicate.isDuplicate(), duplicate.wasCreated()));
+    assertTrue(NODE.client().jobs().create(job(DAY).uniqueKey("other")).wasCreated());
+    assertThrows(
+        IllegalArgumentException.class, () -> outbox.create(connection, job(DAY).uniqueFor(DAY)));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> outbox.create(connection, NewJob.every(DAY).uniqueKey("k")));
+  }
 }

@@ -75,7 +75,7 @@ public final class LeaseModel {
   /// Records an accepted command of a user.
   public void change(Command command, Reply reply) {
     switch (reply) {
-      case Reply.Stored(Job job, _) -> {
+      case Reply.Stored(Job job, _, _) -> {
         jobs.put(job.number(), job);
         if (job.spec().target() instanceof Target.Http) {
           everHttp.add(job.number());

@@ -21,7 +21,7 @@ public record LoggedCommand(Command command, Reply reply, LogPosition position, 
   /// Returns the jobs that were created.
   public static List<Job> stored(Reply reply) {
     return switch (reply) {
-      case Reply.Stored(Job job, boolean created) when created -> List.of(job);
+      case Reply.Stored(Job job, boolean created, _) when created -> List.of(job);
       case Reply.StoredAll(List<Reply.Stored> all) ->
           all.stream().filter(Reply.Stored::created).map(Reply.Stored::job).toList();
       default -> List.of();

@@ -122,7 +122,7 @@ public final class RequestHistory {
 
   public void reply(Reply reply) {
     switch (reply) {
-      case Reply.Stored(Job job, boolean _) -> acknowledge(job);
+      case Reply.Stored(Job job, boolean _, _) -> acknowledge(job);
       case Reply.Cancelled(Job job, boolean inFlight) -> {
         acknowledge(job);
         cancelConfirmed |= !inFlight && !replaced;

@@ -29,7 +29,7 @@ final class AcknowledgedIsKept extends Promise {
   @Override
   void replied(SimulatedNode node, Reply reply, JobHistory history) {
     switch (reply) {
-      case Reply.Stored(Job job, boolean _) -> checkStored(node, job, history);
+      case Reply.Stored(Job job, boolean _, _) -> checkStored(node, job, history);
       case Reply.Cancelled(Job job, boolean _) -> checkStored(node, job, history);
       case Reply.Changed(Job job) -> checkStored(node, job, history);
       default -> {}

@@ -40,7 +40,7 @@ final class CheckpointsFollowPayloads extends LeasePromise {
 
   @Override
   void changed(Command command, Reply reply) {
-    if (reply instanceof Reply.Stored(Job job, _)) {
+    if (reply instanceof Reply.Stored(Job job, _, _)) {
       payloads.put(job.number(), String.valueOf(job.spec().target().payload()));
     }
     if (command instanceof ManualRunCommand.RedeliverExecution redeliver

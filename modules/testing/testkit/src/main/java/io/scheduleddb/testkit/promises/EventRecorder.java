@@ -184,7 +184,7 @@ public final class EventRecorder implements SimulationObserver {
     }
     LoggedCommand.stored(logged.reply()).forEach(job -> store(job, logged.position().index()));
     if (logged.command() instanceof JobCommand.ReplaceJob replace
-        && logged.reply() instanceof Reply.Stored(Job job, boolean created)
+        && logged.reply() instanceof Reply.Stored(Job job, boolean created, _)
         && !created) {
       history(job.id()).replace(job, replace.from(), horizon);
     }

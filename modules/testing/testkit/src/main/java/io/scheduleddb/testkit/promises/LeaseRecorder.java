@@ -137,7 +137,7 @@ public final class LeaseRecorder {
 
   private void applied(Command command, Reply reply, long index) {
     LoggedCommand.stored(reply).forEach(job -> creationIndexes.putIfAbsent(job.number(), index));
-    if (reply instanceof Reply.Stored(Job job, _)
+    if (reply instanceof Reply.Stored(Job job, _, _)
         && job.spec().target() instanceof Target.Http http
         && http.lease() != null) {
       callbackTerms.computeIfAbsent(job.number(), _ -> new TreeMap<>()).put(index, http.lease());

@@ -37,7 +37,7 @@ final class MisfiresGetNoLease extends LeasePromise {
       termStart = entry.position();
     }
     for (int i = 0; i < replies.size(); i++) {
-      if (replies.get(i) instanceof Reply.Stored(Job job, _)
+      if (replies.get(i) instanceof Reply.Stored(Job job, _, _)
           && job.spec().target() instanceof Target.Http) {
         everCalled.add(job.number());
       }

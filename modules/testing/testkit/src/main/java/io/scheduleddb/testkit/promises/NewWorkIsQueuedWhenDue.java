@@ -24,7 +24,7 @@ final class NewWorkIsQueuedWhenDue extends LeasePromise {
   @Override
   void afterEntry(LogEntry entry, List<Reply> replies, JobStore.Reader store) {
     if (replies.size() == 1
-        && replies.getFirst() instanceof Reply.Stored(Job job, boolean created)
+        && replies.getFirst() instanceof Reply.Stored(Job job, boolean created, _)
         && created
         && job.spec().target() instanceof Target.Worker
         && job.spec().schedule() instanceof Schedule.Once(var due, var debounce)) {

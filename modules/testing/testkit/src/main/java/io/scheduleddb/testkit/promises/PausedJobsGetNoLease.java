@@ -44,7 +44,7 @@ final class PausedJobsGetNoLease extends LeasePromise {
           triggeredInPause.add(new ExecutionKey(job.number(), due));
       case Reply.Changed(Job job) when command instanceof PauseCommand ->
           triggeredInPause.removeIf(key -> key.job() == job.number());
-      case Reply.Stored(Job job, _) when command instanceof JobCommand.ReplaceJob replace ->
+      case Reply.Stored(Job job, _, _) when command instanceof JobCommand.ReplaceJob replace ->
           replace.inFlight().forEach(due -> called.add(new ExecutionKey(job.number(), due)));
       default -> {}
     }

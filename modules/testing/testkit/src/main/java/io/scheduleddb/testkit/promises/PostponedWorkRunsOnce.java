@@ -29,7 +29,7 @@ final class PostponedWorkRunsOnce extends LeasePromise {
       requested.add(new ExecutionKey(job.number(), due));
     }
     if (command instanceof JobCommand.ReplaceJob replace
-        && reply instanceof Reply.Stored(Job job, boolean created)
+        && reply instanceof Reply.Stored(Job job, boolean created, _)
         && !created
         && job.spec().schedule() instanceof Schedule.Once(Instant due, var debounce)) {
       Instant before = model.job(job.number()).nextDue();

@@ -78,7 +78,7 @@ public final class QuotaRecorder implements SimulationObserver {
   /// `max_bytes`. The purge command identifies jobs by number, so this method remembers the numbers
   /// of new jobs.
   private void followPurging(SimulatedNode node, Command command, Reply reply) {
-    if (reply instanceof Reply.Stored(Job job, boolean isNew) && isNew) {
+    if (reply instanceof Reply.Stored(Job job, boolean isNew, _) && isNew) {
       unpurged.put(job.number(), job);
     } else if (command instanceof NotificationCommand.SendNotifications send
         && reply instanceof Reply.Done) {

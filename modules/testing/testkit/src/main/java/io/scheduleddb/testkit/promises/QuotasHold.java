@@ -58,7 +58,7 @@ final class QuotasHold extends Promise {
         exists = false;
       }
       case JobCommand.CreateJob create
-          when reply instanceof Reply.Stored(var _, boolean isNew) && isNew ->
+          when reply instanceof Reply.Stored(var _, boolean isNew, _) && isNew ->
           stored(List.of(create), time);
       case JobCommand.CreateJob _
           when reply instanceof Reply.Refused(Problem problem)

@@ -3,17 +3,30 @@ package io.scheduleddb.testkit.store;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditFilter;
 import io.scheduleddb.api.audit.AuditRecord;
+import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.store.AuditStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /// The audit log of one transaction.
 record MemoryAudit(Tables tables, MemoryWriter writer) implements AuditStore.Writer {
 
   /// Reads the committed state.
   record Committed(MemoryJobStore store) implements AuditStore.Reader {
+    @Override
+    public long count() {
+      return store.committed(tables -> tables.audit.size());
+    }
+
+    @Override
+    public AuditStore.Settings settings() {
+      return store.committed(
+          tables -> tables.auditSettings.getOrDefault(Tables.ONLY, AuditStore.Settings.UPGRADED));
+    }
+
     @Override
     public AuditStore.Found records(AuditFilter filter, long before, int limit) {
       return store.committed(tables -> {
@@ -50,5 +63,43 @@ record MemoryAudit(Tables tables, MemoryWriter writer) implements AuditStore.Wri
                 .toList();
     old.forEach(line -> writer.set(tables.audit, line.number(), null));
     return old.size();
+  }
+
+  @Override
+  public AuditStore.Settings settings() {
+    return tables.auditSettings.getOrDefault(Tables.ONLY, AuditStore.Settings.UPGRADED);
+  }
+
+  @Override
+  public void put(AuditStore.Settings settings) {
+    writer.set(tables.auditSettings, Tables.ONLY, settings);
+  }
+
+  @Override
+  public boolean countCreate(Instant minute, AuditedRequest request) {
+    String key =
+        String.join(
+            "\n",
+            minute.toString(),
+            request.actor(),
+            Objects.toString(request.key(), ""),
+            request.address(),
+            request.action());
+    AuditEntry before = tables.auditSummaries.get(key);
+    writer.set(
+        tables.auditSummaries,
+        key,
+        new AuditEntry(
+            request, null, AuditEntry.Result.DONE, before == null ? 1 : before.count() + 1));
+    return before == null;
+  }
+
+  @Override
+  public List<AuditEntry> takeSummaries(Instant minute, int limit) {
+    Map<String, AuditEntry> ended = new TreeMap<>(tables.auditSummaries.headMap(minute.toString()));
+    ended.keySet().stream()
+        .limit(limit)
+        .forEach(key -> writer.set(tables.auditSummaries, key, null));
+    return ended.values().stream().limit(limit).toList();
   }
 }

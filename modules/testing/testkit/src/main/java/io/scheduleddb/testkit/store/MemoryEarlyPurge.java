@@ -22,6 +22,15 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
           .thenComparingLong(Recorded::job)
           .thenComparing(Recorded::due);
 
+  record RetryMark(String id, Instant through, Instant expiry) {}
+
+  private static @Nullable Instant through(Tables tables, JobId id) {
+    RetryMark retry = tables.retryMarks.get(id.value());
+    return retry == null
+        ? tables.purgeMarks.get(id.value())
+        : tables.purgeMarks.getOrDefault(id.value(), retry.through);
+  }
+
   /// Reads the committed state.
   record Committed(MemoryJobStore store) implements EarlyPurgeStore.Reader {
     @Override
@@ -31,7 +40,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
 
     @Override
     public @Nullable Instant purgedThrough(JobId id) {
-      return store.committed(tables -> tables.purgeMarks.get(id.value()));
+      return store.committed(tables -> through(tables, id));
     }
 
     @Override
@@ -65,15 +74,17 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
   }
 
   @Override
-  public void markNewIfUnused() {
+  public boolean markNewIfUnused() {
     if (tables.numbers.size() == 1 && tables.numbers.containsValue(0L)) {
       writer.set(tables.newCluster, Tables.ONLY, true);
+      return true;
     }
+    return false;
   }
 
   @Override
   public @Nullable Instant purgedThrough(JobId id) {
-    return tables.purgeMarks.get(id.value());
+    return through(tables, id);
   }
 
   @Override
@@ -83,13 +94,19 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
 
   @Override
   public boolean unmark(JobId id) {
-    boolean marked = tables.purgeMarks.containsKey(id.value());
+    boolean marked = through(tables, id) != null;
+    writer.set(tables.retryMarks, id.value(), null);
     writer.set(tables.purgeMarks, id.value(), null);
     return marked;
   }
 
   @Override
-  public int expireMarks(Instant before, int limit) {
+  public void markUntil(JobId id, Instant through, Instant expiry) {
+    writer.set(tables.retryMarks, id.value(), new RetryMark(id.value(), through, expiry));
+  }
+
+  @Override
+  public int expireMarks(Instant before, Instant now, int limit) {
     List<String> old =
         tables.purgeMarks.entrySet().stream()
             .filter(each -> each.getValue().isBefore(before))
@@ -98,7 +115,14 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
             .map(Map.Entry::getKey)
             .toList();
     old.forEach(id -> writer.set(tables.purgeMarks, id, null));
-    return old.size();
+    List<RetryMark> expired =
+        tables.retryMarks.values().stream()
+            .filter(mark -> mark.expiry.isBefore(now))
+            .sorted(Comparator.comparing(RetryMark::expiry))
+            .limit((long) limit - old.size())
+            .toList();
+    expired.forEach(mark -> writer.set(tables.retryMarks, mark.id, null));
+    return old.size() + expired.size();
   }
 
   @Override
@@ -111,7 +135,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
   }
 
   @Override
-  public void removeIfWithoutHistory(Job job) {
+  public boolean removeIfWithoutHistory(Job job) {
     boolean empty =
         Tables.of(job.number(), tables.history).isEmpty()
             && tables.attempts(job.number(), Instant.MIN, Instant.MAX).isEmpty();
@@ -120,5 +144,6 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
           writer.dependencies().purge(job.number(), Instant.MIN, Instant.MAX, Integer.MAX_VALUE);
       writer.forget(job);
     }
+    return empty;
   }
 }

@@ -32,8 +32,10 @@ import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -69,6 +71,17 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public EarlyPurgeStore.Reader earlyPurge() {
     return new MemoryEarlyPurge.Committed(store);
+  }
+
+  @Override
+  public UniqueKeyStore.Reader uniqueKeys() {
+    return (namespace, key) ->
+        store.committed(tables -> tables.uniqueKeys.get(namespace + "/" + key));
+  }
+
+  @Override
+  public RecordUsageStore.Reader recordUsage() {
+    return namespace -> store.committed(tables -> MemoryRecordUsage.bytes(tables, namespace));
   }
 
   @Override

@@ -20,9 +20,11 @@ import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import io.scheduleddb.testkit.store.Tables.Try;
@@ -77,6 +79,16 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public EarlyPurgeStore.Writer earlyPurge() {
     return new MemoryEarlyPurge(tables(), this);
+  }
+
+  @Override
+  public UniqueKeyStore.Writer uniqueKeys() {
+    return new MemoryUniqueKeys(tables(), this);
+  }
+
+  @Override
+  public RecordUsageStore.Writer recordUsage() {
+    return new MemoryRecordUsage(tables(), this);
   }
 
   @Override
@@ -198,6 +210,7 @@ final class MemoryWriter implements JobStore.Writer {
 
   /// Removes a job but keeps its history.
   void forget(Job job) {
+    uniqueKeys().release(job.number());
     entries(job.number()).forEach(this::remove);
     List.copyOf(Tables.of(job.number(), tables.tickets).keySet())
         .forEach(execution -> set(tables.tickets, execution, null));

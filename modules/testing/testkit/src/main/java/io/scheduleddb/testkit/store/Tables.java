@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.access.ApiKey;
+import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
@@ -21,6 +22,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
+import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.JobStore.KeyUse;
@@ -73,6 +75,12 @@ final class Tables {
       new TreeMap<>(MemoryNotifications.ORDER);
   final NavigableMap<String, JobNotifications> notificationDefaults = new TreeMap<>();
   final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
+  final NavigableMap<String, MemoryEarlyPurge.RetryMark> retryMarks = new TreeMap<>();
+  final NavigableMap<String, Long> uniqueKeys = new TreeMap<>();
+  final NavigableMap<String, AuditStore.Settings> auditSettings = new TreeMap<>();
+  final NavigableMap<String, AuditEntry> auditSummaries = new TreeMap<>();
+  final NavigableMap<String, Boolean> metered = new TreeMap<>();
+  final NavigableMap<String, MemoryRecordUsage.Sum> recordUsage = new TreeMap<>();
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
   final NavigableMap<MemoryStatistics.RollupKey, ExecutionTotals> rollups =
       new TreeMap<>(MemoryStatistics.RollupKey.ORDER);
@@ -170,6 +178,12 @@ final class Tables {
         notificationDefaults,
         newCluster,
         purgeMarks,
+        retryMarks,
+        uniqueKeys,
+        auditSettings,
+        auditSummaries,
+        metered,
+        recordUsage,
         rollups,
         pastSpecs,
         pastSpecStart,

@@ -1,0 +1,95 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Ensures that at most one job holds a `unique_key`.
+///
+/// The store names only the job that took a key last. Whether that job still holds it follows from
+/// its state, so no way of ending a job can forget to free its key. Every command that creates a
+/// job or makes a finished one run again takes the key.
+public final class UniqueJobs {
+  private UniqueJobs() {}
+
+  /// Returns the job that holds a key in the committed state, or null.
+  public static @Nullable Job holder(
+      NamespaceName namespace, String key, JobStore.Reader reader, Instant now) {
+    Long number = reader.uniqueKeys().lastHolder(namespace, key);
+    return number == null ? null : ifHolding(reader.job(number), reader, now);
+  }
+
+  /// Returns the job that holds the key of `spec`, or null.
+  static @Nullable Job holder(JobSpec spec, ApplyContext context) {
+    Uniqueness unique = spec.policies().unique();
+    JobStore.Writer writer = context.writer();
+    Long number =
+        unique == null ? null : writer.uniqueKeys().lastHolder(spec.id().namespace(), unique.key());
+    return number == null ? null : ifHolding(writer.job(number), writer, context.now());
+  }
+
+  private static @Nullable Job ifHolding(
+      @Nullable Job job, OpenExecutions.Source store, Instant now) {
+    return job != null
+            && job.spec().policies().unique() instanceof Uniqueness unique
+            && unique.isHeldBy(job, () -> !OpenExecutions.of(store, job.number()).isEmpty(), now)
+        ? job
+        : null;
+  }
+
+  /// Returns a problem if another job holds the key of `spec`, or null.
+  static @Nullable Problem conflict(JobSpec spec, ApplyContext context) {
+    Job holder = holder(spec, context);
+    return holder == null || holder.id().equals(spec.id())
+        ? null
+        : Problem.of(
+            Problem.Kind.CONFLICT,
+            Uniqueness.CONFLICT
+                + "job \""
+                + holder.id()
+                + "\"; wait until it frees the key, or delete it");
+  }
+
+  /// Returns the conflict of a replacement, or null. A finished job can be edited as long as it
+  /// doesn't run again and keeps its key and window.
+  static @Nullable Problem conflict(@Nullable Job stored, JobSpec spec, ApplyContext context) {
+    return spec.policies().unique() == null || (stored != null && isSame(stored.spec(), spec))
+        ? null
+        : conflict(spec, context);
+  }
+
+  private static boolean isSame(JobSpec before, JobSpec after) {
+    return Objects.equals(before.policies().unique(), after.policies().unique())
+        && before.isDueAs(after);
+  }
+
+  /// Gives a job its key, if it has one. The caller has ruled out a conflict.
+  static void take(Job job, ApplyContext context) {
+    if (job.spec().policies().unique() instanceof Uniqueness unique) {
+      context.writer().uniqueKeys().take(job, unique);
+    }
+  }
+
+  /// Updates the key of a job that was replaced.
+  static void replaced(Job before, Job after, ApplyContext context) {
+    if (before.spec().policies().unique() != null && after.spec().policies().unique() == null) {
+      context.writer().uniqueKeys().release(after.number());
+    } else if (!isSame(before.spec(), after.spec())) {
+      take(after, context);
+    }
+  }
+
+  /// Returns false if an earlier job of the same batch has the key of `spec`.
+  static boolean isFirstInBatch(JobSpec spec, Set<String> seenKeys) {
+    return !(spec.policies().unique() instanceof Uniqueness unique)
+        || seenKeys.add(spec.id().namespace() + "/" + unique.key());
+  }
+}

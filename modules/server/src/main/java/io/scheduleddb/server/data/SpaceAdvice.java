@@ -1,0 +1,53 @@
+package io.scheduleddb.server.data;
+
+import io.scheduleddb.storage.StoreContents;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Describes what takes the space on a disk, and how to free it.
+final class SpaceAdvice {
+  private static final int MAX_PARTS = 3;
+
+  private record Part(String name, long bytes, String remedy) {}
+
+  private SpaceAdvice() {}
+
+  static String of(long usedBytes, long storeBytes, StoreContents contents) {
+    String largest =
+        Stream.of(
+                new Part(
+                    "jobs", contents.jobs(), "delete jobs, or set keep_completed on their queues"),
+                new Part(
+                    "history",
+                    contents.history(),
+                    "shorten EXECUTION_HISTORY_RETENTION, or set EARLY_HISTORY_PURGE=on"),
+                new Part(
+                    "audit records",
+                    contents.audit(),
+                    "shorten AUDIT_RETENTION, and set AUDIT_SUMMARIES=on"),
+                new Part(
+                    "idempotency keys",
+                    contents.idempotencyKeys(),
+                    "they expire within 24 hours; current SDKs generate short-lived ones"),
+                new Part(
+                    "purge markers",
+                    contents.purgeMarks(),
+                    "shorten EXECUTION_HISTORY_RETENTION, and use generated IDs"),
+                new Part(
+                    "the Raft log and other files",
+                    usedBytes - storeBytes,
+                    "delete files outside state/ and raft/"))
+            .filter(part -> part.bytes > 0)
+            .sorted(Comparator.comparingLong(Part::bytes).reversed())
+            .limit(MAX_PARTS)
+            .map(part -> "%s, %s (%s)".formatted(part.name, size(part.bytes), part.remedy))
+            .collect(Collectors.joining("; "));
+    return "The store takes %s. Enlarge the volume, or free space: %s"
+        .formatted(size(storeBytes), largest);
+  }
+
+  private static String size(long bytes) {
+    return bytes < 10 << 20 ? Math.ceilDiv(bytes, 1 << 10) + " KB" : (bytes >> 20) + " MB";
+  }
+}

@@ -1,0 +1,31 @@
+package io.scheduleddb.storage;
+
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.RecordUsageStore.Kind;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.AuditTable;
+import io.scheduleddb.storage.table.UsageTable;
+import java.util.Objects;
+
+/// Estimates of what takes the space in a store, in bytes.
+public record StoreContents(
+    long jobs, long history, long audit, long idempotencyKeys, long purgeMarks) {
+  public static final StoreContents UNKNOWN = new StoreContents(0, 0, 0, 0, 0);
+
+  /// Measures a store. Takes time proportional to the number of keys and marks.
+  static StoreContents of(Session session) {
+    UsageTable usage = new UsageTable(session);
+    return new StoreContents(
+        usage.total(Usage.Kind.JOBS),
+        usage.total(Usage.Kind.HISTORY),
+        new AuditTable(session).count() * Kind.AUDIT_RECORD.typicalBytes(),
+        rows("idempotency_key", session) * Kind.IDEMPOTENCY_KEY.typicalBytes(),
+        (rows("purge_mark", session) + rows("retry_mark", session))
+            * Kind.PURGE_MARK.typicalBytes());
+  }
+
+  private static long rows(String table, Session session) {
+    return Objects.requireNonNull(session.sql("SELECT count(*) FROM " + table).first(Row::number));
+  }
+}

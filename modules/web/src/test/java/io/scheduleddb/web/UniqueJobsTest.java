@@ -1,0 +1,144 @@
+package io.scheduleddb.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.namespace.Quota;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests `unique_key` and `unique_for` over HTTP.
+final class UniqueJobsTest {
+  private final RunningServer server = RunningServer.serving();
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private static String job(String id, String more) {
+    return ("{'id':'"
+            + id
+            + "','delay':'1m','webhook_url':'http://h','unique_key':'k'"
+            + more
+            + "}")
+        .replace('\'', '"');
+  }
+
+  private HttpResponse<String> create(String id, String more) {
+    return server.post("/jobs", job(id, more));
+  }
+
+  private HttpResponse<String> send(String method, String path, String key, String body) {
+    return server.send(
+        server
+            .request(path)
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", key)
+            .method(method, BodyPublishers.ofString(body)));
+  }
+
+  private static void expect(int status, String pattern, HttpResponse<String> response) {
+    assertEquals(status, response.statusCode(), response::body);
+    assertTrue(
+        response.body().replace('"', '\'').matches("(?s).*" + pattern + ".*"), response::body);
+  }
+
+  private void passMinutes(int minutes) {
+    server.scheduler.advance(Duration.ofMinutes(minutes));
+  }
+
+  @Test
+  void aDuplicateAndItsRetryReturnTheFirstJob() {
+    expect(201, "", create("a", ",'payload':1"));
+    expect(
+        200,
+        "'id':'a'.*'payload':1.*'duplicate':true",
+        send("POST", "/jobs", "r", job("b", ",'payload':2")));
+    expect(200, "'duplicate':true", create("a", ",'payload':3"));
+    expect(
+        200,
+        "'code':'unique_key'",
+        server.get("/jobs/a/explain?at=" + server.scheduler.now().plusSeconds(60)));
+    passMinutes(2);
+    expect(200, "'id':'a'.*'duplicate':true", send("POST", "/jobs", "r", job("b", ",'payload':2")));
+    expect(201, "", create("b", ""));
+  }
+
+  @Test
+  void aWindowOutlastsTheJobButNotItsDeletion() {
+    create("a", ",'unique_for':'1h'");
+    passMinutes(59);
+    expect(200, "'completed'.*'duplicate':true", create("b", ""));
+    passMinutes(1);
+    expect(201, "", create("b", ",'unique_for':'1h'"));
+    server.send(server.request("/jobs/b").DELETE());
+    expect(201, "", create("c", ""));
+  }
+
+  @Test
+  void aFinishedJobRunsAgainOnlyIfItCanTakeItsKey() {
+    create("a", "");
+    String redeliver =
+        "/jobs/a/executions/" + server.scheduler.now().plusSeconds(60) + "/redeliver";
+    passMinutes(2);
+    create("b", "");
+    expect(409, "held by job ..b", server.post("/jobs/a/trigger", "{}"));
+    expect(409, "held by job ..b", server.post(redeliver, "{}"));
+    expect(409, "held by job ..b", send("PUT", "/jobs/a", "1", job("a", "")));
+    expect(409, "held by job ..b", send("PUT", "/jobs/c", "2", job("c", "")));
+    expect(200, "", send("PATCH", "/jobs/a", "3", "{\"name\":\"old\"}"));
+    expect(200, "'id':'b'", create("c", ""));
+    expect(200, "", send("PATCH", "/jobs/b", "4", "{\"unique_key\":null}"));
+    expect(200, "", send("PUT", "/jobs/a", "5", job("a", "")));
+    expect(200, "'id':'a'", create("c", ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void duplicatesInABatchNeedNoQuotaAndIgnoreOtherNamespaces(boolean atomic) {
+    create("elsewhere", "");
+    server
+        .scheduler
+        .services()
+        .namespaces()
+        .put(new NamespaceName("t"), new Quota(1, null, null, 0, 400));
+    expect(
+        atomic ? 201 : 200,
+        "'status':200,'id':'a'.*'duplicate':true.*'created':1,'existing':1",
+        server.post(
+            "/namespaces/t/jobs/batch?atomic=" + atomic,
+            "[" + job("a", "") + "," + job("b", "") + "]"));
+  }
+
+  @Test
+  void invalidCombinationsNameTheField() {
+    expect(400, "/unique_key", create("a", ",'after':['b']"));
+    expect(400, "/unique_key", server.post("/jobs", job("a", "").replace("delay", "interval")));
+    expect(400, "/unique_for", create("a", ",'unique_for':'31d'"));
+    expect(400, "/unique_for", server.post("/jobs", "{\"delay\":\"1s\",\"unique_for\":\"1h\"}"));
+  }
+
+  @Test
+  void postingTheIdOfAFinishedJobWarns() {
+    create("a", "");
+    assertEquals(List.of(), create("a", "").headers().allValues("Warning"));
+    passMinutes(2);
+    for (var response :
+        List.of(create("a", ""), server.post("/jobs/batch", "[" + job("a", "") + "]"))) {
+      assertTrue(
+          response
+              .headers()
+              .firstValue("Warning")
+              .orElseThrow()
+              .contains("job a has already finished as completed"));
+    }
+  }
+}
