@@ -186,12 +186,16 @@ export class Attempt {
     this.endHeartbeats();
     const { reporter, giveUp } = this.#context;
     try {
-      await reporter.deliver(report, giveUp).catch((error: unknown) => {
+      await reporter.deliver(report, giveUp).catch((error: unknown): Promise<unknown> => {
         if (!(error instanceof InvalidRequestError)) {
           throw error;
         }
         // An invalid detail, such as `retryAfter`, must not leave the attempt without an outcome.
         this.#context.onError(error, this.#job);
+        if (report.rate_limited) {
+          // A 1.1 server rejects only this field.
+          return this.#report({ ...report, rate_limited: undefined });
+        }
         const { token, action, error: text, final, shutdown } = report;
         return reporter.deliver({ token, action, error: text, final, shutdown }, giveUp);
       });
@@ -212,7 +216,7 @@ export class Attempt {
       if (!(error instanceof JobFailure) && !this.isStopped && !isReported) {
         this.#context.onError(error, this.#job);
       }
-      const { final, retryAfter, result } = error instanceof JobFailure ? error.options : {};
+      const { final, retryAfter, rateLimited, result } = error instanceof JobFailure ? error.options : {};
       const isShutdown = this.#stopError?.reason === 'shutdown' && !final && retryAfter === undefined;
       const text = cut(
         (isShutdown && !(error instanceof JobFailure) ? 'the worker shut down: ' : '') + messageOf(error),
@@ -225,6 +229,7 @@ export class Attempt {
         shutdown,
         final,
         retry_after: retryAfter,
+        rate_limited: rateLimited === true || undefined,
         result: this.#result(result),
       };
     }

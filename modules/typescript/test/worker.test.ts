@@ -145,6 +145,23 @@ describe('workers and callbacks', () => {
     assert.equal(errors.length, 3);
   });
 
+  it('a rate limit holds the queue, and uses no attempt', async () => {
+    const run: Handler = (job) => {
+      if (job.attempt === 1) {
+        throw new JobFailure('slow down', { rateLimited: true, retryAfter: '10m' });
+      }
+    };
+    await node().work('q', { run });
+    await create('a', { retry: { max_attempts: 1 } });
+    await until(
+      'the queue is held',
+      () => node().client.queues.get('q'),
+      (queue) => queue.held_until !== undefined,
+    );
+    await node().advance('11m');
+    assert.equal((await finished('a')).outcome, 'completed');
+  });
+
   it('progress is shown, and cancelling or deleting a job aborts its handler', async () => {
     const reasons: string[] = [];
     const run: Handler = (job) => {

@@ -3545,6 +3545,7 @@ components:
       properties:
         starts: {type: integer, format: int32, description: 'The number of calls, from 1 to 1000000'}
         per: {type: string, description: 'The period, from 1 s to 7 days', example: 1m}
+        burst: {type: integer, format: int32, description: 'How many calls can start at once after an idle period, from 1 to 1000000. Only for the `rate` and `key_rate` of a queue'}
     NoticeRule:
       type: object
       additionalProperties: true
@@ -3674,7 +3675,11 @@ components:
       properties:
         rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of concurrent calls. Unlimited if omitted}
-        key_concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. Default: 1'}
+        key_concurrency: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
+        key_rate: {$ref: '#/components/schemas/QueueRate'}
+        order: {type: string, enum: [oldest, fair], description: '`fair` serves concurrency keys in turn. Default: `oldest`'}
+        strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
+        keep_completed: {type: string, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster', example: 1h}
         signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: The name of the secret that signs the calls of jobs that don't set their own}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
@@ -3690,7 +3695,11 @@ components:
         namespace: {type: string, description: Omitted in the default namespace}
         rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32}
-        key_concurrency: {type: integer, format: int32}
+        key_concurrency: {type: integer, format: int32, description: 0 means no limit}
+        key_rate: {$ref: '#/components/schemas/QueueRate'}
+        order: {type: string, description: '`fair`, or omitted for the default order'}
+        strict_priority: {type: boolean}
+        keep_completed: {type: string}
         signing_secret: {type: string}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
@@ -3706,7 +3715,11 @@ components:
         namespace: {type: string, description: Omitted in the default namespace}
         rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32}
-        key_concurrency: {type: integer, format: int32}
+        key_concurrency: {type: integer, format: int32, description: 0 means no limit}
+        key_rate: {$ref: '#/components/schemas/QueueRate'}
+        order: {type: string, description: '`fair`, or omitted for the default order'}
+        strict_priority: {type: boolean}
+        keep_completed: {type: string}
         signing_secret: {type: string}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
@@ -3816,6 +3829,7 @@ components:
         error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
         shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
+        rate_limited: {type: boolean, description: 'Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires `retry_after`'}
         retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
@@ -3861,6 +3875,7 @@ components:
         error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
         shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
+        rate_limited: {type: boolean, description: 'Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires `retry_after`'}
         retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         delay: {type: string, description: 'How long to wait before the execution is leased again, at most 30 days. The default is 0'}
     LeaseReportResults:

@@ -27,6 +27,7 @@ UPDATE sqlite_schema SET sql = replace(sql, 'checksum INTEGER,', 'checksum INTEG
   rank INTEGER,
   handler TEXT,
   deadline INTEGER,
+  level INTEGER,
   lease BLOB,
   lease_queue TEXT,
   request_id TEXT,
@@ -34,9 +35,9 @@ UPDATE sqlite_schema SET sql = replace(sql, 'checksum INTEGER,', 'checksum INTEG
   expires_at INTEGER,') WHERE name = 'slot_entry';
 PRAGMA writable_schema = RESET;
 CREATE INDEX ticket_by_deadline ON slot_entry (deadline, job, due) WHERE deadline IS NOT NULL;
-CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, since, job, due) WHERE key IS NOT NULL;
-CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, rank, job, due) WHERE stage IS NOT NULL;
-CREATE INDEX ticket_ready ON slot_entry (queue, handler, rank, job, due) WHERE stage = 5;
+CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, level, since, job, due) WHERE key IS NOT NULL;
+CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, level, rank, job, due) WHERE stage IS NOT NULL;
+CREATE INDEX ticket_ready ON slot_entry (queue, handler, level, rank, job, due) WHERE stage = 5;
 CREATE INDEX lease_by_expiry ON slot_entry (expires_at, job, due) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_queue ON slot_entry (lease_queue, request_id, job, due) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_kind ON slot_entry (lease_kind, job, due) WHERE lease_kind IS NOT NULL;

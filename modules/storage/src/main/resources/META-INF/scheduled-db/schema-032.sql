@@ -50,3 +50,41 @@ CREATE TABLE record_usage (
   PRIMARY KEY (namespace, kind, minute)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX record_usage_by_age ON record_usage (kind, minute);
+ALTER TABLE queue ADD COLUMN burst INTEGER;
+ALTER TABLE queue ADD COLUMN fair INTEGER;
+ALTER TABLE queue ADD COLUMN strict_priority INTEGER;
+ALTER TABLE queue ADD COLUMN key_starts INTEGER;
+ALTER TABLE queue ADD COLUMN key_period_ms INTEGER;
+ALTER TABLE queue ADD COLUMN key_burst INTEGER;
+ALTER TABLE queue ADD COLUMN keep_completed_ms INTEGER;
+
+-- See TurnStore for these three tables.
+CREATE TABLE queue_state (
+  queue        TEXT PRIMARY KEY,
+  last_turn    INTEGER NOT NULL,
+  limited_keys INTEGER NOT NULL,
+  stage        INTEGER,
+  level        INTEGER,
+  rank         INTEGER,
+  job          INTEGER,
+  due          INTEGER,
+  checksum     INTEGER
+) STRICT, WITHOUT ROWID;
+CREATE TABLE key_limit (
+  queue      TEXT NOT NULL,
+  key        TEXT NOT NULL,
+  next_start INTEGER NOT NULL,
+  held_until INTEGER NOT NULL,
+  check_at   INTEGER NOT NULL,
+  checksum   INTEGER,
+  PRIMARY KEY (queue, key)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX key_limit_by_check ON key_limit (queue, check_at);
+CREATE TABLE quota_wait (
+  namespace  TEXT NOT NULL,
+  number     INTEGER NOT NULL,
+  queue      TEXT NOT NULL,
+  offered_at INTEGER,
+  checksum   INTEGER,
+  PRIMARY KEY (namespace, number)
+) STRICT, WITHOUT ROWID;

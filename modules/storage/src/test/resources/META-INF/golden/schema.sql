@@ -164,6 +164,15 @@ CREATE TABLE job_label (
   job   INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (key, value, job)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE key_limit (
+  queue      TEXT NOT NULL,
+  key        TEXT NOT NULL,
+  next_start INTEGER NOT NULL,
+  held_until INTEGER NOT NULL,
+  check_at   INTEGER NOT NULL,
+  checksum   INTEGER,
+  PRIMARY KEY (queue, key)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE lease_key (
   one      INTEGER PRIMARY KEY CHECK (one = 1),
   key      TEXT NOT NULL,
@@ -281,11 +290,30 @@ CREATE TABLE queue (
   paused          INTEGER NOT NULL,
   reason          TEXT,
   next_start      INTEGER NOT NULL DEFAULT 0
-, signing_secret TEXT, on_failure TEXT, on_success TEXT, checksum INTEGER, oauth2 TEXT) STRICT, WITHOUT ROWID;
+, signing_secret TEXT, on_failure TEXT, on_success TEXT, checksum INTEGER, oauth2 TEXT, burst INTEGER, fair INTEGER, strict_priority INTEGER, key_starts INTEGER, key_period_ms INTEGER, key_burst INTEGER, keep_completed_ms INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL
 , checksum INTEGER) STRICT, WITHOUT ROWID;
+CREATE TABLE queue_state (
+  queue        TEXT PRIMARY KEY,
+  last_turn    INTEGER NOT NULL,
+  limited_keys INTEGER NOT NULL,
+  stage        INTEGER,
+  level        INTEGER,
+  rank         INTEGER,
+  job          INTEGER,
+  due          INTEGER,
+  checksum     INTEGER
+) STRICT, WITHOUT ROWID;
+CREATE TABLE quota_wait (
+  namespace  TEXT NOT NULL,
+  number     INTEGER NOT NULL,
+  queue      TEXT NOT NULL,
+  offered_at INTEGER,
+  checksum   INTEGER,
+  PRIMARY KEY (namespace, number)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE record_total (
   namespace TEXT PRIMARY KEY,
   bytes     INTEGER NOT NULL
@@ -330,6 +358,7 @@ CREATE TABLE slot_entry (
   rank INTEGER,
   handler TEXT,
   deadline INTEGER,
+  level INTEGER,
   lease BLOB,
   lease_queue TEXT,
   request_id TEXT,
@@ -386,6 +415,7 @@ CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT
 CREATE INDEX job_by_state ON job (status, recurring);
 CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10;
 CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until IS NOT NULL;
+CREATE INDEX key_limit_by_check ON key_limit (queue, check_at);
 CREATE INDEX lease_by_expiry ON slot_entry (expires_at, job, due) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_kind ON slot_entry (lease_kind, job, due) WHERE lease_kind IS NOT NULL;
 CREATE INDEX lease_by_queue ON slot_entry (lease_queue, request_id, job, due) WHERE expires_at IS NOT NULL;
@@ -402,6 +432,6 @@ CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
 CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;
 CREATE INDEX spec_by_queue ON spec (queue) WHERE queue IS NOT NULL;
 CREATE INDEX ticket_by_deadline ON slot_entry (deadline, job, due) WHERE deadline IS NOT NULL;
-CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, since, job, due) WHERE key IS NOT NULL;
-CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, rank, job, due) WHERE stage IS NOT NULL;
-CREATE INDEX ticket_ready ON slot_entry (queue, handler, rank, job, due) WHERE stage = 5;
+CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, level, since, job, due) WHERE key IS NOT NULL;
+CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, level, rank, job, due) WHERE stage IS NOT NULL;
+CREATE INDEX ticket_ready ON slot_entry (queue, handler, level, rank, job, due) WHERE stage = 5;

@@ -94,4 +94,20 @@ class LeaseCommandsTest extends CommandLineTest {
     assertTrue(err().contains("scheduled-db work --queue db") && !err().contains("1h"), err());
     assertEquals(64, run("import", "dkron", dkron, "--queue=db", "--receiver=http://localhost:1"));
   }
+
+  @Test
+  void aNewOrderGetsItsOwnKeyLimitAndANewRateKeepsItsBurst() {
+    responses.put(
+        "GET /queues/q",
+        "200 {'key_concurrency':1,'rate':{'starts':1,'per':'PT1S','burst':5}}".replace('\'', '"'));
+    responses.put("PUT /queues/q", "200 {}");
+    assertEquals(
+        0,
+        run("queues", "set", "q", "--order", "fair", "--rate", "2/m", "--strict-priority", "true"));
+    assertEquals(
+        "PUT /queues/q {'rate':{'starts':2,'per':'1m','burst':5},'order':'fair','strict_priority':true}",
+        requests.getLast().replace('"', '\''));
+    assertEquals(64, run("queues", "set", "q", "--key-burst", "5"));
+    assertTrue(err().contains("--key-burst needs a rate"), err());
+  }
 }

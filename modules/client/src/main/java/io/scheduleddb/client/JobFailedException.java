@@ -9,22 +9,25 @@ public final class JobFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean isPermanent;
+  private final boolean isRateLimited;
   private final @Nullable Duration retryAfter;
 
   /** Creates a failure that is retried according to the job's policy. */
   public JobFailedException(String message) {
-    this(message, false, null);
+    this(message, false, null, false);
   }
 
-  private JobFailedException(String message, boolean isPermanent, @Nullable Duration retryAfter) {
+  private JobFailedException(
+      String message, boolean isPermanent, @Nullable Duration retryAfter, boolean isRateLimited) {
     super(message);
+    this.isRateLimited = isRateLimited;
     this.isPermanent = isPermanent;
     this.retryAfter = retryAfter;
   }
 
   /** Creates a failure that ends the execution, even if attempts remain. */
   public static JobFailedException permanent(String message) {
-    return new JobFailedException(message, true, null);
+    return new JobFailedException(message, true, null, false);
   }
 
   /**
@@ -33,10 +36,30 @@ public final class JobFailedException extends RuntimeException {
    * @throws IllegalArgumentException if the delay is negative
    */
   public static JobFailedException retryAfter(Duration delay, String message) {
+    return delayed(delay, message, false);
+  }
+
+  /**
+   * Creates a failure for work that another service has rate limited. It uses up no attempt, and
+   * holds the job's queue for {@code delay}, or only its concurrency key if the queue has a {@code
+   * key_rate}.
+   *
+   * @throws IllegalArgumentException if the delay is negative
+   */
+  public static JobFailedException rateLimited(Duration delay, String message) {
+    return delayed(delay, message, true);
+  }
+
+  private static JobFailedException delayed(Duration delay, String message, boolean isRateLimited) {
     if (delay.isNegative()) {
       throw new IllegalArgumentException("the delay must not be negative, but is " + delay);
     }
-    return new JobFailedException(message, false, delay);
+    return new JobFailedException(message, false, delay, isRateLimited);
+  }
+
+  /** Returns whether the failure reports a rate limit. */
+  public boolean isRateLimited() {
+    return isRateLimited;
   }
 
   /** Returns whether the failure ends the execution. */

@@ -43,6 +43,7 @@ final class LeaseReport {
       return report
           .with("error", cut(String.valueOf(failure.getMessage()), MAX_TEXT_LENGTH))
           .with("final", failure.isPermanent() ? true : null)
+          .with("rate_limited", failure.isRateLimited() ? true : null)
           .with("retry_after", failure.retryDelay().map(Object::toString).orElse(null));
     }
     String cause = error.getCause() == null ? "" : "; caused by " + error.getCause();
@@ -61,6 +62,11 @@ final class LeaseReport {
       fields.put(name, value);
     }
     return this;
+  }
+
+  /** Removes the field that a 1.1 server rejects, and returns whether it was set. */
+  boolean dropRateLimited() {
+    return fields.remove("rate_limited") != null;
   }
 
   /** Removes the fields that the application supplied, and returns whether there were any. */

@@ -20,6 +20,16 @@ public final class Queue extends ApiObject {
     return json().bool("paused").orElse(false);
   }
 
+  /** Returns whether concurrency keys take turns. */
+  public boolean isFair() {
+    return json().string("order").filter("fair"::equals).isPresent();
+  }
+
+  /** Returns whether a higher priority always starts first. */
+  public boolean hasStrictPriority() {
+    return json().bool("strict_priority").orElse(false);
+  }
+
   /** Returns the maximum number of concurrent calls, or empty if there is no limit. */
   public Optional<Integer> concurrency() {
     return json().integer("concurrency").map(Math::toIntExact);
@@ -39,7 +49,8 @@ public final class Queue extends ApiObject {
   }
 
   /**
-   * Returns the time until which the queue is on hold because a receiver sent {@code Retry-After}.
+   * Returns the time until which the queue is on hold because a receiver or handler has reported a
+   * rate limit.
    */
   public Optional<Instant> heldUntil() {
     return json().instant("held_until");

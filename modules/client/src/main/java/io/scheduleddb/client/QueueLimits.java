@@ -25,12 +25,47 @@ public final class QueueLimits {
     return set("rate", Map.of("starts", starts, "per", per.toString()));
   }
 
+  /** Like {@link #rate(int, Duration)}, but an idle queue can start {@code burst} jobs at once. */
+  public QueueLimits rate(int starts, Duration per, int burst) {
+    return set("rate", Map.of("starts", starts, "per", per.toString(), "burst", burst));
+  }
+
+  /** Limits each concurrency key to {@code starts} jobs in each period {@code per}. */
+  public QueueLimits keyRate(int starts, Duration per) {
+    return set("key_rate", Map.of("starts", starts, "per", per.toString()));
+  }
+
+  /** Like {@link #keyRate(int, Duration)}, but an idle key can start {@code burst} jobs at once. */
+  public QueueLimits keyRate(int starts, Duration per, int burst) {
+    return set("key_rate", Map.of("starts", starts, "per", per.toString(), "burst", burst));
+  }
+
+  /**
+   * Serves concurrency keys in turn. A key then has no limit unless {@link #keyConcurrency} is set.
+   */
+  public QueueLimits fair() {
+    return set("order", "fair");
+  }
+
+  /** Starts a higher priority first, however long the other jobs have waited. */
+  public QueueLimits strictPriority() {
+    return set("strict_priority", true);
+  }
+
+  /** Sets how long successful jobs are kept, from one minute to the cluster's retention. */
+  public QueueLimits keepCompleted(Duration period) {
+    return set("keep_completed", period.toString());
+  }
+
   /** Sets the maximum number of concurrent calls. */
   public QueueLimits concurrency(int calls) {
     return set("concurrency", calls);
   }
 
-  /** Sets how many jobs with the same concurrency key may run concurrently. The default is 1. */
+  /**
+   * Sets how many jobs with the same concurrency key may run concurrently. The default is 1, and no
+   * limit in a {@link #fair} queue.
+   */
   public QueueLimits keyConcurrency(int jobs) {
     return set("key_concurrency", jobs);
   }

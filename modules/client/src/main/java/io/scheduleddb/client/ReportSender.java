@@ -70,6 +70,12 @@ final class ReportSender {
   private List<JsonObject> sendBatch(List<LeaseReport> batch, Duration timeLimit) {
     List<JsonObject> results = new ArrayList<>(request(batch, timeLimit));
     for (int i = 0; i < batch.size(); i++) {
+      if (status(results.get(i)) == 400 && batch.get(i).dropRateLimited()) {
+        BackgroundLog.log(
+            Level.WARNING,
+            "A rate limit is reported as an ordinary failure: " + problem(results.get(i)));
+        results.set(i, request(batch.subList(i, i + 1), timeLimit).get(0));
+      }
       JsonObject result = results.get(i);
       if (status(result) == 400 && batch.get(i).dropOptionalFields()) {
         BackgroundLog.log(

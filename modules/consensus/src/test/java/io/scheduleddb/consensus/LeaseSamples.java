@@ -58,6 +58,15 @@ final class LeaseSamples {
             List.of(
                 new LeaseCommand.Report(
                     id, new LeaseReport.Fail("stopped", false, null, null, "2", true), retry))));
+    all.put(
+        "report-rate-limited",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                new LeaseCommand.Report(
+                    id,
+                    new LeaseReport.Fail(
+                        null, false, Duration.ofSeconds(30), null, null, false, true),
+                    retry))));
     JobId job = new JobId("export");
     all.put(
         "redeliver-options",

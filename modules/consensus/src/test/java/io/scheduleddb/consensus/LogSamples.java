@@ -466,6 +466,25 @@ public final class LogSamples {
                 JobNotifications.NONE,
                 oauth("https://example.com")),
             false));
+    Queue.Rate rate = new Queue.Rate(10, Duration.ofSeconds(1), 20);
+    all.put(
+        "put-queue-fair",
+        new QueueCommand.PutQueue(
+            new Queue(
+                "mail",
+                rate,
+                0,
+                0,
+                false,
+                null,
+                null,
+                JobNotifications.NONE,
+                null,
+                new Queue.Order(true, true),
+                new Queue.Rate(2, Duration.ofMinutes(1), 3),
+                Duration.ofHours(1)),
+            false));
+    all.put("hold-key", new QueueCommand.HoldQueue("mail", TIME, "eve"));
     all.put("set-default-notices", new NotificationCommand.SetDefaultNotifications(notifications));
     all.put(
         "set-default-notices-least",

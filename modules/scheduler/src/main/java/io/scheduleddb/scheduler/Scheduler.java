@@ -179,7 +179,8 @@ public final class Scheduler {
         new ReplicatedRedeliveryService(commandClient, dueTimes, clock);
     InsightService insight = insight(commandClient, capacity, dueTimes);
     ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
-    ReplicatedQueueService queues = new ReplicatedQueueService(commandClient, callSender, clock);
+    ReplicatedQueueService queues =
+        new ReplicatedQueueService(commandClient, callSender, clock, options.retention());
     ReplicatedApiKeyService keys = new ReplicatedApiKeyService(commandClient, clock);
     ReplicatedSecretService secrets = new ReplicatedSecretService(commandClient, cipher, clock);
     ReplicatedAuditService audit = new ReplicatedAuditService(commandClient);

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
@@ -58,12 +59,24 @@ class QueuesTableTest {
   private static Queue queue(String json) {
     String per = found("\"per\":\"(\\w+)\"", json);
     int starts = number("\"starts\":(\\d+)", json, 0);
+    Queue.Rate rate =
+        per == null
+            ? null
+            : new Queue.Rate(starts, Duration.parse(per), number("\"burst\":(\\d+)", json, 0));
+    Queue.Order order = new Queue.Order(json.contains("fair"), json.contains("strict_priority"));
+    boolean perKey = json.contains("key_rate");
     return new Queue(
         "q",
-        per == null ? null : new Queue.Rate(starts, Duration.parse(per)),
+        perKey ? null : rate,
         number("\"concurrency\":(\\d+)", json, 0),
-        number("\"key_concurrency\":(\\d+)", json, 1),
+        number("\"key_concurrency\":(\\d+)", json, order.fair() ? 0 : 1),
         false,
+        null,
+        null,
+        JobNotifications.NONE,
+        null,
+        order,
+        perKey ? rate : null,
         null);
   }
 
@@ -79,7 +92,7 @@ class QueuesTableTest {
   @Test
   void jobsStartAsTheTableSays() throws IOException {
     List<String[]> rows = rows();
-    assertEquals(7, rows.size());
+    assertEquals(11, rows.size());
     for (int i = 0; i < rows.size(); i++) {
       Path place = Files.createDirectory(directory.resolve("" + i));
       try (Simulation simulation = new Simulation(place, 1)) {

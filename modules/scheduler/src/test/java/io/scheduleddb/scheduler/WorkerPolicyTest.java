@@ -186,7 +186,8 @@ class WorkerPolicyTest {
     for (long millis = 0; millis < 20_000; millis += random.nextInt(15)) {
       LeaseLimits.Pace pace = new LeaseLimits.Pace(rate, next);
       int allowed =
-          new LeaseLimits(false, 100, null, pace, null).allowed(Instant.ofEpochMilli(millis));
+          new LeaseLimits(false, 100, null, pace, new LeaseLimits.Share("q", 100, null, List.of()))
+              .allowed(Instant.ofEpochMilli(millis));
       next = pace.after(allowed, Instant.ofEpochMilli(millis));
       starts.addAll(java.util.Collections.nCopies(allowed, millis));
     }

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -8,6 +9,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.LeaseTable;
 import io.scheduleddb.storage.table.QueueTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
+import io.scheduleddb.storage.table.TurnTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -50,8 +52,21 @@ final class QueueReader implements QueueStore.Reader {
       int max = queue.concurrency();
       boolean crowded = max > 0 && new LeaseTable(session).running(name, max + 1) > max;
       return new QueueStore.Standing(
-          queue, tickets.ticket(job, due), crowded, queues.heldUntil(name));
+          queue,
+          tickets.ticket(job, due),
+          crowded,
+          queues.heldUntil(name),
+          queue.keyRate() == null || placement.key() == null
+              ? null
+              : new TurnTable(session).keyLimit(name, placement.key()));
     });
+  }
+
+  @Override
+  public @Nullable QueueTicket firstReady(String queue, String key) {
+    List<QueueTicket> first =
+        read(session -> new QueueTicketTable(session).first(queue, key, Stage.READY, 1));
+    return first.isEmpty() ? null : first.getFirst();
   }
 
   @Override
@@ -82,6 +97,7 @@ final class QueueReader implements QueueStore.Reader {
       QueueTicketTable tickets = new QueueTicketTable(session);
       SortedSet<String> waiting = new TreeSet<>(tickets.in(Stage.QUEUE, Integer.MAX_VALUE));
       waiting.addAll(tickets.in(Stage.READY, Integer.MAX_VALUE));
+      waiting.addAll(new TurnTable(session).queues());
       return List.copyOf(waiting);
     });
   }

@@ -4,10 +4,12 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.ExecutionRows;
 import io.scheduleddb.storage.table.QueueTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
+import io.scheduleddb.storage.table.TurnTable;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class QueueWriter implements QueueStore.Writer {
   private final QueueTable queues;
   private final QueueTicketTable tickets;
+  private final TurnTable turns;
 
   QueueWriter(Session session, ExecutionRows rows) {
+    turns = new TurnTable(session);
     queues = new QueueTable(session);
     tickets = new QueueTicketTable(session, rows);
   }
@@ -103,7 +107,22 @@ final class QueueWriter implements QueueStore.Writer {
   }
 
   @Override
-  public int count(String queue, String key, Stage stage, int limit) {
-    return tickets.count(queue, key, stage, limit);
+  public int count(String queue, String key, List<Stage> stages, int limit) {
+    return tickets.count(queue, key, stages, limit);
+  }
+
+  @Override
+  public List<QueueTicket> after(String queue, TurnStore.Position position, int limit) {
+    return tickets.after(queue, position, limit);
+  }
+
+  @Override
+  public @Nullable QueueTicket last(String queue, String key, Stage stage) {
+    return tickets.last(queue, key, stage);
+  }
+
+  @Override
+  public TurnStore turns() {
+    return turns;
   }
 }

@@ -206,8 +206,8 @@ class QueueStoreTest extends StoreContract {
       assertEquals(List.of(urgent, patient, late), queues.first("mail", Stage.QUEUE, 9));
       assertEquals(List.of(patient, urgent), queues.first("mail", "k", Stage.QUEUE, 2));
       assertEquals(3, queues.count("mail", Stage.QUEUE, 9));
-      assertEquals(2, queues.count("mail", "k", Stage.QUEUE, 2));
-      assertEquals(0, queues.count("mail", "other", Stage.QUEUE, 9));
+      assertEquals(2, queues.count("mail", "k", List.of(Stage.QUEUE), 2));
+      assertEquals(0, queues.count("mail", "other", List.of(Stage.QUEUE), 9));
     });
     assertEquals(List.of("mail", "sms"), reader().waiting());
     assertEquals(new Load(3, 1, at(2)), reader().load("mail"));
@@ -265,7 +265,8 @@ class QueueStoreTest extends StoreContract {
     put(ticket, ticket.at(Stage.ADMITTED));
     QueueStore.Standing standing = reader().standing(ticket.placement(), 1, at(60));
     assertEquals(
-        new QueueStore.Standing(Queue.unlimited("mail"), ticket.at(Stage.ADMITTED), false, null),
+        new QueueStore.Standing(
+            Queue.unlimited("mail"), ticket.at(Stage.ADMITTED), false, null, null),
         standing);
     assertTrue(reader().hasAdmitted("mail", 1));
     assertFalse(reader().hasAdmitted("mail", 2));

@@ -30,10 +30,10 @@ export const loadFields = async path => members((await exchange('GET', path)).js
 /**
  * Saves the edited fields of a queue or namespace. PUT replaces all settings and has no If-Match, so the others are
  * read again just before saving.
- * @type {(path: string, fields: Field[], original: Fields, edited: Fields) => Promise<void>}
+ * @type {(path: string, fields: Field[], original: Fields, edited: Fields, load?: typeof loadFields) => Promise<void>}
  */
-export async function saveSettings(path, fields, original, edited) {
-  const latest = await loadFields(path);
+export async function saveSettings(path, fields, original, edited, load = loadFields) {
+  const latest = await load(path);
   const conflicts = fields.filter(({ name }) =>
     new Set([original, edited, latest].map(each => each.get(name))).size === 3);
   if (conflicts.length > 0) {

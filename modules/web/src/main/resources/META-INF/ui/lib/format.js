@@ -104,4 +104,5 @@ export function duration(text) {
 export const period = text => duration(text).replace(/^1 (\w+)$/, '$1');
 
 /** @type {(rate: Api.QueueRate, noun: string) => string} such as "10 calls per minute" */
-export const describeRate = ({ starts, per }, noun) => `${plural(starts, noun)} per ${period(per)}`;
+export const describeRate = ({ starts, per, burst }, noun) =>
+  `${plural(starts, noun)} per ${period(per)}${burst ? ` (burst of ${count(burst)})` : ''}`;

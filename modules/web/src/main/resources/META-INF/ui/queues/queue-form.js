@@ -15,6 +15,21 @@ import { useData } from '../lib/use-data.js';
 /** @type {Field} */
 const NAME = { name: 'name', type: 'name', required: true, wide: true };
 
+/** @type {(name: string, label: string) => Field} */
+function rateWithBurst(name, label) {
+  const { fields = [], ...rate } = rateField(name, label, 'Calls');
+  return { ...rate, fields: [...fields, { name: 'burst', type: 'integer', placeholder: 'Evenly spaced' }] };
+}
+
+/** @type {(path: string) => Promise<Fields>} omits the default of `key_concurrency`, which depends on the order */
+async function loadQueue(path) {
+  const queue = await loadFields(path);
+  if (queue.get('key_concurrency') === (queue.has('order') ? '0' : '1')) {
+    queue.delete('key_concurrency');
+  }
+  return queue;
+}
+
 /** @type {Field[]} */
 const LIMITS = [
   { name: 'concurrency', type: 'integer', label: 'Concurrent calls', placeholder: 'No limit' },
@@ -22,10 +37,21 @@ const LIMITS = [
     name: 'key_concurrency',
     type: 'integer',
     label: 'Jobs per concurrency key',
-    default: '1',
-    description: 'How many jobs with the same `concurrency_key` can run at the same time',
+    placeholder: '1, or no limit in a fair queue',
+    description: 'How many jobs with the same `concurrency_key` can run at the same time. With a limit, they get '
+      + 'only 5 attempts within 15 seconds unless they set `retry`',
   },
-  rateField('rate', 'Rate limit', 'Calls'),
+  {
+    name: 'order',
+    type: 'choice',
+    choices: ['oldest', 'fair'],
+    default: 'oldest',
+    description: 'In a fair queue, concurrency keys take turns',
+  },
+  { name: 'strict_priority', type: 'boolean', description: 'A higher priority overtakes a backlog of any age' },
+  rateWithBurst('rate', 'Rate limit'),
+  rateWithBurst('key_rate', 'Rate limit per concurrency key'),
+  { name: 'keep_completed', type: 'duration', label: 'Keep successful jobs for', placeholder: 'such as 1h or 7d' },
 ];
 
 /** @type {Field} */
@@ -50,14 +76,13 @@ async function save(original, edited, fields) {
   const name = JSON.parse(edited.get('name') ?? '""');
   if (!original.has('name')) {
     // Every name refers to a queue, so a queue counts as new until it has settings.
-    const existing = await loadFields(queuePath(name));
-    const isUnset = (/** @type {Field} */ field) => (existing.get(field.name) ?? field.default) === field.default;
-    if (!fields.filter(field => field !== NAME).every(isUnset)) {
+    const existing = await loadQueue(queuePath(name));
+    if (fields.some(field => field !== NAME && existing.has(field.name))) {
       throw new FieldError('/name', `The queue ${name} already exists.`);
     }
     await request('PUT', queuePath(name), objectText(edited));
   } else {
-    await saveSettings(queuePath(name), fields, original, edited);
+    await saveSettings(queuePath(name), fields, original, edited, loadQueue);
   }
   toast(`The queue ${name} was saved.`);
   location.hash = `#${queuePath(name)}`;
@@ -65,7 +90,7 @@ async function save(original, edited, fields) {
 
 /** @param {PageProps} props */
 export function QueueFormPage({ route: { rest: [name] } }) {
-  const source = useData(async () => name ? loadFields(queuePath(name)) : new Map(), [name]);
+  const source = useData(async () => name ? loadQueue(queuePath(name)) : new Map(), [name]);
   return html`
     <${Page} title=${name ? `Edit queue ${name}` : 'New queue'} parent=${['Queues', '#/queues']}>
       ${source.data ? html`

@@ -8,7 +8,7 @@ import { usePages } from '../components/paging.js';
 import { LeaseTable } from '../executions/leases.js';
 import { describeRule } from '../jobs/notifications.js';
 import { get, request } from '../lib/api.js';
-import { count, describeRate, relative } from '../lib/format.js';
+import { count, describeRate, duration, relative } from '../lib/format.js';
 import { query, queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { QueueHold, QueuePauseButton } from './queue-parts.js';
@@ -79,7 +79,11 @@ const Settings = ({ queue }) => html`
   <${Panel} title="Settings">${facts([
     ['Concurrent calls', queue.concurrency ? count(queue.concurrency) : 'No limit'],
     ['Rate', queue.rate ? describeRate(queue.rate, 'call') : 'No limit'],
-    ['Jobs per concurrency key', count(queue.key_concurrency)],
+    ['Jobs per concurrency key', queue.key_concurrency ? count(queue.key_concurrency) : 'No limit'],
+    ['Rate per concurrency key', queue.key_rate && describeRate(queue.key_rate, 'call')],
+    ['Order', queue.order === 'fair' ? 'Fair: concurrency keys take turns' : 'Oldest first'],
+    ['Priority', queue.strict_priority && 'Strict: a higher priority always starts first'],
+    ['Successful jobs are kept for', queue.keep_completed && duration(queue.keep_completed)],
     ['Signing secret', queue.signing_secret],
     ['OAuth 2.0', queue.oauth2 && html`
       Client <code>${queue.oauth2.client_id}</code> at <code>${queue.oauth2.token_url}</code>`],

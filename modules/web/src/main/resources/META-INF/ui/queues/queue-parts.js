@@ -8,17 +8,20 @@ import { queuePath } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
 
 /** @type {(queue: Api.Queue) => string} */
-export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey }) => [
+export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey, ...queue }) => [
+  queue.order === 'fair' && 'fair',
+  queue.strict_priority && 'strict priority',
   rate && describeRate(rate, 'call'),
   concurrency && plural(concurrency, 'concurrent call'),
-  perKey > 1 && `${perKey} per concurrency key`,
+  perKey > (queue.order === 'fair' ? 0 : 1) && `${perKey} per concurrency key`,
+  queue.key_rate && `${describeRate(queue.key_rate, 'call')} for each key`,
 ].filter(Boolean).join(', ');
 
 /** @param {{queue: Api.Queue}} props explains why a queue starts no calls */
 export const QueueHold = ({ queue }) => html`
   ${queue.paused && html`<div class="state warn wrap">Paused${queue.reason && `: ${queue.reason}`}</div>`}
   ${queue.held_until && html`
-    <div class="state warn wrap">Throttled by the receiver until ${dateTime(queue.held_until)}</div>`}`;
+    <div class="state warn wrap">Throttled by a receiver or handler until ${dateTime(queue.held_until)}</div>`}`;
 
 /** @param {{queue: Api.Queue, onChange: () => void, class?: string}} props */
 export function QueuePauseButton({ queue, onChange, ...attributes }) {

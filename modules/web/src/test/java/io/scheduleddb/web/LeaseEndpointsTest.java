@@ -195,6 +195,8 @@ final class LeaseEndpointsTest {
           /leases/t/heartbeat | {'checkpoint':'LONG'}            | at most 4096 bytes of JSON, not 4098
           /leases/t/heartbeat | {'message':'LONG'}               | at most 1024 characters
           /leases/t/complete  | {'error':'x'}                    | /error is not a known field
+          /leases/t/fail      | {'rate_limited':true}            | /retry_after is required with rate_limited
+          /leases/t/fail      | {'rate_limited':true,'final':true} | true together with final
           """)
   void rejectsAnInvalidField(String path, String body, String detail) {
     admin.expect(400, "POST", path, body.replace("LONG", "é".repeat(2_048)), detail);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,5 +123,42 @@ final class QueueEndpointsTest {
   void returns404ForAnInvalidName() {
     assertEquals(404, server.get("/queues/a%20b").statusCode());
     assertEquals(404, put("a%2Fb", "{}").statusCode());
+  }
+
+  @Test
+  void showsTheOrderAndWarnsAboutLimitedKeys() {
+    String shown =
+        "{'name':'q','rate':{'starts':1,'per':'PT1S','burst':5},'key_concurrency':0,'key_rate':{'starts':2,'per':'PT1M'},"
+                .replace('\'', '"')
+            + "'order':'fair','strict_priority':true,'keep_completed':'PT1H','paused':false}"
+                .replace('\'', '"');
+    var response = put("q", shown);
+    assertEquals(shown, response.body());
+    assertEquals(List.of(), response.headers().allValues("Warning"));
+    assertTrue(server.get("/queues/q").body().startsWith(shown.substring(0, shown.length() - 1)));
+    assertTrue(
+        put("q", "{\"order\":\"fair\",\"key_concurrency\":2}")
+            .headers()
+            .firstValue("Warning")
+            .orElseThrow()
+            .contains("short retry policy"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"order":"newest"}                               | /order
+          {"order":"oldest","key_concurrency":0}           | /key_concurrency
+          {"key_rate":{"burst":2}}                         | /key_rate
+          {"rate":{"starts":1,"per":"1s","burst":0}}       | /rate/burst
+          {"keep_completed":"59s"}                         | /keep_completed
+          {"keep_completed":"400d"}                        | /keep_completed
+          """)
+  void rejectsAnInvalidOrderOrLimit(String body, String field) {
+    var response = put("q", body);
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains(field + "\""), response.body());
   }
 }

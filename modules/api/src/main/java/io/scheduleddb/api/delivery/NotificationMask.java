@@ -94,7 +94,10 @@ public final class NotificationMask {
         queue.reason(),
         queue.signingSecret(),
         of(queue.notifications()),
-        queue.oauth());
+        queue.oauth(),
+        queue.order(),
+        queue.keyRate(),
+        queue.keepCompleted());
   }
 
   public static JobNotifications of(JobNotifications notifications) {

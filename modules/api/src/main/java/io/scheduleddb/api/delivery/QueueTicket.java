@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An execution's position in its queue and among the executions with the same concurrency key. The
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// @param asked the planned start of the current attempt
 /// @param tried whether a former leader may have made a call that was never recorded
 /// @param work null unless the execution is queued for a worker
+/// @param level takes precedence over all other ordering, lowest first. It is 0 unless the queue
+///   has strict priorities
+/// @param turn in a fair queue, when the ticket joined the round, in unique microseconds; otherwise
+///   0
 public record QueueTicket(
     long job,
     Instant due,
@@ -26,20 +31,45 @@ public record QueueTicket(
     Instant asked,
     Stage stage,
     boolean tried,
-    @Nullable Work work) {
+    @Nullable Work work,
+    int level,
+    long turn) {
   /// The waiting time that is equivalent to one priority level.
   public static final Duration STEP = Duration.ofSeconds(10);
 
   /// The order in which waiting executions start.
   public static final Comparator<QueueTicket> ORDER =
-      Comparator.comparingLong(QueueTicket::rank)
+      Comparator.comparingInt(QueueTicket::level)
+          .thenComparingLong(QueueTicket::rank)
           .thenComparingLong(QueueTicket::job)
           .thenComparing(QueueTicket::due);
+
+  /// The order among the executions with the same key.
+  public static final Comparator<QueueTicket> KEY_ORDER =
+      Comparator.comparingInt(QueueTicket::level)
+          .thenComparing(QueueTicket::since)
+          .thenComparingLong(QueueTicket::job)
+          .thenComparing(QueueTicket::due);
+
+  private static final long STEP_MICROS = STEP.toMillis() * 1_000;
 
   /// What a worker must offer to take an execution.
   ///
   /// @param deadline when the execution exceeds `misfire_max_age`; null if it never does
   public record Work(String handler, @Nullable Instant deadline) {}
+
+  /// Creates a ticket in the default order.
+  public QueueTicket(
+      long job,
+      Instant due,
+      QueuePlacement placement,
+      Instant since,
+      Instant asked,
+      Stage stage,
+      boolean tried,
+      @Nullable Work work) {
+    this(job, due, placement, since, asked, stage, tried, work, 0, 0);
+  }
 
   /// Creates the ticket of an execution that doesn't wait for a worker.
   public QueueTicket(
@@ -69,10 +99,19 @@ public record QueueTicket(
     /// Holding its key and waiting for a worker. The queue's limits apply when a worker asks.
     READY,
     /// Leased, and holding its key. Without a key, a leased execution needs no ticket.
-    LEASED;
+    LEASED,
+    /// Holding its key, and waiting for the key's next turn or for its rate limit.
+    TURN;
 
     /// The stages in which an execution is queued.
-    public static final List<Stage> WAITING = List.of(KEY, QUEUE, READY);
+    public static final List<Stage> WAITING = List.of(READY, QUEUE, TURN, KEY);
+
+    /// The stages in which an execution no longer waits for its key.
+    public static final List<Stage> PROMOTED = List.of(READY, QUEUE);
+
+    /// The stages for which [#hasKey] holds.
+    public static final List<Stage> HOLDING_KEY =
+        Stream.of(values()).filter(Stage::hasKey).toList();
 
     /// Returns whether the execution holds its key, which blocks others.
     public boolean hasKey() {
@@ -90,22 +129,40 @@ public record QueueTicket(
   /// Returns the sort key among waiting executions; the lowest starts first. Each priority level is
   /// worth [#STEP] of waiting, so low priorities can't starve.
   public long rank() {
-    return since.toEpochMilli() - placement.priority() * STEP.toMillis();
+    return turn == 0
+        ? since.toEpochMilli() - placement.priority() * STEP.toMillis()
+        : turn - placement.priority() * STEP_MICROS;
+  }
+
+  /// Returns a copy with another position.
+  public QueueTicket ordered(int level, long turn) {
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work, level, turn);
+  }
+
+  /// Returns the ticket that has a stored level and rank. This one must be in the default order.
+  public QueueTicket ranked(int level, long rank) {
+    return ordered(level, rank == rank() ? 0 : rank + placement.priority() * STEP_MICROS);
+  }
+
+  /// Returns whether the execution waits only for its queue or for a worker.
+  public boolean isPromoted() {
+    return Stage.PROMOTED.contains(stage);
   }
 
   /// Returns whether `other` has the same queue and key as this ticket, regardless of priority.
   public boolean isIn(QueuePlacement other) {
-    return placement.name().equals(other.name()) && Objects.equals(placement.key(), other.key());
+    return placement.name().equals(other.name())
+        && Objects.equals(placement.jobKey(), other.jobKey());
   }
 
-  /// Returns a copy with the given placement, which differs only in priority.
+  /// Returns a copy with the given placement, for which [#isIn] holds.
   public QueueTicket in(QueuePlacement placement) {
-    return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work, level, turn);
   }
 
   /// Returns a copy at the given stage.
   public QueueTicket at(Stage stage) {
-    return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work, level, turn);
   }
 
   /// Returns when an execution that waits for a worker is missed, or null.
@@ -115,7 +172,7 @@ public record QueueTicket(
 
   /// Returns a copy for the given work.
   public QueueTicket with(@Nullable Work work) {
-    return new QueueTicket(job, due, placement, since, asked, stage, tried, work);
+    return new QueueTicket(job, due, placement, since, asked, stage, tried, work, level, turn);
   }
 
   /// Returns a copy that has received its key, and now waits for the queue or for a worker.

@@ -20,8 +20,22 @@ public record QueuePlacement(@Nullable String queue, int priority, @Nullable Str
   /// No queue and no concurrency key.
   public static final QueuePlacement NONE = new QueuePlacement(null, USUAL_PRIORITY, null);
 
+  /// The key under which the tickets of jobs without a key share one turn in a fair queue. No job
+  /// can have it.
+  public static final String SHARED_TURN = "";
+
   public QueuePlacement {
     Invariant.check(priority >= 0 && priority <= HIGHEST_PRIORITY, "priority", priority);
+  }
+
+  /// Returns the key, or null if it is [#SHARED_TURN].
+  public @Nullable String jobKey() {
+    return SHARED_TURN.equals(key) ? null : key;
+  }
+
+  /// Returns a copy with another key.
+  public QueuePlacement withKey(@Nullable String other) {
+    return new QueuePlacement(queue, priority, other);
   }
 
   /// Returns whether an execution may have to wait for other jobs.

@@ -34,14 +34,27 @@ public record LeaseReport(String token, Action action) {
   /// @param isFinal whether further attempts are pointless
   /// @param retryAfter has the effect of a `Retry-After` header
   /// @param isShutdown whether the worker stopped the handler in order to shut down
+  /// @param isRateLimited whether the failure has the effect of a 429 with `retryAfter`
   public record Fail(
       @Nullable String error,
       boolean isFinal,
       @Nullable Duration retryAfter,
       @Nullable String result,
       @Nullable String checkpoint,
-      boolean isShutdown)
+      boolean isShutdown,
+      boolean isRateLimited)
       implements Action {
+    /// Creates a failure that no rate limit has caused.
+    public Fail(
+        @Nullable String error,
+        boolean isFinal,
+        @Nullable Duration retryAfter,
+        @Nullable String result,
+        @Nullable String checkpoint,
+        boolean isShutdown) {
+      this(error, isFinal, retryAfter, result, checkpoint, isShutdown, false);
+    }
+
     /// Creates a failure of the work itself.
     public Fail(
         @Nullable String error,

@@ -80,7 +80,7 @@ public sealed interface LeaseCommand extends Command {
             define(101, TakeLeases.class).write(Types::writeTake).read(Types::readTake),
             define(102, ReportLeases.class)
                 .since(it ->
-                    it.reports().stream().anyMatch(Types::isShutdown)
+                    it.reports().stream().anyMatch(Types::isNewerThanRelease11)
                         ? LogFormat.VERSION_1_2
                         : LogFormat.VERSION_1_1)
                 .write((out, it) -> out.messages(1, it.reports(), LeaseReportCodec::write))
@@ -122,8 +122,9 @@ public sealed interface LeaseCommand extends Command {
           .advancesNoJob();
     }
 
-    private static boolean isShutdown(Report report) {
-      return report.action() instanceof LeaseReport.Fail fail && fail.isShutdown();
+    private static boolean isNewerThanRelease11(Report report) {
+      return report.action() instanceof LeaseReport.Fail fail
+          && (fail.isShutdown() || fail.isRateLimited());
     }
 
     private static void writeHandler(ProtoWriter out, QueueHandler handler) {

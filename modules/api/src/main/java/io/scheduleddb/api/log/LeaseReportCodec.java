@@ -49,6 +49,7 @@ final class LeaseReportCodec {
     out.maybeText(4, fail.result());
     out.maybeText(5, fail.checkpoint());
     out.flag(6, fail.isShutdown());
+    out.flag(7, fail.isRateLimited());
   }
 
   private static void writeRelease(ProtoWriter out, LeaseReport.Release release) {
@@ -81,7 +82,8 @@ final class LeaseReportCodec {
           in.maybe(3, ProtoReader::span),
           in.maybeText(4),
           in.maybeText(5),
-          in.flag(6));
+          in.flag(6),
+          in.flag(7));
     }
     ProtoFields in = report.message(10, ProtoReader::fields);
     return new LeaseReport.Release(in.span(1), in.maybeText(2));

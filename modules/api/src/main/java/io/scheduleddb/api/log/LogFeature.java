@@ -74,6 +74,10 @@ public enum LogFeature {
   EXECUTION_PHASES(VERSION_1_2),
   /// The runs of a dependent job wait for each other, and a job that wasn't needed doesn't fail.
   GRAPH_RUNS(VERSION_1_2),
+  /// Under the quota of a namespace, its queues take turns in leasing.
+  QUEUES_TAKE_TURNS(VERSION_1_2),
+  /// A change to the settings of a queue reaches all of its waiting executions.
+  QUEUE_REORDERING(VERSION_1_2),
   /// A worker job that is due when it is created is queued by the same command.
   QUEUED_AT_CREATION(VERSION_1_2),
 

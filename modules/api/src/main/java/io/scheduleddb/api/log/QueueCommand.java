@@ -5,6 +5,7 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
 import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobNotifications;
@@ -41,7 +42,13 @@ public sealed interface QueueCommand extends Command {
   record Proceed(String queue) implements QueueCommand {}
 
   /// Blocks a queue's calls until `until`, because a receiver asked to back off.
-  record HoldQueue(String queue, Instant until) implements QueueCommand {}
+  ///
+  /// @param key the only concurrency key to block, or null
+  record HoldQueue(String queue, Instant until, @Nullable String key) implements QueueCommand {
+    public HoldQueue(String queue, Instant until) {
+      this(queue, until, null);
+    }
+  }
 
   /// The wire format and the properties of each command.
   final class Types {
@@ -100,9 +107,10 @@ public sealed interface QueueCommand extends Command {
                 .write((out, it) -> {
                   out.text(1, it.queue());
                   out.time(2, it.until());
+                  out.maybeText(3, it.key());
                 })
-                .read(in -> new HoldQueue(in.text(1), in.time(2)))
-                .since(VERSION_1_0)
+                .read(in -> new HoldQueue(in.text(1), in.time(2), in.maybeText(3)))
+                .since(it -> it.key() == null ? VERSION_1_0 : LogFormat.VERSION_1_2)
                 .locks(it -> new CommandLock.OfQueue(it.queue()))
                 .exemptFromStorageLimits()
                 .advancesNoJob());
@@ -124,6 +132,15 @@ public sealed interface QueueCommand extends Command {
       out.maybeText(9, queue.signingSecret());
       NotificationCommand.Types.writeRules(out, 10, queue.notifications());
       out.maybeText(12, OAuthClient.textOrNull(queue.oauth()));
+      out.number(13, queue.rate() == null ? 0 : queue.rate().burst());
+      out.flag(14, queue.order().fair());
+      out.flag(15, queue.order().strictPriority());
+      if (queue.keyRate() != null) {
+        out.number(16, queue.keyRate().starts());
+        out.span(17, queue.keyRate().period());
+        out.number(18, queue.keyRate().burst());
+      }
+      out.maybeSpan(19, queue.keepCompleted());
     }
 
     private static PutQueue readPut(ProtoFields in) {
@@ -131,18 +148,24 @@ public sealed interface QueueCommand extends Command {
       Queue queue =
           new Queue(
               in.text(1),
-              starts == 0 ? null : new Queue.Rate(starts, in.span(3)),
+              starts == 0 ? null : new Queue.Rate(starts, in.span(3), in.small(13)),
               in.small(4),
-              in.has(5) ? in.small(5) : 1,
+              in.has(5) || in.flag(14) ? in.small(5) : 1,
               in.flag(6),
               in.maybeText(7),
               in.maybeText(9),
               NotificationCommand.Types.readRules(in, 10),
-              OAuthClient.parseOrNull(in.maybeText(12)));
+              OAuthClient.parseOrNull(in.maybeText(12)),
+              new Queue.Order(in.flag(14), in.flag(15)),
+              in.small(16) == 0 ? null : new Queue.Rate(in.small(16), in.span(17), in.small(18)),
+              in.maybe(19, ProtoReader::span));
       return new PutQueue(queue, in.flag(8));
     }
 
     private static int format(Queue queue) {
+      if (queue.isNewerThanRelease11()) {
+        return LogFormat.VERSION_1_2;
+      }
       if (queue.oauth() != null) {
         return VERSION_1_1;
       }

@@ -49,11 +49,17 @@ public interface QueueStore {
 
     void remove(QueueTicket ticket);
 
-    /// Returns the queue's first tickets at a stage, ordered by [QueueTicket#rank].
+    /// Returns the queue's first tickets at a stage, in [QueueTicket#ORDER].
     List<QueueTicket> first(String queue, Stage stage, int limit);
 
-    /// Returns the key's first tickets at a stage, ordered by [QueueTicket#since].
+    /// Returns the key's first tickets at a stage, in [QueueTicket#KEY_ORDER].
     List<QueueTicket> first(String queue, String key, Stage stage, int limit);
+
+    /// Returns the queue's next tickets at the stage of `position`.
+    List<QueueTicket> after(String queue, TurnStore.Position position, int limit);
+
+    /// Returns the key's last ticket at a stage, or null.
+    @Nullable QueueTicket last(String queue, String key, Stage stage);
 
     /// Returns the first key after `key` that has a ticket in the queue, or null.
     @Nullable String keyAfter(String queue, String key);
@@ -61,8 +67,10 @@ public interface QueueStore {
     /// Counts the queue's tickets at a stage, up to `limit`.
     int count(String queue, Stage stage, int limit);
 
-    /// Counts the key's tickets at a stage, up to `limit`.
-    int count(String queue, String key, Stage stage, int limit);
+    /// Counts the key's tickets at any of the stages, up to `limit`.
+    int count(String queue, String key, List<Stage> stages, int limit);
+
+    TurnStore turns();
   }
 
   /// Read operations. Thread-safe.
@@ -75,12 +83,16 @@ public interface QueueStore {
     /// Returns the ticket of an execution and the state of the queue in `placement`.
     Standing standing(QueuePlacement placement, long job, Instant due);
 
+    /// Returns the key's first ticket that waits for a worker, or null.
+    @Nullable QueueTicket firstReady(String queue, String key);
+
     Load load(String queue);
 
     /// Returns whether at least `count` executions in a queue are admitted.
     boolean hasAdmitted(String queue, int count);
 
-    /// Returns the queues that have executions waiting for the queue's limits or for a worker.
+    /// Returns the queues that have executions waiting for the queue's limits or for a worker, or
+    /// that have a [TurnStore.QueueState].
     List<String> waiting();
 
     /// Returns the queues to monitor: first those with executions that are leased or waiting (also
@@ -95,8 +107,18 @@ public interface QueueStore {
   /// @param crowded whether more executions are admitted than allowed, because the limit was
   ///   lowered
   /// @param heldUntil the end of the queue's hold; null if there is none
+  /// @param keyLimit the state of the rate limit of the execution's key, or null
   record Standing(
-      Queue queue, @Nullable QueueTicket ticket, boolean crowded, @Nullable Instant heldUntil) {
+      Queue queue,
+      @Nullable QueueTicket ticket,
+      boolean crowded,
+      @Nullable Instant heldUntil,
+      TurnStore.@Nullable KeyLimit keyLimit) {
+    /// Returns whether the execution's key is held at `now`.
+    public boolean isKeyHeld(Instant now) {
+      return keyLimit != null && now.isBefore(keyLimit.heldUntil());
+    }
+
     /// Returns whether the queue is held at `now`.
     public boolean isHeld(Instant now) {
       return heldUntil != null && now.isBefore(heldUntil);

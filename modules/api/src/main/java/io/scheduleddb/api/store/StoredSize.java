@@ -66,6 +66,10 @@ public final class StoredSize {
         + destination(queue.notifications().onSuccess());
   }
 
+  public static long of(TurnStore.KeyLimit limit) {
+    return INPUT + 2 * (utf8(limit.queue()) + utf8(limit.key()));
+  }
+
   public static long of(ApiKey key) {
     return RESOURCE + (long) ApiKeyCodec.toBytes(key).length;
   }

@@ -20,7 +20,10 @@ final class Limits {
     JsonObject rate = JsonFields.object(limits, field);
     return rate.isEmpty()
         ? ""
-        : JsonFields.text(rate, "starts") + "/" + TimeText.brief(JsonFields.text(rate, "per"));
+        : JsonFields.text(rate, "starts")
+            + "/"
+            + TimeText.brief(JsonFields.text(rate, "per"))
+            + (rate.containsKey("burst") ? ",burst=" + JsonFields.text(rate, "burst") : "");
   }
 
   /// Sets or removes a rate limit if its option is present.
@@ -31,6 +34,54 @@ final class Limits {
       limits.remove(field);
     } else if (rate != null) {
       limits.add(field, read(option, rate));
+    }
+  }
+
+  /// Changes a rate limit and its burst. Each keeps its value in `before` if its option is absent.
+  static void setRate(
+      String option,
+      String burstOption,
+      String field,
+      JsonObject before,
+      JsonObjectBuilder limits,
+      Invocation invocation) {
+    String text = invocation.option(option);
+    if (NONE.equals(text) || (text == null && !before.containsKey(field))) {
+      if (!NONE.equals(invocation.option(burstOption, NONE))) {
+        throw CliException.usage(burstOption + " needs a rate; set it with " + option);
+      }
+      limits.remove(field);
+      return;
+    }
+    JsonObjectBuilder rate =
+        JsonDocuments.JSON.createObjectBuilder(JsonFields.object(before, field));
+    if (text != null) {
+      read(option, text).forEach(rate::add);
+    }
+    setNumber(burstOption, "burst", rate, invocation);
+    limits.add(field, rate);
+  }
+
+  /// Sets or removes a field that the server parses, if its option is present.
+  static void setText(
+      String option, String field, JsonObjectBuilder limits, Invocation invocation) {
+    String text = invocation.option(option);
+    if (NONE.equals(text)) {
+      limits.remove(field);
+    } else if (text != null) {
+      limits.add(field, text);
+    }
+  }
+
+  /// Sets a field to true or false if its option is present.
+  static void setBoolean(
+      String option, String field, JsonObjectBuilder limits, Invocation invocation) {
+    switch (invocation.option(option)) {
+      case null -> {}
+      case "true" -> limits.add(field, true);
+      case "false" -> limits.add(field, false);
+      case String other ->
+          throw CliException.usage(option + ": \"" + other + "\" must be true or false");
     }
   }
 

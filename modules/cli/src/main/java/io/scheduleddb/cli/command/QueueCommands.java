@@ -31,6 +31,8 @@ final class QueueCommands {
               TableColumn.of("RATE", queue -> Limits.rate(queue, "rate")),
               TableColumn.field("LEASED", "leased"),
               TableColumn.of("WORKERS", QueueCommands::workerCount),
+              TableColumn.of("ORDER", QueueCommands::order),
+              TableColumn.of("KEY-RATE", queue -> Limits.rate(queue, "key_rate")),
               TableColumn.field("REASON", "reason")));
 
   private QueueCommands() {}
@@ -53,8 +55,22 @@ final class QueueCommands {
             .option(
                 "--key-concurrency",
                 "N",
-                "maximum concurrent calls per concurrency_key (default: 1)")
-            .examples("scheduled-db queues set mail --concurrency 10 --rate 600/1m")
+                "maximum concurrent calls per concurrency_key (default: 1, or no limit if fair)")
+            .option(
+                "--burst", "N", "calls that an idle queue can start at once under --rate, or none")
+            .option("--key-rate", "N/DURATION", "maximum call rate per concurrency_key, or none")
+            .option("--key-burst", "N", "like --burst, for --key-rate")
+            .option(
+                "--order", "ORDER", "oldest (default), or fair to serve concurrency keys in turn")
+            .option(
+                "--strict-priority", "true|false", "whether a higher priority always starts first")
+            .option(
+                "--keep-completed",
+                "DURATION",
+                "how long successful jobs are kept, or none for the cluster's retention")
+            .examples(
+                "scheduled-db queues set mail --concurrency 10 --rate 600/1m",
+                "scheduled-db queues set sync --order fair --key-rate 10/s --key-burst 50")
             .runsAgainstServer(QueueCommands::set),
         CommandBuilder.named("pause", "Pause a queue. No calls start until it is resumed.")
             .arguments("NAME", "queue name", 1, 1)
@@ -70,6 +86,16 @@ final class QueueCommands {
 
   private static int list(Invocation invocation) {
     return invocation.list(QUEUES, RequestUrl.of("queues"), Long.MAX_VALUE, "No queues found.");
+  }
+
+  private static boolean isFair(JsonObject queue) {
+    return JsonFields.text(queue, "order").equals("fair");
+  }
+
+  private static String order(JsonObject queue) {
+    return JsonFields.isTrue(queue, "strict_priority")
+        ? "priority," + (isFair(queue) ? "fair" : "oldest")
+        : JsonFields.text(queue, "order");
   }
 
   private static String workerCount(JsonObject queue) {
@@ -100,10 +126,11 @@ final class QueueCommands {
 
   private static int set(Invocation invocation) {
     RequestUrl url = RequestUrl.of("queues", invocation.arguments().getFirst());
+    JsonObject before = invocation.server().get(url).body();
     JsonObjectBuilder queue =
         JsonDocuments.JSON.createObjectBuilder(
             JsonDocuments.without(
-                invocation.server().get(url).body(),
+                before,
                 List.of(
                     "name",
                     "namespace",
@@ -113,12 +140,18 @@ final class QueueCommands {
                     "leased",
                     "workers",
                     "in_flight",
-                    "leased",
-                    "workers",
                     "reason")));
+    if (before.getInt("key_concurrency", 1) == (isFair(before) ? 0 : 1)) {
+      // The default depends on the order.
+      queue.remove("key_concurrency");
+    }
+    Limits.setText("--order", "order", queue, invocation);
+    Limits.setBoolean("--strict-priority", "strict_priority", queue, invocation);
+    Limits.setText("--keep-completed", "keep_completed", queue, invocation);
     Limits.setNumber("--concurrency", "concurrency", queue, invocation);
     Limits.setNumber("--key-concurrency", "key_concurrency", queue, invocation);
-    Limits.setRate("--rate", "rate", queue, invocation);
+    Limits.setRate("--rate", "--burst", "rate", before, queue, invocation);
+    Limits.setRate("--key-rate", "--key-burst", "key_rate", before, queue, invocation);
     invocation.server().send("PUT", url, queue.build());
     invocation.terminal().out().println("queue/" + invocation.arguments().getFirst() + " set");
     return 0;

@@ -79,6 +79,10 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
     }
     if (exitCode != 0) {
       String error = "exit code " + exitCode;
+      Duration rateLimit = reports.rateLimit();
+      if (rateLimit != null) {
+        throw JobFailedException.rateLimited(rateLimit, "rate limited; " + error);
+      }
       throw exitPolicy.finalExitCodes().contains(exitCode)
           ? JobFailedException.permanent(error)
           : new JobFailedException(error);

@@ -1,9 +1,11 @@
 package io.scheduleddb.cli.work;
 
+import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.client.JobContext;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +30,7 @@ final class CommandReports {
   private boolean hasMessages;
   private boolean isFinished;
   private @Nullable String result;
+  private @Nullable Duration rateLimit;
 
   /// @param log receives each line of output, and must not block
   CommandReports(JobContext job, Consumer<String> log) {
@@ -58,10 +61,12 @@ final class CommandReports {
       switch (words[0]) {
         case "progress" -> progress(value.strip());
         case "message" -> message(value);
+        case "rate_limited" -> rateLimit = delay(value.strip());
         case "checkpoint" -> checkpoint(value);
         case "result" -> result = JsonDocuments.compact(JsonDocuments.read(value, "the result"));
         default ->
-            throw new IllegalArgumentException("expected progress, message, checkpoint or result");
+            throw new IllegalArgumentException(
+                "expected progress, message, checkpoint, result or rate_limited");
       }
     } catch (IllegalArgumentException | CliException e) {
       String quoted =
@@ -85,6 +90,20 @@ final class CommandReports {
     if (parts.group(4) != null) {
       message(parts.group(4));
     }
+  }
+
+  /// Accepts plain seconds, as in a `Retry-After` header.
+  private static Duration delay(String value) {
+    Duration delay = DurationParser.parse(value.matches("\\d+") ? value + "s" : value);
+    if (delay == null) {
+      throw new IllegalArgumentException("expected a delay such as 30s");
+    }
+    return delay;
+  }
+
+  /// Returns the delay that the command has requested because it was rate limited, or null.
+  synchronized @Nullable Duration rateLimit() {
+    return rateLimit;
   }
 
   private void checkpoint(String text) {

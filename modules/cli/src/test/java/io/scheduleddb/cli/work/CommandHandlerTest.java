@@ -286,4 +286,12 @@ class CommandHandlerTest {
     var failure = assertThrows(JobFailedException.class, () -> run(command));
     assertTrue(failure.getMessage().endsWith("absent\" doesn't exist"), failure.getMessage());
   }
+
+  @Test
+  void aFailingCommandCanReportARateLimit() {
+    var failure =
+        assertThrows(JobFailedException.class, () -> run("echo rate_limited 90 >&3; exit 1"));
+    assertTrue(failure.isRateLimited());
+    assertEquals(Optional.of(Duration.ofSeconds(90)), failure.retryDelay());
+  }
 }

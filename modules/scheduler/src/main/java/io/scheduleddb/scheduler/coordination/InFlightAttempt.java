@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///   log format 18
 /// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
 /// @param waited how long it waited in its queue
-/// @param rate the rate limit of its queue, or null. With a rate limit, the exact time at which the
-///   request is sent matters
+/// @param queue the settings of its queue, or null
 /// @param needsClaim whether it starts only after the log has recorded a claim for it
 public record InFlightAttempt(
     SlotEntry entry,
@@ -27,11 +26,26 @@ public record InFlightAttempt(
     long recordedFence,
     long epoch,
     Duration waited,
-    Queue.@Nullable Rate rate,
+    @Nullable Queue queue,
     boolean needsClaim) {
   /// Returns whether the dispatcher must learn when the request is written. Such a call is never
   /// delegated.
   public boolean reportsSending() {
-    return rate != null || needsClaim;
+    return rate() != null || keyRate() != null || needsClaim;
+  }
+
+  /// Returns the rate limit of its queue, if the exact time at which the request is sent matters
+  /// for it.
+  public Queue.@Nullable Rate rate() {
+    return queue == null || RateLimiter.hasBurst(queue.rate()) ? null : queue.rate();
+  }
+
+  /// Like [#rate], for its concurrency key.
+  public Queue.@Nullable Rate keyRate() {
+    return queue == null
+            || job.spec().placement().key() == null
+            || RateLimiter.hasBurst(queue.keyRate())
+        ? null
+        : queue.keyRate();
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Enforces a rate limit as the receiver sees it: in any time window of one period, no more calls
 /// arrive than the rate allows.
@@ -37,6 +38,10 @@ public final class RateLimiter {
   private final Map<String, CallWindow> queues = new HashMap<>();
   private final Map<SlotEntry, Start> starts = new HashMap<>();
   private final Map<SlotEntry, CallWindow> waiting = new HashMap<>();
+
+  /// The size of `queues` at which its unused windows are removed. There can be one for each
+  /// concurrency key.
+  private int cleanupSize;
 
   /// A call and its best known send time.
   private static final class Start {
@@ -97,6 +102,18 @@ public final class RateLimiter {
     return share.compareTo(MARGIN) < 0 ? share : MARGIN;
   }
 
+  /// Returns whether calls can start together. Such a rate is enforced only by the log.
+  public static boolean hasBurst(Queue.@Nullable Rate rate) {
+    return rate != null && rate.burst() > 1;
+  }
+
+  /// Returns a rate whose period includes the margin.
+  public static Queue.Rate withMargin(Queue.Rate rate) {
+    return hasBurst(rate)
+        ? rate
+        : new Queue.Rate(rate.starts(), rate.period().plus(margin(rate.period())), rate.burst());
+  }
+
   /// Returns the interval between the start times that the log assigns.
   public static Duration gap(Queue.Rate rate) {
     int parts = parts(rate);
@@ -109,7 +126,10 @@ public final class RateLimiter {
   public Instant start(String queue, Queue.Rate rate, SlotEntry entry, Instant now) {
     CallWindow window = queues.get(queue);
     if (window == null || !window.rate.equals(rate)) {
-      queues.values().removeIf(each -> each.isQuiet(now));
+      if (queues.size() >= cleanupSize) {
+        queues.values().removeIf(each -> each.isQuiet(now));
+        cleanupSize = 2 * queues.size();
+      }
       window = new CallWindow(rate);
       queues.put(queue, window);
     }

@@ -7,13 +7,13 @@ import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
-import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.policy.RetryRules;
+import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -24,11 +24,8 @@ public record AttemptEvaluator(
     Telemetry.Deliveries telemetry,
     DeliveryPauseWatch deliveryPause,
     FailureReporter failures) {
-  /// The longest time for which a receiver can throttle a queue with `Retry-After`.
-  private static final Duration LONGEST_HOLD = Duration.ofHours(1);
 
   private static final int ACCEPTED = 202;
-  private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
   /// Returns the attempt for a finished call and updates the metrics, even if the call belongs to
@@ -73,20 +70,26 @@ public record AttemptEvaluator(
         flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict));
   }
 
-  /// Throttles the job's whole queue if the receiver responded with `Retry-After`, because the
+  /// Throttles the job's queue or key if the receiver responded with `Retry-After`, because the
   /// receiver would reject the queue's other calls, too.
   private void throttleQueue(JobSpec spec, Attempt.Result result) {
     String queue = spec.placement().isNamed() ? spec.placement().queue() : null;
     Duration requestedDelay = result.retryAfter();
     boolean isThrottled =
-        result.httpStatus() == TOO_MANY_REQUESTS || result.httpStatus() == UNAVAILABLE;
+        result.httpStatus() == ThrottledReceivers.TOO_MANY_REQUESTS
+            || result.httpStatus() == UNAVAILABLE;
     if (queue != null && requestedDelay != null && requestedDelay.isPositive() && isThrottled) {
-      Duration hold = requestedDelay.compareTo(LONGEST_HOLD) < 0 ? requestedDelay : LONGEST_HOLD;
+
       // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
       // only this attempt's retry.
       context
           .commandSender()
-          .sendOnce(new QueueCommand.HoldQueue(queue, result.endedAt().plus(hold)));
+          .sendOnce(
+              ThrottledReceivers.hold(
+                  spec.placement(),
+                  context.reader().queues().queue(queue),
+                  result.endedAt(),
+                  requestedDelay));
     }
   }
 }

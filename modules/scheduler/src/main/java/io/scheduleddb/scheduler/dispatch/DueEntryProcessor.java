@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// Takes each due entry of the granted slots through three stages: [EntryDecider] decides whether
 /// it makes a call, [CallLimiter] admits the call, and [CallStarter] starts it. [EntryState]
 /// records what each entry is waiting for.
-
 public final class DueEntryProcessor implements LeaderTask {
   /// How many entries are evaluated before the clock and the inbox are checked again.
   private static final int MAX_ENTRIES_PER_STEP = 256;
@@ -234,7 +233,7 @@ public final class DueEntryProcessor implements LeaderTask {
             tokens.recorded(token, grant),
             epoch,
             cleared.waited(),
-            cleared.rate(),
+            cleared.queue(),
             CallClaims.applyTo(job, grant));
     Admission admission =
         starter.callSender().canDeliver(job)

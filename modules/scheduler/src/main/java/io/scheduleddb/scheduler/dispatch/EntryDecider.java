@@ -51,9 +51,8 @@ final class EntryDecider {
   /// An entry whose call starts as soon as the limits allow it.
   ///
   /// @param waited how long it waited in its queue
-  /// @param rate the rate limit of its queue, or null
-  record Cleared(
-      SlotEntry entry, Job job, Grant grant, Duration waited, Queue.@Nullable Rate rate) {}
+  /// @param queue the settings of its queue, or null
+  record Cleared(SlotEntry entry, Job job, Grant grant, Duration waited, @Nullable Queue queue) {}
 
   EntryDecider(
       LeaderContext context,
@@ -115,8 +114,7 @@ final class EntryDecider {
       applyDecision(decision, entry, job, grant, index);
     } else {
       Duration waited = ticket == null ? Duration.ZERO : ticket.waited(entry.at());
-      return new Cleared(
-          entry, job, grant, waited, standing == null ? null : standing.queue().rate());
+      return new Cleared(entry, job, grant, waited, standing == null ? null : standing.queue());
     }
     return null;
   }

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// Decides whether a job's queue and concurrency key allow a call to start.
 final class QueueGate implements CallLimit {
   private final RateLimiter rates = new RateLimiter();
+  private final RateLimiter keyRates = new RateLimiter();
 
   /// The epoch of the calls that `rates` tracks.
   private long epoch;
 
   /// Returns whether it is the execution's turn.
   static boolean isNextInQueue(Standing standing, Job job, Instant now) {
-    if (standing.isHeld(now)) {
+    if (standing.isHeld(now) || standing.isKeyHeld(now)) {
       return false;
     }
     QueuePlacement placement = job.spec().placement();
@@ -42,6 +43,9 @@ final class QueueGate implements CallLimit {
         rate == null
             ? now
             : rates.start(flight.job().spec().placement().name(), rate, flight.entry(), now);
+    if (!start.isAfter(now) && flight.keyRate() != null) {
+      start = keyRates.start(keyScope(flight), flight.keyRate(), flight.entry(), now);
+    }
     return start.isAfter(now) ? new Admission.NotBefore(start) : Admission.ADMITTED;
   }
 
@@ -51,12 +55,22 @@ final class QueueGate implements CallLimit {
       epoch = flight.epoch();
       rates.started(flight.job().spec().placement().name(), flight.entry(), now);
     }
+    if (flight.keyRate() != null) {
+      epoch = flight.epoch();
+      keyRates.started(keyScope(flight), flight.entry(), now);
+    }
+  }
+
+  private static String keyScope(InFlightAttempt flight) {
+    QueuePlacement placement = flight.job().spec().placement();
+    return placement.name() + " " + placement.key();
   }
 
   @Override
   public @Nullable String free(InFlightAttempt flight) {
-    if (flight.rate() != null && flight.epoch() == epoch) {
+    if (flight.queue() != null && flight.epoch() == epoch) {
       rates.ended(flight.entry());
+      keyRates.ended(flight.entry());
     }
     return null;
   }
@@ -64,14 +78,17 @@ final class QueueGate implements CallLimit {
   /// Notes that the request of a call was written at `at`.
   void sent(InFlightAttempt flight, Instant at) {
     rates.sent(flight.entry(), at);
+    keyRates.sent(flight.entry(), at);
   }
 
   void settled(SlotEntry entry) {
     rates.settled(entry);
+    keyRates.settled(entry);
   }
 
   /// Resets the rate limits for a new epoch.
   void clear() {
     rates.clear();
+    keyRates.clear();
   }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.StopReason;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
+import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,10 @@ final class LeaseExplainer {
     ErrorType error = result.errorType();
     if (error == null) {
       return result.httpStatus() == 0 ? "was completed by a worker" : null;
+    }
+    if (error == ErrorType.WORK_FAILED
+        && result.httpStatus() == ThrottledReceivers.TOO_MANY_REQUESTS) {
+      return "was rate limited";
     }
     return error.isOfLease() ? "ended with " + error.text() : null;
   }

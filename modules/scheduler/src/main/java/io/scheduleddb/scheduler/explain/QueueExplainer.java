@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Explains the delays that a job's queue or concurrency key causes.
@@ -28,26 +29,78 @@ record QueueExplainer(QueueStore.Reader queues) {
     Instant since = ticket == null ? null : ticket.asked();
     Queue queue = standing.queue();
     boolean byKey =
-        placement.key() != null && ticket != null && ticket.stage() == QueueTicket.Stage.KEY;
+        ticket != null
+            && (ticket.stage() == QueueTicket.Stage.KEY
+                || ticket.stage() == QueueTicket.Stage.TURN);
     if (byKey) {
       reasons.add(
-          Reason.of(Code.CONCURRENCY_KEY, "it is waiting for other jobs with " + key(placement))
+          keyReason(placement, standing, now)
               .with("concurrency_key", placement.key())
               .with("queue", placement.queue())
               .with("key_concurrency", queue.keyConcurrency())
               .with("since", since));
     }
+    if (ticket != null
+        && queue.order().strictPriority()
+        && placement.priority() < QueuePlacement.HIGHEST_PRIORITY) {
+      reasons.add(
+          Reason.of(
+                  Code.QUEUE,
+                  name(placement)
+                      + " has strict_priority, so all priorities above "
+                      + placement.priority()
+                      + " start first")
+              .with("queue", placement.queue())
+              .with("priority", placement.priority()));
+    }
     QueueTicket.Work work = ticket == null || byKey ? null : ticket.work();
     if (ticket != null && work != null) {
       reasons.add(LeaseExplainer.waiting(ticket, work));
     }
-    boolean isLimited = queue.paused() || queue.isLimited() || standing.isHeld(now);
-    if ((!byKey && (work == null || isLimited)) || queue.paused()) {
+    boolean isLimited = queue.limitsStarts() || standing.isHeld(now);
+    if ((!byKey && (work == null || isLimited)) || queue.paused() || standing.isHeld(now)) {
       reasons.add(
           Reason.of(Code.QUEUE, "it is waiting for " + limit(placement, standing, now))
               .with("queue", placement.queue())
               .with("since", since));
     }
+  }
+
+  private Reason keyReason(QueuePlacement placement, Standing standing, Instant now) {
+    Queue queue = standing.queue();
+    Queue.Rate rate = queue.keyRate();
+    Instant opens =
+        rate == null || standing.keyLimit() == null ? now : standing.keyLimit().opensAt(rate);
+    if (rate != null && opens.isAfter(now)) {
+      String cause =
+          standing.isKeyHeld(now)
+              ? "a receiver or handler has throttled"
+              : "has reached the key_rate of %d per %s".formatted(rate.starts(), rate.period());
+      return Reason.of(
+              Code.CONCURRENCY_KEY,
+              "it is waiting at least until %s for %s, which %s"
+                  .formatted(opens, key(placement), cause))
+          .with("until", opens);
+    }
+    String text =
+        "it is waiting for other jobs "
+            + (placement.key() == null ? "without a concurrency_key" : "with " + key(placement));
+    if (queue.order().fair()) {
+      text += ", which share one turn in the fair " + name(placement);
+    }
+    QueueTicket first =
+        queue.takesTurns()
+            ? queues.firstReady(
+                queue.name(),
+                Objects.requireNonNullElse(placement.key(), QueuePlacement.SHARED_TURN))
+            : null;
+    String handler = first == null || first.work() == null ? null : first.work().handler();
+    return Reason.of(
+            Code.CONCURRENCY_KEY,
+            handler == null
+                ? text
+                : text + "; the first of them needs a worker for the handler \"" + handler + "\"")
+        .with("handler", handler);
   }
 
   /// Describes the limit that currently blocks an execution.
@@ -61,7 +114,7 @@ record QueueExplainer(QueueStore.Reader queues) {
       return name + ", which is paused" + (queue.reason() == null ? "" : ": " + queue.reason());
     }
     if (standing.isHeld(now)) {
-      return name + ", which a receiver has throttled until " + standing.heldUntil();
+      return name + ", which a receiver or handler has throttled until " + standing.heldUntil();
     }
     int concurrency = queue.concurrency();
     if (concurrency > 0 && queues.load(queue.name()).inFlight() >= concurrency) {

@@ -27,7 +27,8 @@ public final class Backoff {
   /// Returns when the next attempt starts after `failures` failures, or null if no attempts remain.
   @Nullable Instant next(RetryPolicy policy, int failures, Attempt.Result result) {
     // max_attempts = 1 means no retry, even after a 429 with Retry-After.
-    return failures >= policy.maxAttempts() || policy.maxAttempts() == 1
+    return failures >= policy.maxAttempts()
+            || (policy.maxAttempts() == 1 && !ThrottledReceivers.isReported(result))
         ? null
         : result.endedAt().plus(after(policy, Math.max(failures, 1), result));
   }

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
@@ -126,7 +127,7 @@ public final class DispatchRules {
     Cancellation cancellation = Cancellation.of(job, entry, reader.dependencies());
     // A job without a URL makes no call, so its execution is normally safe to repeat.
     if (uncertain && (job.spec().target() instanceof Target.Http || mayBeCalledTwice(job))) {
-      boolean hasKey = isAdmitted && job.spec().placement().key() != null;
+      boolean hasKey = isAdmitted && hasLimitedKey(job);
       Instant over = hasKey ? callDeadline(entry, job) : now;
       if (now.isBefore(over)) {
         return new DispatchDecision.Later(over);
@@ -176,6 +177,11 @@ public final class DispatchRules {
     return decision instanceof DispatchDecision.Deliver && behind
         ? new DispatchDecision.CatchUp()
         : decision;
+  }
+
+  private boolean hasLimitedKey(Job job) {
+    Queue queue = reader.queues().queue(job.spec().placement().name());
+    return job.spec().placement().key() != null && (queue == null || queue.keyConcurrency() > 0);
   }
 
   /// Returns false if the job's newest execution was triggered with an overlap policy other than

@@ -8,9 +8,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
-import java.time.Duration;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
 /// Decides whether an execution is retried after its lease has failed or expired.
 public record LeaseRetryRules(RetryRules retries) {
@@ -18,7 +16,18 @@ public record LeaseRetryRules(RetryRules retries) {
   public Verdict failed(JobSpec spec, SlotEntry entry, LeaseReport.Fail fail, Instant now) {
     return fail.isFinal()
         ? new Verdict.Final(Outcome.FAILED)
-        : retries.verdict(spec, entry, result(ErrorType.WORK_FAILED, fail.retryAfter(), now), true);
+        : retries.verdict(
+            spec,
+            entry,
+            new Attempt.Result(
+                now,
+                now,
+                fail.isRateLimited() ? ThrottledReceivers.TOO_MANY_REQUESTS : 0,
+                null,
+                ErrorType.WORK_FAILED,
+                null,
+                fail.retryAfter()),
+            true);
   }
 
   /// Returns the verdict on a lease that expires at `now`. The work of an at-most-once job may or
@@ -28,14 +37,13 @@ public record LeaseRetryRules(RetryRules retries) {
       return new Verdict.Final(Outcome.UNKNOWN, "its lease expired");
     }
     Verdict verdict =
-        retries.verdict(spec, entry, result(ErrorType.LEASE_EXPIRED, null, now), true);
+        retries.verdict(
+            spec,
+            entry,
+            new Attempt.Result(now, now, 0, null, ErrorType.LEASE_EXPIRED, null, null),
+            true);
     return verdict instanceof Verdict.Final(_, var reason)
         ? new Verdict.Final(Outcome.TIMEOUT, reason)
         : verdict;
-  }
-
-  private static Attempt.Result result(
-      ErrorType error, @Nullable Duration retryAfter, Instant now) {
-    return new Attempt.Result(now, now, 0, null, error, null, retryAfter);
   }
 }

@@ -152,6 +152,6 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
   private boolean isReady(SlotEntry queued, Job job) {
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), queued.job(), queued.due()).ticket();
-    return ticket != null && ticket.stage() == QueueTicket.Stage.READY;
+    return ticket != null && ticket.work() != null && ticket.stage().hasKey();
   }
 }

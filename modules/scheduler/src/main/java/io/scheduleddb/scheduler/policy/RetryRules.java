@@ -52,7 +52,9 @@ public final class RetryRules {
       // repeated.
       return spent ? new Verdict.Final(Outcome.UNKNOWN) : new Verdict.Retry(result.endedAt());
     }
-    if (spent || !isRetried(spec, error, result.httpStatus())) {
+    if (spent
+        || !(ThrottledReceivers.isReported(result)
+            || isRetried(spec, error, result.httpStatus()))) {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);

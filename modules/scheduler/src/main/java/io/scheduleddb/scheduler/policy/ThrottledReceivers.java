@@ -2,18 +2,44 @@ package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Exempts attempts that got a 429 with `Retry-After` from the attempt limit. They are identified
 /// from the history, which stores `Retry-After`.
 public record ThrottledReceivers(JobStore.Reader reader) {
-  private static final int TOO_MANY_REQUESTS = 429;
+  /// Also the recorded status of a lease whose holder has reported a rate limit.
+  public static final int TOO_MANY_REQUESTS = 429;
+
+  /// The longest time for which one response or report holds a queue or key.
+  private static final Duration LONGEST_HOLD = Duration.ofHours(1);
 
   /// How long after an execution's first attempt the exemption applies.
   static final Duration MAX_EXEMPTION = Duration.ofDays(1);
+
+  /// Returns the command that holds a job's key if that has a rate limit, and otherwise its queue.
+  ///
+  /// @param queue the settings of the job's queue, or null
+  public static QueueCommand.HoldQueue hold(
+      QueuePlacement placement, @Nullable Queue queue, Instant from, Duration delay) {
+    return new QueueCommand.HoldQueue(
+        placement.name(),
+        from.plus(delay.compareTo(LONGEST_HOLD) < 0 ? delay : LONGEST_HOLD),
+        queue == null || queue.keyRate() == null ? null : placement.key());
+  }
+
+  /// Returns whether the holder of a lease has reported a rate limit. That is the user's own code
+  /// asking for a retry, so neither `retry.on` nor `max_attempts: 1` prevents it.
+  static boolean isReported(Attempt.Result result) {
+    return isThrottled(result) && result.errorType() == ErrorType.WORK_FAILED;
+  }
 
   /// Returns whether the receiver responded with 429 and `Retry-After`.
   static boolean isThrottled(Attempt.Result result) {

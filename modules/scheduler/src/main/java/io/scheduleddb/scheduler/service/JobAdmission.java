@@ -52,8 +52,10 @@ public final class JobAdmission {
     this.commandClient = commandClient;
     this.callSender = callSender;
     this.dueTimes = dueTimes;
-    this.defaults = new JobDefaults(options.defaults());
+
     this.retention = options.retention();
+    this.defaults =
+        new JobDefaults(options.defaults(), name -> commandClient.reader().queues().queue(name));
     this.ids = ids;
   }
 

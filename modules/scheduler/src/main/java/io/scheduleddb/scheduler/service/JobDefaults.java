@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobField;
@@ -11,11 +12,14 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Supplies the defaults for the delivery settings that a client omits.
 ///
 /// @param options the operator's settings
-record JobDefaults(SchedulerOptions.Defaults options) {
+/// @param queues returns the settings of a queue, or null
+record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable Queue> queues) {
   /// The only payload that is accepted for a method without a request body.
   private static final String NULL = "null";
 
@@ -59,6 +63,14 @@ record JobDefaults(SchedulerOptions.Defaults options) {
     }
   }
 
+  private boolean hasLimitedKey(JobValues all) {
+    if (all.get(JobSchema.CONCURRENCY_KEY) == null) {
+      return false;
+    }
+    Queue queue = queues.apply(all.get(JobSchema.QUEUE, ""));
+    return queue == null || queue.keyConcurrency() > 0;
+  }
+
   private static boolean setsRetryTiming(JobValues all) {
     for (JobField<?> field : JobSchema.RETRY_TIMING) {
       if (all.get(field) != null) {
@@ -69,14 +81,12 @@ record JobDefaults(SchedulerOptions.Defaults options) {
   }
 
   /// Completes the retry policy. A job without retry settings retries long enough to outlast an
-  /// outage of the receiver. A job with a concurrency key or a fixed delay gets the short default
-  /// policy instead, because long retries would block the following executions for days.
+  /// outage of the receiver. A job with a limited concurrency key or a fixed delay gets the short
+  /// default policy instead, because long retries would block the following executions for days.
   private void completeRetry(JobValues all) {
     Integer attempts = options.maxAttempts();
     boolean longRetries =
-        attempts == null
-            && all.get(JobSchema.CONCURRENCY_KEY) == null
-            && all.get(JobSchema.FIXED_DELAY) == null;
+        attempts == null && !hasLimitedKey(all) && all.get(JobSchema.FIXED_DELAY) == null;
     if (longRetries && !setsRetryTiming(all)) {
       all.complete(RetryPolicy.DEFAULT);
       return;

@@ -115,10 +115,12 @@ record LeaseReporter(
               var retryAfter,
               var result,
               var checkpoint,
-              var isShutdown) -> {
+              var isShutdown,
+              var isRateLimited) -> {
         Duration after = retryAfter == null ? null : retryAfter.truncatedTo(ChronoUnit.MILLIS);
         LeaseReport.Fail fail =
-            new LeaseReport.Fail(error, isFinal, after, result, checkpoint, isShutdown);
+            new LeaseReport.Fail(
+                error, isFinal, after, result, checkpoint, isShutdown, isRateLimited);
         Job job = commandClient.reader().job(id.job());
         SlotEntry entry = entry(id);
         Verdict verdict =

@@ -53,7 +53,7 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
       return progress;
     }
     Queue queue = queues.queue(ticket.placement().name());
-    boolean isLimited = queue != null && (queue.paused() || queue.isLimited());
+    boolean isLimited = queue != null && queue.limitsStarts();
     return isLimited ? progress : new Waiting(Obstacle.WORKER);
   }
 

@@ -97,15 +97,24 @@ public final class ReplicatedLeaseService implements LeaseService {
 
   private boolean isWorthLogging(LeaseRequest request) {
     return (!reader.leases().ready(request.queue(), request.handlers(), 1).isEmpty()
-            && allowsLease(request.queue()))
+            && leasesOrJoinsLine(request.queue()))
         || !WorkerTransitions.repeated(request, reader.leases()).isEmpty();
   }
 
   private boolean allowsLease(String queue) {
+    return limits(queue).allowed(signal.notBeforeSignal(clock.instant())) > 0;
+  }
+
+  private boolean leasesOrJoinsLine(String queue) {
+    LeaseLimits limits = limits(queue);
+    Instant now = signal.notBeforeSignal(clock.instant());
+    return limits.allowed(now) > 0
+        || (limits.joinsLine(now) && log.has(LogFeature.QUEUES_TAKE_TURNS));
+  }
+
+  private LeaseLimits limits(String queue) {
     Namespace namespace = reader.namespaces().namespace(NamespaceName.of(queue));
-    LeaseLimits limits =
-        reader.leases().limits(queue, namespace == null ? Quota.NONE : namespace.quota());
-    return limits.allowed(signal.notBeforeSignal(clock.instant())) > 0;
+    return reader.leases().limits(queue, namespace == null ? Quota.NONE : namespace.quota());
   }
 
   /// Returns null if the job has since been deleted or given another handler. Its lease then

@@ -31,10 +31,12 @@ public final class ReplicatedQueueService implements QueueService {
   private final CommandClient commandClient;
   private final CallSender callSender;
   private final InstantSource clock;
+  private final Duration retention;
   private final CachedValue<Page<Details>> monitored;
 
   public ReplicatedQueueService(
-      CommandClient commandClient, CallSender callSender, InstantSource clock) {
+      CommandClient commandClient, CallSender callSender, InstantSource clock, Duration retention) {
+    this.retention = retention;
     this.commandClient = commandClient;
     this.callSender = callSender;
     this.clock = clock;
@@ -44,6 +46,13 @@ public final class ReplicatedQueueService implements QueueService {
   @Override
   public void check(Queue queue) {
     JobAdmission.checkTokenUrl(queue.oauth(), callSender);
+    if (queue.keepCompleted() != null && queue.keepCompleted().compareTo(retention) > 0) {
+      throw JobAdmission.bad(
+          "/keep_completed",
+          queue.keepCompleted()
+              + " must be at most EXECUTION_HISTORY_RETENTION, which is "
+              + retention);
+    }
   }
 
   @Override

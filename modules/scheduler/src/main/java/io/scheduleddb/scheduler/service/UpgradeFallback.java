@@ -2,9 +2,11 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps requests of release 1.1 working during a rolling upgrade. An explicit `overlap_policy:
 /// skip` on a dependent job implies a field that 1.1 can't store, so such a job is then stored as
-/// 1.1 would store it.
+/// 1.1 would store it. A reported rate limit only delays its own retry, so that it doesn't block
+/// the other reports of its batch.
 final class UpgradeFallback {
   private UpgradeFallback() {}
 
@@ -42,8 +45,21 @@ final class UpgradeFallback {
           when jobs.stream().anyMatch(UpgradeFallback::skips) ->
           new JobCommand.CreateJobs(
               jobs.stream().map(job -> job.with(olderSpec(job))).toList(), key);
+      case LeaseCommand.ReportLeases(var reports)
+          when reports.stream().anyMatch(report -> !older(report).equals(report)) ->
+          new LeaseCommand.ReportLeases(reports.stream().map(UpgradeFallback::older).toList());
       default -> null;
     };
+  }
+
+  private static LeaseCommand.Report older(LeaseCommand.Report report) {
+    return report.action() instanceof LeaseReport.Fail fail && fail.isRateLimited()
+        ? new LeaseCommand.Report(
+            report.lease(),
+            new LeaseReport.Fail(
+                fail.error(), false, fail.retryAfter(), fail.result(), fail.checkpoint()),
+            report.retry())
+        : report;
   }
 
   private static boolean skips(JobCommand.CreateJob create) {

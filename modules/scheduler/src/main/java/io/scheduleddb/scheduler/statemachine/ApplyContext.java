@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -31,7 +32,8 @@ record ApplyContext(
     List<Inbox.Message> effects,
     Telemetry.Deliveries telemetry,
     ExecutionEvents events,
-    RecentDeliveries deliveries) {
+    RecentDeliveries deliveries,
+    QueueCache queues) {
 
   LogPosition position() {
     return entry.position();
@@ -49,6 +51,10 @@ record ApplyContext(
 
   DependencyStore.Writer dependencies() {
     return writer.dependencies();
+  }
+
+  TurnStore turns() {
+    return writer.queues().turns();
   }
 
   ExecutionLifecycle executions() {
@@ -113,6 +119,11 @@ record ApplyContext(
   /// Records that workers may now be able to lease from a queue.
   void offer(String queue) {
     events.offered.add(queue);
+  }
+
+  /// Asks the leader to send `Proceed` for a queue at `at`.
+  void proceedAt(String queue, Instant at) {
+    effects.add(new Inbox.Message.Waiting(queue, at));
   }
 
   /// Notifies the dispatcher that an entry remains, but its job's state or spec has changed.

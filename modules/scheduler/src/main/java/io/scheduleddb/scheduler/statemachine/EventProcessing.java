@@ -30,6 +30,7 @@ final class EventProcessing {
 
   /// Wakes the pollers and the lease timer after the last command of a log entry.
   static void finishEntry(ApplyContext context) {
+    context.queues().flush();
     ExecutionEvents events = context.events();
     context.effects().addAll(events.activeWorkers);
     if (!events.offered.isEmpty()) {

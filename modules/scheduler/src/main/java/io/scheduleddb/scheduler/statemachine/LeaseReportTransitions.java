@@ -27,6 +27,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
+import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,8 +97,11 @@ final class LeaseReportTransitions {
             fail.result(),
             returns ? ErrorType.CANCELLED : ErrorType.WORK_FAILED,
             fail.error(),
-            fail.retryAfter(),
+            fail,
             context);
+    if (fail.isRateLimited()) {
+      hold(lease, Objects.requireNonNull(fail.retryAfter()), context);
+    }
     LeaseTransitions.end(
         lease,
         Phase.FAILED,
@@ -109,6 +113,17 @@ final class LeaseReportTransitions {
     return retry == null
         ? new ReportResult.Accepted(true, context.writer().outcome(lease.job(), lease.due()), null)
         : new ReportResult.Accepted(true, null, retry.at());
+  }
+
+  private static void hold(StoredLease lease, Duration delay, ApplyContext context) {
+    QueuePlacement placement =
+        Objects.requireNonNull(context.writer().job(lease.job())).spec().placement();
+    if (placement.isNamed()) {
+      QueueTransitions.hold(
+          ThrottledReceivers.hold(
+              placement, context.queues().settings(placement.name()), context.now(), delay),
+          context);
+    }
   }
 
   /// Exempts the attempt of a lease from the retry policy, and returns false if that isn't allowed.

@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.ExecutionCommand;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +68,14 @@ final class LeaseTransitions {
       @Nullable String result,
       @Nullable ErrorType error,
       @Nullable String message,
-      @Nullable Duration retryAfter,
+      LeaseReport.@Nullable Fail fail,
       ApplyContext context) {
     StoredLease.Timing timing = lease.timing();
-    int status = lease.isOfWorker() ? 0 : ACCEPTED;
+    Duration retryAfter = fail == null ? null : fail.retryAfter();
+    int status =
+        fail != null && fail.isRateLimited()
+            ? ThrottledReceivers.TOO_MANY_REQUESTS
+            : lease.isOfWorker() ? 0 : ACCEPTED;
     return new Attempt(
         lease.attempt(),
         lease.holder().node(),

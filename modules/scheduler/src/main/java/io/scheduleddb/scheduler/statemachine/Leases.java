@@ -48,7 +48,7 @@ final class Leases {
       Job job, StoredLease lease, @Nullable QueueTicket ticket, ApplyContext context) {
     context.writer().leases().put(lease);
     context.events().expiresAt(lease.timing().expiresAt());
-    if (ticket != null && ticket.placement().key() == null) {
+    if (ticket != null && ticket.placement().jobKey() == null) {
       context.writer().queues().remove(ticket);
     } else if (ticket != null) {
       context.writer().queues().put(ticket.with(null).at(Stage.LEASED));

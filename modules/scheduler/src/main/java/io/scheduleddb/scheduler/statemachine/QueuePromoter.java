@@ -9,10 +9,10 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.QueueStore;
-import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.RateLimiter;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Duration;
@@ -22,7 +22,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Promotes waiting executions as capacity becomes available. An execution first waits for its
-/// concurrency key, then for its queue, and is then *admitted*: it gets a start time.
+/// concurrency key ([KeyPromoter]), then for its queue, and is then *admitted*: it gets a start
+/// time.
 ///
 /// One command admits a bounded number of executions. If more can start, either now or when the
 /// rate limit allows, the dispatcher is notified. It proposes
@@ -33,13 +34,6 @@ public final class QueuePromoter {
 
   /// How far ahead a rate limit assigns start times, so that an entry reaches its slot in time.
   public static final Duration AHEAD = Duration.ofMillis(500);
-
-  /// The maximum number of earlier executions with the same key that [#hasEarlierExecution] checks.
-  private static final int MAX_EARLIER_CHECKED = 16;
-
-  /// The maximum number of keys whose executions are promoted when a queue's settings change. For
-  /// the remaining keys, a raised limit takes effect the next time an execution with that key ends.
-  private static final int MAX_KEYS = 1_000;
 
   /// How long free capacity is left to a worker job that is ahead of the next call. The queue may
   /// have no idle worker for that job, so calls can't wait indefinitely.
@@ -64,7 +58,8 @@ public final class QueuePromoter {
   void run() {
     var lines = context.events().freed;
     for (QueuePlacement free = lines.poll(); free != null; free = lines.poll()) {
-      int moved = free.key() == null ? 0 : promote(free.name(), free.key());
+      int moved =
+          free.key() == null ? 0 : new KeyPromoter(free.name(), context).promote(free.key()).size();
       if (moved > 0 || !free.name().equals(drained)) {
         drained = null;
         proceed(free.name(), 1 + moved, context.now());
@@ -72,78 +67,11 @@ public final class QueuePromoter {
     }
   }
 
-  /// Called when a queue's settings change, which may leave room for more executions.
-  static void changed(String queue, ApplyContext context) {
-    QueuePromoter promoter = new QueuePromoter(context);
-    String key = "";
-    for (int i = 0; i < MAX_KEYS && key != null; i++) {
-      key = promoter.queues.keyAfter(queue, key);
-      if (key != null) {
-        promoter.promote(queue, key);
-      }
-    }
-    context.offer(queue);
-    context.effects().add(new Inbox.Message.Waiting(queue, context.now()));
-  }
-
-  /// Gives the concurrency key to as many waiting executions as the key's limit allows. Returns how
-  /// many received it.
-  private int promote(String queue, String key) {
-    int limit = settings(queue).keyConcurrency();
-    int room = limit - holders(queue, key, limit);
-    int moved = 0;
-    while (moved < room) {
-      QueueTicket next = first(queue, key);
-      if (next == null || hasEarlierExecution(next, key)) {
-        break;
-      }
-      queues.put(next.holdingKey());
-      moved++;
-    }
-    return moved;
-  }
-
-  private @Nullable QueueTicket first(String queue, String key) {
-    var waiting = queues.first(queue, key, Stage.KEY, 1);
-    return waiting.isEmpty() ? null : waiting.getFirst();
-  }
-
-  private int holders(String queue, String key, int limit) {
-    int holders = 0;
-    for (Stage stage : Stage.values()) {
-      holders += stage.hasKey() ? queues.count(queue, key, stage, limit) : 0;
-    }
-    return holders;
-  }
-
-  /// Returns whether another job has an execution with the same key that was due earlier and isn't
-  /// queued yet. That happens after an outage, when on-time entries are processed first. An
-  /// execution that waits for an earlier one of its own job is ignored, to avoid a deadlock.
-  private boolean hasEarlierExecution(QueueTicket ticket, String key) {
-    for (QueueTicket other :
-        queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED)) {
-      if (!other.since().isBefore(ticket.since())) {
-        return false;
-      }
-      if (other.job() != ticket.job() && isOldestDue(other)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isOldestDue(QueueTicket ticket) {
-    SlotEntry oldest = context.open(ticket.job()).first();
-    return oldest != null
-        && oldest.due().equals(ticket.due())
-        && !oldest.at().isAfter(context.now());
-  }
-
   /// Admits up to `limit` executions from the front of a queue.
   ///
   /// @param freedAt now if the current command has freed capacity, and the epoch otherwise
   void proceed(String name, int limit, Instant freedAt) {
-    Queue queue = settings(name);
+    Queue queue = context.queues().settings(name);
     int done = 0;
     boolean workersPassed = false;
     while (!isFull(queue)) {
@@ -156,7 +84,7 @@ public final class QueuePromoter {
         Instant until = availableSince(queue, freedAt).plus(WORKER_HEAD_START);
         if (until.isAfter(context.now())) {
           context.offer(name);
-          context.effects().add(new Inbox.Message.Waiting(name, until));
+          context.proceedAt(name, until);
           return;
         }
         workersPassed = true;
@@ -164,7 +92,7 @@ public final class QueuePromoter {
       Instant start = start(queue);
       Instant allowed = inMillis(start).minus(AHEAD);
       if (allowed.isAfter(context.now()) || done == limit || left == 0) {
-        context.effects().add(new Inbox.Message.Waiting(name, allowed));
+        context.proceedAt(name, allowed);
         return;
       }
       admit(waiting.getFirst(), queue, start);
@@ -184,15 +112,21 @@ public final class QueuePromoter {
   }
 
   private Instant nextStart(Queue queue) {
-    return Instant.EPOCH.plusNanos(queues.nextStart(queue.name()) * MICROS);
-  }
-
-  private Queue settings(String name) {
-    return Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name));
+    long micros = queues.nextStart(queue.name());
+    return RateLimiter.hasBurst(queue.rate())
+        ? new LeaseLimits.Pace(Objects.requireNonNull(queue.rate()), micros).opensAt()
+        : Instant.EPOCH.plusNanos(micros * MICROS);
   }
 
   private boolean isFull(Queue queue) {
     int limit = queue.concurrency();
+    // Admitted calls start in the order of their admission, so a backlog must stay in a queue that
+    // orders it.
+    if (limit == 0
+        && queue.reorders()
+        && queues.count(queue.name(), Stage.ADMITTED, MAX_ADMITTED) == MAX_ADMITTED) {
+      return true;
+    }
     return queue.paused() || (limit > 0 && running(queue.name(), limit) >= limit);
   }
 
@@ -221,12 +155,16 @@ public final class QueuePromoter {
   private void admit(QueueTicket ticket, Queue queue, Instant start) {
     Job job = Objects.requireNonNull(context.writer().job(ticket.job()), "a turn without its job");
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
-    if (missIfTooOld(job, entry, ticket, context)) {
+    KeyPromoter promoter = new KeyPromoter(queue.name(), context);
+    if (missIfTooOld(job, entry, ticket, context) || !promoter.canStart(ticket)) {
       return;
     }
     context.executions().remove(entry);
     Queue.Rate rate = queue.rate();
-    if (rate != null) {
+    if (rate != null && RateLimiter.hasBurst(rate)) {
+      queues.nextStart(
+          queue.name(), new LeaseLimits.Pace(rate, queues.nextStart(queue.name())).after(1, start));
+    } else if (rate != null) {
       Duration gap =
           context.has(LogFeature.RECEIVER_THROTTLING) ? RateLimiter.gap(rate) : rate.gap();
       long micros = Duration.between(Instant.EPOCH, start).plus(gap).toNanos() / MICROS;
@@ -237,6 +175,7 @@ public final class QueuePromoter {
     Instant least = earliest(ticket);
     Timed next = new Timed(at.isBefore(least) ? least : at);
     context.executions().restore(job, entry, entry.attempt(), next);
+    promoter.started(ticket, at);
   }
 
   /// Ends a queued execution as missed if it has exceeded `misfire_max_age`; returns whether it

@@ -61,8 +61,9 @@ final class QueueTicketTransitions {
     boolean tried =
         GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before, context);
     QueueTicket ticket =
-        ticketFor(job, entry, before, tried).with(WaitingWork.work(job, entry, context));
-    context.writer().queues().put(ticket.stage() == Stage.KEY ? ticket : ticket.holdingKey());
+        place(
+            ticketFor(job, entry, before, tried).with(WaitingWork.work(job, entry, context)),
+            context);
     context.executions().restore(job, entry, entry.attempt(), QUEUED);
     if (before != null && !before.isIn(ticket.placement())) {
       context.free(before.placement());
@@ -82,15 +83,25 @@ final class QueueTicketTransitions {
   }
 
   /// Opens the execution of a new worker job in its queue, as if it had been scheduled and then
-  /// passed to [#enqueue]. It must be due, and have no concurrency key.
+  /// passed to [#enqueue]. It must be due, and have no limit on its concurrency key.
   static void enqueueNew(Job job, Instant due, ApplyContext context) {
     SlotEntry planned =
         context.slots().entry(context.now(), job.number(), due, 1, SlotEntry.Cause.SCHEDULE);
     QueueTicket ticket =
         ticketFor(job, planned, null, false).with(WaitingWork.work(job, planned, context));
     context.executions().open(job, due, planned.cause(), QUEUED);
-    context.writer().queues().put(ticket.holdingKey());
-    context.offer(ticket.placement().name());
+    QueueTicket placed = place(ticket, context);
+    if (placed.isPromoted()) {
+      context.offer(placed.placement().name());
+    } else {
+      context.free(placed.placement());
+    }
+  }
+
+  private static QueueTicket place(QueueTicket ticket, ApplyContext context) {
+    QueueTicket placed = new KeyPromoter(ticket.placement().name(), context).place(ticket);
+    context.writer().queues().put(placed);
+    return placed;
   }
 
   /// Returns whether an attempt was free to start: it had been admitted, or its queue had no limits
@@ -134,7 +145,16 @@ final class QueueTicketTransitions {
   private static void move(SlotEntry open, Job after, ApplyContext context) {
     QueueTicket ticket = context.ticket(open);
     if (ticket != null && ticket.isIn(after.spec().placement())) {
-      context.writer().queues().put(ticket.in(after.spec().placement()));
+      QueueTicket changed = ticket.in(after.spec().placement().withKey(ticket.placement().key()));
+      if (open.state() == QUEUED
+          && (ticket.level() != 0
+              || ticket.turn() != 0
+              || ticket.stage() == Stage.TURN
+              || context.queues().settings(changed.placement().name()).reorders())) {
+        context.free(place(changed, context).placement());
+      } else {
+        context.writer().queues().put(changed);
+      }
       return;
     }
     if (ticket != null && ticket.stage() != Stage.ADMITTED) {
@@ -172,6 +192,8 @@ final class QueueTicketTransitions {
   }
 
   static Reply proceed(QueueCommand.Proceed proceed, ApplyContext context) {
+    QueueReordering.proceed(proceed.queue(), context);
+    KeyRates.proceed(proceed.queue(), context);
     new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_ADMITTED, Instant.EPOCH);
     context.offer(proceed.queue());
     return new Reply.Done();

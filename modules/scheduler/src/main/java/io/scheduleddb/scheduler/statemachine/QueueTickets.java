@@ -51,7 +51,7 @@ final class QueueTickets {
   static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
-      if (ticket.placement().key() == null) {
+      if (ticket.placement().jobKey() == null) {
         context.writer().queues().remove(ticket);
       } else {
         context.writer().queues().put(ticket.at(Stage.RETRY));

@@ -35,6 +35,7 @@ final class QueueTransitions {
     if (!pause.paused() && context.has(LogFeature.RECEIVER_THROTTLING)) {
       // An explicit resume overrides a receiver's `Retry-After`.
       context.writer().queues().hold(pause.name(), null);
+      KeyRates.resume(pause.name(), context);
     }
     return set(before, known.paused(pause.paused(), pause.reason()), context);
   }
@@ -53,12 +54,19 @@ final class QueueTransitions {
     if (before != null && !Objects.equals(before.rate(), after.rate())) {
       queues.nextStart(after.name(), 0);
     }
-    QueuePromoter.changed(after.name(), context);
+    QueueReordering.changed(
+        Objects.requireNonNullElse(before, Queue.unlimited(after.name())), context);
     return new Reply.QueueSet(after, before == null);
   }
 
-  /// Throttles a queue. If several receivers send `Retry-After`, the latest time wins.
+  /// Throttles a queue, or a key that has its own rate limit. If several receivers send
+  /// `Retry-After`, the latest time wins.
   static Reply hold(QueueCommand.HoldQueue hold, ApplyContext context) {
+    Queue queue = context.queues().settings(hold.queue());
+    if (hold.key() != null && queue.keyRate() != null) {
+      KeyRates.hold(queue, hold.key(), hold.until(), context);
+      return new Reply.Done();
+    }
     Instant before = context.writer().queues().heldUntil(hold.queue());
     if (before != null && !hold.until().isAfter(before)) {
       return new Reply.Stale();
@@ -69,11 +77,12 @@ final class QueueTransitions {
   }
 
   static Reply delete(QueueCommand.DeleteQueue delete, ApplyContext context) {
+    Queue before = context.queues().settings(delete.name());
     if (!context.writer().queues().remove(delete.name())) {
       return new Reply.Refused(
           Problem.of(Problem.Kind.NOT_FOUND, "queue \"" + delete.name() + "\" has no settings"));
     }
-    QueuePromoter.changed(delete.name(), context);
+    QueueReordering.changed(before, context);
     return new Reply.Deleted();
   }
 }

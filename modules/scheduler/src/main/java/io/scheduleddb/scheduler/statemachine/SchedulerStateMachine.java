@@ -158,7 +158,14 @@ public final class SchedulerStateMachine implements StateMachine {
     for (LogEntry entry : entries) {
       ApplyContext context =
           new ApplyContext(
-              writer, slots, entry, effects, telemetry, EventProcessing.beginEntry(), deliveries);
+              writer,
+              slots,
+              entry,
+              effects,
+              telemetry,
+              EventProcessing.beginEntry(),
+              deliveries,
+              new QueueCache(writer.queues()));
       if (context.has(LogFeature.EARLY_PURGE) && !entry.commands().isEmpty()) {
         markNewCluster(context);
       }

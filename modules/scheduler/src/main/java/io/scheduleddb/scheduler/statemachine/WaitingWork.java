@@ -101,7 +101,7 @@ final class WaitingWork {
       QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
       if (ticket != null) {
         QueueTicket changed = ticket.with(work(after, entry, context));
-        changed = ticket.stage() == Stage.KEY ? changed : changed.holdingKey();
+        changed = ticket.isPromoted() ? changed.holdingKey() : changed;
         if (!changed.equals(ticket)) {
           context.writer().queues().put(changed);
         }

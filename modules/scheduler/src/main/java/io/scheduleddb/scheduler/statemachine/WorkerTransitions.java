@@ -11,6 +11,7 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -67,14 +69,17 @@ public final class WorkerTransitions {
     LeaseLimits limits = leases.limits(request.queue(), quota(request.queue(), context));
     int allowed = Math.min(request.max(), limits.allowed(context.now()));
     long characters = 0;
-    for (QueueTicket ticket :
-        allowed == 0
-            ? List.<QueueTicket>of()
-            : leases.ready(request.queue(), request.handlers(), allowed)) {
+    KeyPromoter promoter = new KeyPromoter(request.queue(), context);
+    PriorityQueue<QueueTicket> ready = new PriorityQueue<>(QueueTicket.ORDER);
+    if (allowed > 0) {
+      ready.addAll(leases.ready(request.queue(), request.handlers(), allowed));
+    }
+    for (int left = allowed; left > 0 && !ready.isEmpty(); left--) {
+      QueueTicket ticket = ready.remove();
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       SlotEntry entry = context.entry(job, ticket.due());
       // Missing an earlier execution of this batch may have ended or moved this one.
-      if (entry == null || entry.state() != QUEUED) {
+      if (entry == null || entry.state() != QUEUED || !promoter.canStart(ticket)) {
         continue;
       }
       int size =
@@ -88,9 +93,17 @@ public final class WorkerTransitions {
         taken.add(
             new Reply.LeasesTaken.Taken(
                 lease, answers ? job : null, ExecutionInputs.mayBeTriggered(entry)));
+        for (QueueTicket next : promoter.started(ticket, context.now())) {
+          if (next.work() == null) {
+            context.free(next.placement());
+          } else if (request.handlers().contains(next.work().handler())) {
+            ready.add(next);
+          }
+        }
       }
     }
     charge(request.queue(), limits, taken.size(), context);
+    QuotaLine.polled(limits, taken.size(), context);
     context.offer(request.queue());
     return new Reply.LeasesTaken(taken);
   }
@@ -129,34 +142,39 @@ public final class WorkerTransitions {
     if (count > 0 && limits.queueRate() != null) {
       context.writer().queues().nextStart(queue, limits.queueRate().after(count, context.now()));
     }
-    if (count > 0 && limits.namespaceRate() != null) {
+    if (count > 0 && limits.namespace().rate() != null) {
       context
           .writer()
           .leases()
-          .nextStart(NamespaceName.of(queue), limits.namespaceRate().after(count, context.now()));
+          .nextStart(
+              NamespaceName.of(queue), limits.namespace().rate().after(count, context.now()));
     }
   }
 
   /// Called after each log entry. Wakes the pollers of the queues in which it may have made a lease
   /// possible. If only a rate limit or a hold is in the way, the leader sends `Proceed` when that
-  /// ends, which brings the queue here again on every node. A namespace's quota is announced to a
-  /// bounded number of queues; the pollers of the others find their work when they check again.
+  /// ends, which brings the queue here again on every node.
   static void announce(Set<String> offered, ApplyContext context) {
     LeaseStore.Writer leases = context.writer().leases();
     Set<String> queues = new TreeSet<>(offered);
     for (NamespaceName namespace : offered.stream().map(NamespaceName::of).distinct().toList()) {
-      if (quota(namespace, context).limitsCalls()) {
-        queues.addAll(leases.readyQueues(namespace));
+      Quota quota = quota(namespace, context);
+      if (quota.limitsCalls()) {
+        queues.addAll(
+            context.has(LogFeature.QUEUES_TAKE_TURNS)
+                ? QuotaLine.advance(namespace, quota, context)
+                : leases.readyQueues(namespace));
       }
     }
     for (String queue : queues) {
       if (leases.firstReady(queue) != null) {
         LeaseLimits limits = leases.limits(queue, quota(queue, context));
-        Instant at = limits.opensAt();
-        if (limits.allowed(context.now()) > 0) {
+        Instant at = limits.opensAt(context.now());
+        if (limits.allowed(context.now()) > 0 || limits.joinsLine(context.now())) {
           context.effects().add(new Inbox.Message.WorkReady(queue, context.now()));
-        } else if (at != null) {
-          context.effects().add(new Inbox.Message.Waiting(queue, at));
+        }
+        if (at != null) {
+          context.proceedAt(queue, at);
         }
       }
     }
@@ -168,6 +186,7 @@ public final class WorkerTransitions {
     if (!Objects.equals(before.callRate(), after.callRate())) {
       context.writer().leases().nextStart(namespace, 0);
     }
+    QuotaLine.clear(namespace, context);
     context.writer().leases().readyQueues(namespace).forEach(context::offer);
   }
 

@@ -26,6 +26,8 @@ public final class GateDetector implements Predicate<String> {
           "WorkerAvailabilityTest#aLeaseOffersReturnsOnlyAfterARollingUpgrade",
           "PhaseRulesTest#inFormat18AnyReplacementRenewsTheDeadlineOfATicket",
           "RequestRecordsTest#aGeneratedKeyLastsADayDuringARollingUpgrade",
+          "QueueOrderTest#queuesTakeTurnsOnlyAfterARollingUpgrade",
+          "QueueOrderTest#aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

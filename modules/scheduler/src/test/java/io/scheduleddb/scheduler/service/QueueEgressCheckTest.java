@@ -21,7 +21,8 @@ class QueueEgressCheckTest {
   private static final String BLOCKED = "http://blocked.test/token";
 
   private final QueueService queues =
-      new ReplicatedQueueService(null, new BlockingCallSender(), InstantSource.system());
+      new ReplicatedQueueService(
+          null, new BlockingCallSender(), InstantSource.system(), Duration.ofDays(30));
 
   private record BlockingCallSender() implements CallSender {
     @Override

@@ -31,7 +31,7 @@ public final class CheckedTables {
               "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason")
           .searchedBy(
               "queue, key, priority, since, asked, stage, maybe_called, rank, handler, deadline,"
-                  + " lease, lease_queue, request_id, lease_kind, expires_at");
+                  + " level, lease, lease_queue, request_id, lease_kind, expires_at");
   public static final CheckedTable SLOT_GRANT =
       CheckedTable.of(
           "slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until, claims_after");
@@ -65,7 +65,15 @@ public final class CheckedTables {
           "queue",
           "name",
           "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
-              + " on_failure, on_success, oauth2");
+              + " on_failure, on_success, oauth2, burst, fair, strict_priority, key_starts,"
+              + " key_period_ms, key_burst, keep_completed_ms");
+  public static final CheckedTable QUEUE_STATE =
+      CheckedTable.of(
+          "queue_state", "queue", "queue, last_turn, limited_keys, stage, level, rank, job, due");
+  public static final CheckedTable KEY_LIMIT =
+      CheckedTable.of("key_limit", "queue, key", "queue, key, next_start, held_until, check_at");
+  public static final CheckedTable QUOTA_WAIT =
+      CheckedTable.of("quota_wait", "namespace, number", "namespace, number, queue, offered_at");
   public static final CheckedTable QUEUE_HOLD =
       CheckedTable.of("queue_hold", "queue", "queue, until");
   public static final CheckedTable CALENDAR =
@@ -143,6 +151,9 @@ public final class CheckedTables {
           EXECUTION_INPUT,
           QUEUE,
           QUEUE_HOLD,
+          QUEUE_STATE,
+          KEY_LIMIT,
+          QUOTA_WAIT,
           CALENDAR,
           JOB_CALENDAR,
           NAMESPACE,

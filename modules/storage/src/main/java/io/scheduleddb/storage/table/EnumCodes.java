@@ -141,6 +141,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case ADMITTED -> 3;
                 case READY -> 5;
                 case LEASED -> 6;
+                case TURN -> 7;
                 case RETRY -> 4;
               });
 

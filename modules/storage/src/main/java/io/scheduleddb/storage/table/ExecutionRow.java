@@ -24,6 +24,7 @@ final class ExecutionRow {
 
   static final int KEY_COLUMNS = 4;
   static final int TICKET = CheckedTables.SLOT_ENTRY.columns().size();
+  static final int LEVEL = CheckedTables.SLOT_ENTRY.covered().indexOf("level");
   static final int LEASE = CheckedTables.SLOT_ENTRY.covered().indexOf("lease");
   static final int WIDTH = CheckedTables.SLOT_ENTRY.width();
 
@@ -104,17 +105,18 @@ final class ExecutionRow {
     }
     Instant deadline = values[TICKET + 9] == null ? null : instant(TICKET + 9);
     return new QueueTicket(
-        job(),
-        due(),
-        new QueuePlacement(
-            queue.isEmpty() ? null : queue, code(TICKET + 2), (String) values[TICKET + 1]),
-        instant(TICKET + 3),
-        instant(TICKET + 4),
-        EnumCodes.STAGE.word(code(TICKET + 5)),
-        number(TICKET + 6) != 0,
-        values[TICKET + 8] instanceof String handler
-            ? new QueueTicket.Work(handler, deadline)
-            : null);
+            job(),
+            due(),
+            new QueuePlacement(
+                queue.isEmpty() ? null : queue, code(TICKET + 2), (String) values[TICKET + 1]),
+            instant(TICKET + 3),
+            instant(TICKET + 4),
+            EnumCodes.STAGE.word(code(TICKET + 5)),
+            number(TICKET + 6) != 0,
+            values[TICKET + 8] instanceof String handler
+                ? new QueueTicket.Work(handler, deadline)
+                : null)
+        .ranked(code(LEVEL), number(TICKET + 7));
   }
 
   @Nullable StoredLease lease() {
@@ -151,7 +153,8 @@ final class ExecutionRow {
         ticket.tried() ? 1L : 0L,
         ticket.rank(),
         ticket.work() == null ? null : ticket.work().handler(),
-        deadline == null ? null : deadline.toEpochMilli());
+        deadline == null ? null : deadline.toEpochMilli(),
+        (long) ticket.level());
   }
 
   /// `lease_kind` is 0 for a callback and 1 for a worker, plus 2 once the lease has ended.

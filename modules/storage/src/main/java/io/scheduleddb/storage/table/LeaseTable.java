@@ -180,12 +180,16 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
     int room = max == 0 ? Integer.MAX_VALUE : max - running(name, max);
     return new LeaseLimits(
         queue.paused() || new DeliveryStateTable(session).load() instanceof DeliveryState.Paused,
-        Math.min(room, room(namespace, quota.concurrency())),
+        room,
         queues.heldUntil(name),
         queue.rate() == null ? null : new LeaseLimits.Pace(queue.rate(), queues.nextStart(name)),
-        quota.callRate() == null
-            ? null
-            : new LeaseLimits.Pace(quota.callRate(), nextStart(namespace)));
+        new LeaseLimits.Share(
+            name,
+            room(namespace, quota.concurrency()),
+            quota.callRate() == null
+                ? null
+                : new LeaseLimits.Pace(quota.callRate(), nextStart(namespace)),
+            quota.limitsCalls() ? new TurnTable(session).line(namespace) : List.of()));
   }
 
   private int room(NamespaceName namespace, int max) {

@@ -1,17 +1,19 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of queues.
@@ -22,15 +24,12 @@ public final class QueueTable {
   private static final String PUT =
       "INSERT "
           + CheckedTables.QUEUE.into()
-          + """
-
-          ON CONFLICT DO UPDATE SET starts = excluded.starts, period_ms = excluded.period_ms,
-            concurrency = excluded.concurrency, key_concurrency = excluded.key_concurrency,
-            paused = excluded.paused, reason = excluded.reason,
-            signing_secret = excluded.signing_secret,
-            on_failure = excluded.on_failure, on_success = excluded.on_success,
-            oauth2 = excluded.oauth2, checksum = excluded.checksum\
-          """;
+          + CheckedTables.QUEUE.columns().stream()
+              .skip(1)
+              .map(column -> column + " = excluded." + column)
+              .collect(
+                  Collectors.joining(
+                      ", ", " ON CONFLICT DO UPDATE SET ", ", checksum = excluded.checksum"));
 
   private static final String REMOVE = "DELETE FROM queue WHERE name = ?";
   private static final String NAMES = "SELECT name FROM queue ORDER BY name LIMIT ?";
@@ -83,23 +82,34 @@ public final class QueueTable {
 
   public void put(Queue queue) {
     resize(queue.name(), StoredSize.of(queue));
-    SqlStatement put = session.settingsChange(PUT).text(queue.name());
     Queue.Rate rate = queue.rate();
-    if (rate == null) {
-      put.nothing().nothing();
-    } else {
-      put.number(rate.starts()).millis(rate.period());
-    }
-    (queue.concurrency() == 0 ? put.nothing() : put.number(queue.concurrency()))
-        .number(queue.keyConcurrency())
-        .flag(queue.paused())
-        .text(queue.reason())
-        .text(queue.signingSecret())
-        .text(NotificationTable.text(queue.notifications().onFailure()))
-        .text(NotificationTable.text(queue.notifications().onSuccess()))
-        .text(OAuthClient.textOrNull(queue.oauth()))
-        .checksum(CheckedTables.QUEUE)
-        .run();
+    Queue.Rate keyRate = queue.keyRate();
+    @Nullable Object[] row = {
+      queue.name(),
+      rate == null ? null : (long) rate.starts(),
+      rate == null ? null : rate.period().toMillis(),
+      nullIfZero(queue.concurrency()),
+      (long) queue.keyConcurrency(),
+      queue.paused() ? 1L : 0L,
+      queue.reason(),
+      queue.signingSecret(),
+      NotificationTable.text(queue.notifications().onFailure()),
+      NotificationTable.text(queue.notifications().onSuccess()),
+      OAuthClient.textOrNull(queue.oauth()),
+      // The defaults are NULL, as in a migrated row.
+      rate == null ? null : nullIfZero(rate.burst()),
+      queue.order().fair() ? 1L : null,
+      queue.order().strictPriority() ? 1L : null,
+      keyRate == null ? null : (long) keyRate.starts(),
+      keyRate == null ? null : keyRate.period().toMillis(),
+      keyRate == null ? null : nullIfZero(keyRate.burst()),
+      queue.keepCompleted() == null ? null : queue.keepCompleted().toMillis()
+    };
+    session.settingsChange(PUT).values(row, 0, row.length).checksum(CheckedTables.QUEUE).run();
+  }
+
+  private static @Nullable Long nullIfZero(long number) {
+    return number == 0 ? null : number;
   }
 
   public boolean remove(String name) {
@@ -150,17 +160,31 @@ public final class QueueTable {
 
   private static Queue read(Row row) {
     String name = row.verify(CheckedTables.QUEUE).text();
-    Long starts = row.numberOrNull();
-    var period = row.millisOrNull();
+    int starts = row.code();
+    Duration period = row.millis();
+    int concurrency = row.code();
+    int keyConcurrency = row.code();
+    boolean paused = row.flag();
+    String reason = row.textOrNull();
+    String signingSecret = row.textOrNull();
+    JobNotifications notifications = NotificationTable.read(row);
+    OAuthClient oauth = OAuthClient.parseOrNull(row.textOrNull());
     return new Queue(
         name,
-        starts == null || period == null ? null : new Queue.Rate(starts.intValue(), period),
-        row.code(),
-        row.code(),
-        row.flag(),
-        row.textOrNull(),
-        row.textOrNull(),
-        NotificationTable.read(row),
-        OAuthClient.parseOrNull(row.textOrNull()));
+        rate(starts, period, row.code()),
+        concurrency,
+        keyConcurrency,
+        paused,
+        reason,
+        signingSecret,
+        notifications,
+        oauth,
+        new Queue.Order(row.flag(), row.flag()),
+        rate(row.code(), row.millis(), row.code()),
+        row.millisOrNull());
+  }
+
+  private static Queue.@Nullable Rate rate(int starts, Duration period, int burst) {
+    return starts == 0 ? null : new Queue.Rate(starts, period, burst);
   }
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -10,6 +11,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,36 +22,45 @@ import org.jspecify.annotations.Nullable;
 public final class QueueTicketTable {
   private static final String IN_QUEUE =
       ExecutionRows.SELECT
-          + "INDEXED BY ticket_by_stage WHERE queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
+          + "INDEXED BY ticket_by_stage WHERE queue = ? AND stage = ? ORDER BY level, rank, job, due LIMIT ?";
   private static final String WITH_KEY =
       ExecutionRows.SELECT
           + "INDEXED BY ticket_by_key WHERE"
-          + " queue = ? AND key = ? AND stage = ? ORDER BY since, job, due LIMIT ?";
+          + " queue = ? AND key = ? AND stage = ? ORDER BY level, since, job, due LIMIT ?";
+
+  private static final String AFTER =
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_by_stage WHERE queue = ? AND stage = ?"
+          + " AND (level, rank, job, due) > (?, ?, ?, ?) ORDER BY level, rank, job, due LIMIT ?";
+  private static final String LAST_WITH_KEY =
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_by_key WHERE queue = ? AND key = ? AND stage = ?"
+          + " ORDER BY level DESC, since DESC, job DESC, due DESC LIMIT 1";
 
   /// The stage must be a literal, or SQLite won't use the partial index.
   private static final String READY =
       ExecutionRows.SELECT
           + "INDEXED BY ticket_ready WHERE stage = 5 AND queue = ? AND handler = ?"
-          + " AND (rank, job, due) <= (?, ?, ?) ORDER BY rank, job, due LIMIT ?";
+          + " AND (level, rank, job, due) <= (?, ?, ?, ?) ORDER BY level, rank, job, due LIMIT ?";
 
   private static final String DEADLINES =
       ExecutionRows.SELECT + "WHERE deadline IS NOT NULL ORDER BY deadline, job, due LIMIT ?";
 
   private static final String COUNT_IN_QUEUE =
       "SELECT count(*) FROM (SELECT 1 FROM slot_entry WHERE queue = ? AND stage = ? LIMIT ?)";
-  private static final String COUNT_WITH_KEY =
-      """
-      SELECT count(*) FROM
-      (SELECT 1 FROM slot_entry WHERE queue = ? AND key = ? AND stage = ? LIMIT ?)\
-      """;
+  private static final String ROWS_WITH_KEY =
+      "SELECT 1 FROM slot_entry INDEXED BY ticket_by_key WHERE queue = ?1 AND key = ?2 AND stage = ";
+  private static final Map<List<Stage>, String> COUNTS_WITH_KEY = new ConcurrentHashMap<>();
   private static final String NEXT_KEY =
       "SELECT min(key) FROM slot_entry WHERE queue = ? AND key > ?";
   private static final String NEXT_QUEUE =
       "SELECT min(queue) FROM slot_entry WHERE stage = ? AND queue > ?";
+  private static final String NEXT_LEVEL =
+      "SELECT min(level) FROM slot_entry WHERE queue = ? AND stage = ? AND level > ?";
   private static final String OLDEST =
       """
       SELECT min(asked) FROM
-      (SELECT asked FROM slot_entry WHERE queue = ? AND stage = ? ORDER BY rank LIMIT ?)\
+      (SELECT asked FROM slot_entry WHERE queue = ? AND stage = ? AND level = ? ORDER BY rank LIMIT ?)\
       """;
 
   private final Session session;
@@ -92,15 +106,26 @@ public final class QueueTicketTable {
             .number(limit));
   }
 
+  public List<QueueTicket> after(String queue, TurnStore.Position position, int limit) {
+    return all(TurnTable.bind(session.sql(AFTER).text(queue), position).number(limit));
+  }
+
+  public @Nullable QueueTicket last(String queue, String key, Stage stage) {
+    List<QueueTicket> last =
+        all(session.sql(LAST_WITH_KEY).text(queue).text(key).number(EnumCodes.STAGE.of(stage)));
+    return last.isEmpty() ? null : last.getFirst();
+  }
+
   /// Merges the handlers' tickets. Once `limit` are found, only tickets ahead of the last are read.
   List<QueueTicket> ready(String queue, List<String> handlers, int limit) {
     List<QueueTicket> found = new ArrayList<>();
     for (String handler : handlers) {
       SqlStatement query = session.sql(READY).text(queue).text(handler);
       if (found.size() < limit) {
-        query.number(Long.MAX_VALUE).number(0).number(0);
+        query.number(Long.MAX_VALUE).number(0).number(0).number(0);
       } else {
         query
+            .number(found.getLast().level())
             .number(found.getLast().rank())
             .number(found.getLast().job())
             .instant(found.getLast().due());
@@ -121,14 +146,15 @@ public final class QueueTicketTable {
         session.sql(COUNT_IN_QUEUE).text(queue).number(EnumCodes.STAGE.of(stage)).number(limit));
   }
 
-  public int count(String queue, String key, Stage stage, int limit) {
-    return counted(
-        session
-            .sql(COUNT_WITH_KEY)
-            .text(queue)
-            .text(key)
-            .number(EnumCodes.STAGE.of(stage))
-            .number(limit));
+  public int count(String queue, String key, List<Stage> stages, int limit) {
+    String query = COUNTS_WITH_KEY.computeIfAbsent(stages, QueueTicketTable::countWithKey);
+    return counted(session.sql(query).text(queue).text(key).number(limit));
+  }
+
+  private static String countWithKey(List<Stage> stages) {
+    return stages.stream()
+        .map(stage -> ROWS_WITH_KEY + EnumCodes.STAGE.of(stage))
+        .collect(Collectors.joining(" UNION ALL ", "SELECT count(*) FROM (", " LIMIT ?3)"));
   }
 
   public @Nullable String keyAfter(String queue, String key) {
@@ -183,19 +209,36 @@ public final class QueueTicketTable {
   }
 
   /// Returns the earliest planned start among the waiting tickets, or null if none is waiting.
-  /// Considers only the first `next` tickets of each waiting stage.
+  /// Considers only the first `next` tickets of each waiting stage and level.
   public @Nullable Instant oldest(String queue, int next) {
     return Stage.WAITING.stream()
-        .flatMap(stage -> Stream.ofNullable(oldest(queue, stage, next)))
+        .flatMap(stage ->
+            Stream.iterate(
+                    levelAfter(queue, stage, Long.MIN_VALUE),
+                    Optional::isPresent,
+                    level -> levelAfter(queue, stage, level.orElseThrow()))
+                .flatMap(
+                    level -> Stream.ofNullable(oldest(queue, stage, level.orElseThrow(), next))))
         .min(Comparator.naturalOrder())
         .orElse(null);
   }
 
-  private @Nullable Instant oldest(String queue, Stage stage, int next) {
+  private Optional<Long> levelAfter(String queue, Stage stage, long level) {
+    return Optional.ofNullable(
+        session
+            .sql(NEXT_LEVEL)
+            .text(queue)
+            .number(EnumCodes.STAGE.of(stage))
+            .number(level)
+            .first(Row::numberOrNull));
+  }
+
+  private @Nullable Instant oldest(String queue, Stage stage, long level, int next) {
     return session
         .sql(OLDEST)
         .text(queue)
         .number(EnumCodes.STAGE.of(stage))
+        .number(level)
         .number(next)
         .first(Row::instantOrNull);
   }

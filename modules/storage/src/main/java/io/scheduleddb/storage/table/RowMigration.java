@@ -48,7 +48,10 @@ public final class RowMigration {
         CheckedTables.OLD_TICKET,
         old ->
             change(
-                old, row -> row.with(ExecutionRow.TICKET, Arrays.copyOfRange(old, 2, old.length))));
+                old,
+                row ->
+                    row.with(ExecutionRow.TICKET, Arrays.copyOfRange(old, 2, old.length))
+                        .with(ExecutionRow.LEVEL, 0L)));
     moveAll(
         "leases",
         CheckedTables.OLD_LEASE,

@@ -63,6 +63,12 @@ public final class UsageMigration {
     }
     byName(Usage.Kind.CALENDARS, "calendar", CalendarTable.BYTES);
     byName(Usage.Kind.SECRETS, "secret", SecretTable.BYTES);
+    if (Schema.version(session) == Schema.CURRENT) {
+      byName(
+          Usage.Kind.HISTORY,
+          "(SELECT queue AS name, key FROM key_limit)",
+          StoredSize.INPUT + " + 2 * (octet_length(name) + octet_length(key))");
+    }
     queues();
     keys();
     usage.store();

@@ -5,6 +5,7 @@ import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.IntFunction;
 
 /// A queue of empty worker jobs with the handler `noop`.
 record WorkerQueue(BenchCluster nodes, String name) {
@@ -12,14 +13,19 @@ record WorkerQueue(BenchCluster nodes, String name) {
 
   /// Creates jobs that are due now. Their leases don't expire during a benchmark.
   void add(int jobs) throws IOException, InterruptedException {
+    add(jobs, _ -> "");
+  }
+
+  /// Like [#add(int)], with further JSON members for each job, each followed by a comma.
+  void add(int jobs, IntFunction<String> members) throws IOException, InterruptedException {
     nodes.create(
         jobs,
-        _ ->
+        i ->
             """
-            {"timestamp":"%s","queue":"%s","handler":"noop",\
+            {%s"timestamp":"%s","queue":"%s","handler":"noop",\
             "heartbeat_timeout":"24h","work_timeout":"24h"}\
             """
-                .formatted(Instant.now(), name));
+                .formatted(members.apply(i), Instant.now(), name));
   }
 
   /// Waits until jobs wait for a worker and the log is idle, so that all of them are in the queue.

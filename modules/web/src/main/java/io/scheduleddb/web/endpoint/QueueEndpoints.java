@@ -23,6 +23,7 @@ import io.scheduleddb.web.resource.LeaseWriter;
 import io.scheduleddb.web.resource.NotificationFields;
 import io.scheduleddb.web.resource.OAuthFields;
 import io.scheduleddb.web.resource.QueueFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The endpoints under `/queues`.
 public final class QueueEndpoints {
+  private static final String LIMITED_KEYS =
+      "with key_concurrency, a failing job holds its key, so new jobs with a concurrency_key"
+          + " get the short retry policy (5 attempts within 15 s) unless they set retry";
+
   private QueueEndpoints() {}
 
   public static ApiResponse put(ApiRequest exchange) {
@@ -43,10 +48,14 @@ public final class QueueEndpoints {
     SecretWarnings secrets =
         new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     secrets.check(wanted);
+    List<String> warnings = new ArrayList<>(secrets.warnings());
+    if (wanted.order().fair() && wanted.keyConcurrency() > 0) {
+      warnings.add(LIMITED_KEYS);
+    }
     if (exchange.query().bool("dry_run")) {
       queues.check(wanted);
       return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'))
-          .warning(secrets.warnings());
+          .warning(warnings);
     }
     Reply.QueueSet set = queues.put(wanted, fields.paused);
     if (set.queue().paused()) {
@@ -55,7 +64,7 @@ public final class QueueEndpoints {
     Status status = set.created() ? Status.CREATED_201 : Status.OK_200;
     return ApiResponse.json(status, settings(set.queue(), new JsonBuffer().open('{')).close('}'))
         .with(exchange.location("/queues/" + exchange.rawId()))
-        .warning(secrets.warnings());
+        .warning(warnings);
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
@@ -150,7 +159,11 @@ public final class QueueEndpoints {
   static void write(String name, Queue.@Nullable Rate rate, JsonBuffer out) {
     if (rate != null) {
       out.name(name).open('{').name("starts").number(rate.starts());
-      out.name("per").text(rate.period().toString()).close('}');
+      out.name("per").text(rate.period().toString());
+      if (rate.burst() > 0) {
+        out.name("burst").number(rate.burst());
+      }
+      out.close('}');
     }
   }
 
@@ -161,6 +174,16 @@ public final class QueueEndpoints {
       out.name("concurrency").number(queue.concurrency());
     }
     out.name("key_concurrency").number(queue.keyConcurrency());
+    write("key_rate", queue.keyRate(), out);
+    if (queue.order().fair()) {
+      out.name("order").text("fair");
+    }
+    if (queue.order().strictPriority()) {
+      out.name("strict_priority").bool(true);
+    }
+    if (queue.keepCompleted() != null) {
+      out.name("keep_completed").text(queue.keepCompleted().toString());
+    }
     if (queue.oauth() != null) {
       OAuthFields.write("oauth2", queue.oauth(), out);
     }

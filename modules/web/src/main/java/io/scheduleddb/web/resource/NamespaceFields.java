@@ -24,9 +24,9 @@ public final class NamespaceFields {
           "max_bytes",
           field(in -> Scalars.integer(in, 1, Quota.MAX_BYTES), (f, v) -> f.maxBytes = v),
           "create_rate",
-          field(QueueFields::rate, (f, v) -> f.createRate = v),
+          field(RateFields::read, (f, v) -> f.createRate = v),
           "call_rate",
-          field(QueueFields::rate, (f, v) -> f.callRate = v),
+          field(RateFields::read, (f, v) -> f.callRate = v),
           "concurrency",
           field(
               in -> (int) Scalars.integer(in, 1, Queue.MAX_CONCURRENCY),

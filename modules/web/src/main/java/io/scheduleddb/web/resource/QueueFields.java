@@ -2,6 +2,8 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
@@ -16,33 +18,51 @@ import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The parsed body of `PUT /queues/{name}`.
 public final class QueueFields {
-  private static final Duration MAX_RATE_PERIOD = Duration.ofDays(7);
+  private static final Duration MAX_KEEP_COMPLETED = Duration.ofDays(3_650);
+  private static final Map<String, Boolean> IS_FAIR =
+      new TreeMap<>(Map.of("oldest", false, "fair", true));
+
+  private static final String KEY_CONCURRENCY_RANGE =
+      "must be a whole number from 1 to "
+          + Queue.MAX_CONCURRENCY
+          + ", or 0 (no limit) with order: fair";
 
   public static final Map<String, FieldReader<QueueFields>> TABLE =
-      Map.of(
-          "on_failure",
-          field(in -> NotificationFields.read(in, true), (f, v) -> f.onFailure = v),
-          "on_success",
-          field(in -> NotificationFields.read(in, false), (f, v) -> f.onSuccess = v),
-          "rate",
-          field(QueueFields::rate, (f, v) -> f.rate = v),
-          "concurrency",
-          field(QueueFields::concurrency, (f, v) -> f.concurrency = v),
-          "key_concurrency",
-          field(QueueFields::concurrency, (f, v) -> f.keyConcurrency = v),
-          "paused",
-          field(Scalars::bool, (f, v) -> f.paused = v),
-          "signing_secret",
-          field(Scalars::name, (f, v) -> f.signingSecret = v),
-          "oauth2",
-          field(in -> OAuthFields.read(in, true), (f, v) -> f.oauth = v),
-          "name",
-          field(Scalars::name, (f, v) -> f.name = v));
+      Map.ofEntries(
+          Map.entry(
+              "on_failure",
+              field(in -> NotificationFields.read(in, true), (f, v) -> f.onFailure = v)),
+          Map.entry(
+              "on_success",
+              field(in -> NotificationFields.read(in, false), (f, v) -> f.onSuccess = v)),
+          Map.entry("rate", field(RateFields::readWithBurst, (f, v) -> f.rate = v)),
+          Map.entry(
+              "concurrency",
+              field(
+                  in -> (int) Scalars.integer(in, 1, Queue.MAX_CONCURRENCY),
+                  (f, v) -> f.concurrency = v)),
+          Map.entry("order", field(in -> Scalars.choice(in, IS_FAIR), (f, v) -> f.isFair = v)),
+          Map.entry("strict_priority", field(Scalars::bool, (f, v) -> f.strictPriority = v)),
+          Map.entry(
+              "key_concurrency",
+              field(QueueFields::keyConcurrency, (f, v) -> f.keyConcurrency = v)),
+          Map.entry("key_rate", field(RateFields::readWithBurst, (f, v) -> f.keyRate = v)),
+          Map.entry(
+              "keep_completed",
+              field(
+                  in -> Scalars.duration(in, Duration.ofMinutes(1), MAX_KEEP_COMPLETED),
+                  (f, v) -> f.keepCompleted = v)),
+          Map.entry("paused", field(Scalars::bool, (f, v) -> f.paused = v)),
+          Map.entry("signing_secret", field(Scalars::name, (f, v) -> f.signingSecret = v)),
+          Map.entry("oauth2", field(in -> OAuthFields.read(in, true), (f, v) -> f.oauth = v)),
+          Map.entry("name", field(Scalars::name, (f, v) -> f.name = v)));
 
   /// The read-only fields, which appear only in responses.
   static final Set<String> SHOWN =
@@ -59,19 +79,14 @@ public final class QueueFields {
   private static final ObjectReader<QueueFields> READER =
       new ObjectReader<>(TABLE, SHOWN).ignoringReadOnly();
 
-  private static final Map<String, FieldReader<RateFields>> RATE_TABLE =
-      Map.of(
-          "starts",
-          field(in -> (int) Scalars.integer(in, 1, 1_000_000), (f, v) -> f.starts = v),
-          "per",
-          field(
-              in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_RATE_PERIOD),
-              (f, v) -> f.per = v));
-
   private @Nullable String name;
   private @Nullable Rate rate;
   private int concurrency;
-  private int keyConcurrency = 1;
+  private boolean isFair;
+  private boolean strictPriority;
+  private @Nullable Integer keyConcurrency;
+  private @Nullable Rate keyRate;
+  private @Nullable Duration keepCompleted;
   private @Nullable String signingSecret;
   private @Nullable OAuthClient oauth;
   private @Nullable NotificationRule onFailure;
@@ -79,11 +94,6 @@ public final class QueueFields {
 
   /// Whether to pause the queue; null if the request doesn't say.
   public @Nullable Boolean paused;
-
-  private static final class RateFields {
-    private int starts;
-    private @Nullable Duration per;
-  }
 
   /// Parses the body for the queue named `path`.
   public static QueueFields read(String json, String path) {
@@ -105,30 +115,32 @@ public final class QueueFields {
     return fields;
   }
 
+  /// Returns the settings, and throws if they conflict.
   public Queue queue(String name) {
+    int keyLimit = Objects.requireNonNullElse(keyConcurrency, isFair ? 0 : 1);
+    if (keyLimit == 0 && !isFair) {
+      throw new ProblemException(Problem.field("/key_concurrency", KEY_CONCURRENCY_RANGE));
+    }
     return new Queue(
         name,
         rate,
         concurrency,
-        keyConcurrency,
+        keyLimit,
         false,
         null,
         signingSecret,
         JobNotifications.of(onFailure, onSuccess),
-        oauth);
+        oauth,
+        new Queue.Order(isFair, strictPriority),
+        keyRate,
+        keepCompleted);
   }
 
-  static Rate rate(JsonInput in) {
-    Scalars.expect(in, Event.START_OBJECT, "an object");
-    RateFields fields = new RateFields();
-    new ObjectReader<>(RATE_TABLE, Set.of()).readInside(in, fields);
-    if (fields.starts == 0 || fields.per == null) {
-      throw new InvalidFieldException("must have starts and per");
+  private static int keyConcurrency(JsonInput in) {
+    try {
+      return (int) Scalars.integer(in, 0, Queue.MAX_CONCURRENCY);
+    } catch (InvalidFieldException _) {
+      throw new InvalidFieldException(KEY_CONCURRENCY_RANGE);
     }
-    return new Rate(fields.starts, fields.per);
-  }
-
-  private static int concurrency(JsonInput in) {
-    return (int) Scalars.integer(in, 1, Queue.MAX_CONCURRENCY);
   }
 }

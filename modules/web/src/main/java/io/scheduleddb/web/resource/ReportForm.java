@@ -36,7 +36,7 @@ public final class ReportForm {
   public enum Kind {
     HEARTBEAT("progress message checkpoint"),
     COMPLETE("result"),
-    FAIL("error final shutdown retry_after result checkpoint"),
+    FAIL("error final shutdown rate_limited retry_after result checkpoint"),
     RELEASE("delay checkpoint");
 
     private final String fields;
@@ -70,6 +70,8 @@ public final class ReportForm {
           field(Scalars::bool, (form, v) -> form.isFinal = v),
           "shutdown",
           field(Scalars::bool, (form, v) -> form.isShutdown = v),
+          "rate_limited",
+          field(Scalars::bool, (form, v) -> form.isRateLimited = v),
           "retry_after",
           field(ReportForm::delay, (form, v) -> form.retryAfter = v),
           "delay",
@@ -106,6 +108,7 @@ public final class ReportForm {
   private @Nullable String error;
   private boolean isFinal;
   private boolean isShutdown;
+  private boolean isRateLimited;
   private @Nullable Duration retryAfter;
   private Duration delay = Duration.ZERO;
   private @Nullable Problem problem;
@@ -120,6 +123,7 @@ public final class ReportForm {
     if (!body.isEmpty()) {
       FieldErrors errors = new FieldErrors();
       Objects.requireNonNull(READERS.get(kind)).readBody(body, form, errors);
+      form.checkRateLimit(errors);
       errors.refuse();
     }
     return form;
@@ -153,7 +157,17 @@ public final class ReportForm {
     return form;
   }
 
+  private void checkRateLimit(FieldErrors errors) {
+    if (isRateLimited && (isFinal || isShutdown)) {
+      errors.add(
+          "/rate_limited", "can't be true together with " + (isFinal ? "final" : "shutdown"));
+    } else if (isRateLimited && retryAfter == null && !errors.hasError("retry_after")) {
+      errors.add("/retry_after", "is required with rate_limited, as a duration such as 30s");
+    }
+  }
+
   private void checkElement(FieldErrors errors) {
+    checkRateLimit(errors);
     errors.require("token", token);
     errors.require("action", kind);
     for (String name : given) {
@@ -230,7 +244,8 @@ public final class ReportForm {
           case HEARTBEAT -> new LeaseReport.Heartbeat(progress, message, checkpoint);
           case COMPLETE -> new LeaseReport.Complete(result);
           case FAIL ->
-              new LeaseReport.Fail(error, isFinal, retryAfter, result, checkpoint, isShutdown);
+              new LeaseReport.Fail(
+                  error, isFinal, retryAfter, result, checkpoint, isShutdown, isRateLimited);
           case RELEASE -> new LeaseReport.Release(delay, checkpoint);
         });
   }

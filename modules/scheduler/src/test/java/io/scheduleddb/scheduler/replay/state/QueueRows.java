@@ -73,6 +73,7 @@ final class QueueRows {
       case RETRY -> "retry";
       case READY -> "ready";
       case LEASED -> "leased";
+      case TURN -> "turn";
     };
   }
 }

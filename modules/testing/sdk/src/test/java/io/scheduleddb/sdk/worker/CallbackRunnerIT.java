@@ -3,6 +3,7 @@ package io.scheduleddb.sdk.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -12,6 +13,7 @@ import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.Leases;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.QueueLimits;
 import io.scheduleddb.client.StopReason;
 import io.scheduleddb.client.WebhookVerifier;
 import io.scheduleddb.client.WorkHandler;
@@ -130,5 +132,18 @@ class CallbackRunnerIT {
         assertThrows(ApiException.class, () -> leases.fail(lease, new IOException()));
     assertEquals(409, late.status());
     assertFalse(late.getMessage().contains("sdbl_"), late.getMessage());
+  }
+
+  @Test
+  void aRateLimitHoldsTheQueue() throws Exception {
+    handler =
+        _ -> {
+          throw JobFailedException.rateLimited(Duration.ofMinutes(5), "slow down");
+        };
+    assertTrue(NODE.client().queues().set("limited", new QueueLimits().fair()).isFair());
+    NODE.client().jobs().create(job("limited").queue("limited"));
+    Await.LONG.until(
+        "the queue is held", () -> NODE.client().queues().get("limited").heldUntil().isPresent());
+    NODE.client().jobs().delete("limited");
   }
 }

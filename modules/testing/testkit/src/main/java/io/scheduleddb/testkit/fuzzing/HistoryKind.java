@@ -18,7 +18,9 @@ public enum HistoryKind {
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
   DEPENDENCIES(20, 3, setup -> new DependenciesHistory(setup).play()),
   HELD_CALLS(20, 1, setup -> new HeldCallsHistory(setup).play()),
-  LEASES(8, 3, setup -> new LeaseHistory(setup).play()),
+  LEASES(8, 3, setup -> new LeaseHistory(setup, false).play()),
+  ORDERED_LEASES(20, 9, setup -> new LeaseHistory(setup, true).play()),
+  QUEUE_ORDER(20, 13, setup -> new QueueOrderHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());
 
   private final int everyNthSeed;

@@ -28,12 +28,16 @@ final class LeaseHistory implements SimulationObserver {
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
   private final boolean calm;
+  private final boolean ordered;
   private final LeaseRecorder recorder;
   private final HoldersGetClearAnswers answers;
   private final LeaseHolders holders;
   private final List<SimulatedWorker> workers = new ArrayList<>();
 
-  LeaseHistory(HistorySetup setup) {
+  /// @param ordered whether the queues can be fair, and have strict priorities, key rates and
+  ///   bursts
+  LeaseHistory(HistorySetup setup, boolean ordered) {
+    this.ordered = ordered;
     random = setup.random;
     trace = setup.trace;
     calm = random.nextInt(3) == 0;
@@ -51,7 +55,7 @@ final class LeaseHistory implements SimulationObserver {
       cluster.randomFaults().end();
     }
     LeaseUsers users = new LeaseUsers(cluster, recorder, cluster.now().plusSeconds(70));
-    users.setLimits();
+    users.setLimits(ordered);
     startWorkers();
     NodeFaults faults = new NodeFaults(cluster);
     // The steps are events, so that they also happen while a holder waits for a response.

@@ -67,13 +67,16 @@ final class LeaseUsers {
   }
 
   /// Creates the namespace and the queues with random limits.
-  void setLimits() {
+  void setLimits(boolean ordered) {
     boolean limited = random.nextInt(3) == 0;
     Quota quota = limited ? new Quota(0, null, rate(), random.nextInt(5)) : Quota.NONE;
-    insist(new NamespaceCommand.PutNamespace(TEAM, quota));
+    insist(cluster, new NamespaceCommand.PutNamespace(TEAM, quota));
     for (String name : QUEUES) {
-      Queue queue = new Queue(name, rate(), random.nextInt(4), 1 + random.nextInt(2), false, null);
-      insist(new QueueCommand.PutQueue(queue, true));
+      Queue queue =
+          ordered
+              ? QueueOrderHistory.settings(name, random)
+              : new Queue(name, rate(), random.nextInt(4), 1 + random.nextInt(2), false, null);
+      insist(cluster, new QueueCommand.PutQueue(queue, true));
     }
   }
 
@@ -81,7 +84,8 @@ final class LeaseUsers {
     return random.nextInt(3) == 0 ? new Queue.Rate(2 + random.nextInt(8), seconds(5)) : null;
   }
 
-  private void insist(Command command) {
+  /// Submits a command until it succeeds.
+  static void insist(SimulatedCluster cluster, Command command) {
     CompletableFuture<Reply> reply;
     do {
       reply = cluster.someNode().submit(command);

@@ -106,7 +106,11 @@ final class LeaseLimitsHold extends LeasePromise {
     if (rate != null) {
       Instant from = model.now.minus(rate.period());
       long starts = taken.stream().filter(counts).filter(it -> it.startedAt.isAfter(from)).count();
-      check(starts <= rate.starts(), "a rate limit is exceeded", rate, taken.getLast());
+      check(
+          starts <= rate.starts() + Math.max(0, rate.burst() - 1),
+          "a rate limit is exceeded",
+          rate,
+          taken.getLast());
     }
   }
 }

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// A poll takes the executions in the order of their due times, where each priority level counts as
-/// ten seconds. The check covers the first leases of executions that wait for nothing else.
+/// ten seconds. The check covers the first leases of executions that wait for nothing else, in
+/// queues with the default order.
 final class LeasesGoInOrder extends LeasePromise {
   /// The executions that were queued for a later time than their due time, as in a backlog.
   private final Set<ExecutionKey> postponed = new HashSet<>();
@@ -40,7 +41,8 @@ final class LeasesGoInOrder extends LeasePromise {
     }
     if (replies.size() != 1
         || !(replies.getFirst() instanceof Reply.LeasesTaken(var taken))
-        || !(entry.commands().getFirst().unwrapped() instanceof LeaseCommand.TakeLeases take)) {
+        || !(entry.commands().getFirst().unwrapped() instanceof LeaseCommand.TakeLeases take)
+        || model.queue(take.request().queue()).reorders()) {
       return;
     }
     Set<ExecutionKey> leased =

@@ -32,7 +32,8 @@ final class NewWorkIsQueuedWhenDue extends LeasePromise {
           !due.isAfter(entry.time())
               && !due.plus(MISFIRE_GRACE).isBefore(entry.time())
               && debounce == null
-              && job.spec().placement().key() == null
+              && (job.spec().placement().key() == null
+                  || model.queue(job.spec().placement().name()).keyConcurrency() == 0)
               && !model.deliveriesPaused
               && LogFeature.QUEUED_AT_CREATION.isIn(entry.format());
       boolean isQueued =

@@ -116,7 +116,7 @@ final class QueueOrderHolds extends Promise {
     QueuePlacement placement = waiting.placement();
     return switch (waiting.stage()) {
       case QUEUE -> placement.key() == null && rank(waiting) < rank(starts);
-      case KEY ->
+      case KEY, TURN ->
           Objects.equals(placement.key(), starts.placement().key())
               && waiting.since().isBefore(starts.since());
       case AHEAD, ADMITTED, RETRY, READY, LEASED -> false;

@@ -78,12 +78,18 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
     long namespaceStart = tables.leaseStarts.getOrDefault(namespace.value(), 0L);
     return new LeaseLimits(
         queue.paused() || tables.deliveryState() instanceof DeliveryState.Paused,
-        Math.min(room(queue.concurrency(), inQueue), room(quota.concurrency(), inNamespace)),
+        room(queue.concurrency(), inQueue),
         tables.holds.get(name),
         queue.rate() == null
             ? null
             : new LeaseLimits.Pace(queue.rate(), tables.starts.getOrDefault(name, 0L)),
-        quota.callRate() == null ? null : new LeaseLimits.Pace(quota.callRate(), namespaceStart));
+        new LeaseLimits.Share(
+            name,
+            room(quota.concurrency(), inNamespace),
+            quota.callRate() == null
+                ? null
+                : new LeaseLimits.Pace(quota.callRate(), namespaceStart),
+            new MemoryTurns(tables, null).line(namespace)));
   }
 
   private static int room(int limit, long used) {

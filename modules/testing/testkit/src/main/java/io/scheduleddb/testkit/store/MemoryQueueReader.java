@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,21 +56,33 @@ final class MemoryQueueReader implements QueueStore.Reader {
           queue,
           tables.tickets.get(new ExecutionKey(job, due)),
           most > 0 && admitted > most,
-          tables.holds.get(placement.name()));
+          tables.holds.get(placement.name()),
+          placement.key() == null
+              ? null
+              : new MemoryTurns(tables, null).keyLimit(placement.name(), placement.key()));
     });
+  }
+
+  @Override
+  public @Nullable QueueTicket firstReady(String queue, String key) {
+    return store
+        .committed(tables ->
+            tables.tickets.values().stream()
+                .filter(MemoryQueues.with(queue, key, Stage.READY))
+                .min(QueueTicket.KEY_ORDER))
+        .orElse(null);
   }
 
   @Override
   public QueueStore.Load load(String queue) {
     int most = QueueStore.Load.MOST;
-    Predicate<QueueTicket> forKey = MemoryQueues.in(queue, Stage.KEY);
-    Predicate<QueueTicket> forQueue = MemoryQueues.in(queue, Stage.QUEUE);
-    Predicate<QueueTicket> forWorker = MemoryQueues.in(queue, Stage.READY);
+    List<Predicate<QueueTicket>> waiting =
+        Stage.WAITING.stream().map(stage -> MemoryQueues.in(queue, stage)).toList();
     return store.committed(tables ->
         new QueueStore.Load(
-            MemoryQueues.count(tables, forKey.or(forQueue).or(forWorker), most),
+            MemoryQueues.count(tables, waiting.stream().reduce(_ -> false, Predicate::or), most),
             new MemoryLeases(tables, null).running(queue, most),
-            Stream.of(forKey, forQueue, forWorker)
+            waiting.stream()
                 .flatMap(which -> next(tables, which))
                 .map(QueueTicket::asked)
                 .min(Comparator.naturalOrder())
@@ -80,8 +93,11 @@ final class MemoryQueueReader implements QueueStore.Reader {
   private static Stream<QueueTicket> next(Tables tables, Predicate<QueueTicket> which) {
     return tables.tickets.values().stream()
         .filter(which)
-        .sorted(Comparator.comparingLong(QueueTicket::rank))
-        .limit(QueueStore.Load.NEXT);
+        .sorted(QueueTicket.ORDER)
+        .collect(Collectors.groupingBy(QueueTicket::level))
+        .values()
+        .stream()
+        .flatMap(level -> level.stream().limit(QueueStore.Load.NEXT));
   }
 
   @Override
@@ -93,9 +109,11 @@ final class MemoryQueueReader implements QueueStore.Reader {
   @Override
   public List<String> waiting() {
     return store.committed(tables ->
-        tables.tickets.values().stream()
-            .filter(ticket -> ticket.stage() == Stage.QUEUE || ticket.stage() == Stage.READY)
-            .map(ticket -> ticket.placement().name())
+        Stream.concat(
+                tables.tickets.values().stream()
+                    .filter(QueueTicket::isPromoted)
+                    .map(ticket -> ticket.placement().name()),
+                tables.queueStates.keySet().stream())
             .distinct()
             .sorted()
             .toList());

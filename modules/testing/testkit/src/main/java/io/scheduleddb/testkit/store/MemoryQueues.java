@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The queues and tickets of one transaction.
 final class MemoryQueues implements QueueStore.Writer {
-  private static final Comparator<QueueTicket> BY_NUMBER =
-      Comparator.comparingLong(QueueTicket::job).thenComparing(QueueTicket::due);
+  private static final Comparator<TurnStore.Position> BY_POSITION =
+      Comparator.comparingInt(TurnStore.Position::level)
+          .thenComparingLong(TurnStore.Position::rank)
+          .thenComparingLong(TurnStore.Position::job)
+          .thenComparing(TurnStore.Position::due);
 
   private final Tables tables;
   private final MemoryWriter writer;
@@ -94,22 +98,17 @@ final class MemoryQueues implements QueueStore.Writer {
 
   @Override
   public List<QueueTicket> first(String queue, Stage stage, int limit) {
-    Comparator<QueueTicket> order = Comparator.comparingLong(QueueTicket::rank);
-    return first(tables, in(queue, stage), order, limit);
+    return first(tables, in(queue, stage), QueueTicket.ORDER, limit);
   }
 
   @Override
   public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
-    return first(tables, with(queue, key, stage), Comparator.comparing(QueueTicket::since), limit);
+    return first(tables, with(queue, key, stage), QueueTicket.KEY_ORDER, limit);
   }
 
   private static List<QueueTicket> first(
       Tables tables, Predicate<QueueTicket> which, Comparator<QueueTicket> order, int limit) {
-    return tables.tickets.values().stream()
-        .filter(which)
-        .sorted(order.thenComparing(BY_NUMBER))
-        .limit(limit)
-        .toList();
+    return tables.tickets.values().stream().filter(which).sorted(order).limit(limit).toList();
   }
 
   @Override
@@ -128,8 +127,34 @@ final class MemoryQueues implements QueueStore.Writer {
   }
 
   @Override
-  public int count(String queue, String key, Stage stage, int limit) {
-    return count(tables, with(queue, key, stage), limit);
+  public int count(String queue, String key, List<Stage> stages, int limit) {
+    return count(
+        tables,
+        ticket ->
+            key.equals(ticket.placement().key())
+                && ticket.placement().name().equals(queue)
+                && stages.contains(ticket.stage()),
+        limit);
+  }
+
+  @Override
+  public List<QueueTicket> after(String queue, TurnStore.Position position, int limit) {
+    Predicate<QueueTicket> isAfter =
+        ticket -> BY_POSITION.compare(TurnStore.Position.of(ticket), position) > 0;
+    return first(tables, in(queue, position.stage()).and(isAfter), QueueTicket.ORDER, limit);
+  }
+
+  @Override
+  public @Nullable QueueTicket last(String queue, String key, Stage stage) {
+    return tables.tickets.values().stream()
+        .filter(with(queue, key, stage))
+        .max(QueueTicket.KEY_ORDER)
+        .orElse(null);
+  }
+
+  @Override
+  public TurnStore turns() {
+    return new MemoryTurns(tables, writer);
   }
 
   static int count(Tables tables, Predicate<QueueTicket> which, int limit) {
@@ -145,7 +170,7 @@ final class MemoryQueues implements QueueStore.Writer {
     return ticket -> ticket.placement().name().equals(queue) && ticket.stage() == stage;
   }
 
-  private static Predicate<QueueTicket> with(String queue, String key, Stage stage) {
+  static Predicate<QueueTicket> with(String queue, String key, Stage stage) {
     return in(queue, stage).and(ticket -> key.equals(ticket.placement().key()));
   }
 }

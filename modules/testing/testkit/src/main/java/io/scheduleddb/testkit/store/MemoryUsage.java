@@ -58,6 +58,10 @@ record MemoryUsage(Tables tables) {
                   pastSpecSizes(owned),
                   inputSizes(owned),
                   sizes(
+                      tables.keyLimits,
+                      key -> name.has(key.substring(0, key.indexOf(' '))),
+                      StoredSize::of),
+                  sizes(
                       tables.history,
                       it -> owned.test(it.job()),
                       end -> StoredSize.ofOutcome(end.reason())),

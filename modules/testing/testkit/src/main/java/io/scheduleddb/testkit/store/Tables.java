@@ -28,6 +28,7 @@ import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.api.store.TurnStore;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -67,6 +68,9 @@ final class Tables {
   final NavigableMap<String, Queue> queues = new TreeMap<>();
   final NavigableMap<String, Long> starts = new TreeMap<>();
   final NavigableMap<String, Instant> holds = new TreeMap<>();
+  final NavigableMap<String, TurnStore.QueueState> queueStates = new TreeMap<>();
+  final NavigableMap<String, TurnStore.KeyLimit> keyLimits = new TreeMap<>();
+  final NavigableMap<String, TurnStore.QuotaWait> quotaWaits = new TreeMap<>();
   final NavigableMap<ExecutionKey, QueueTicket> tickets = new TreeMap<>();
   final NavigableMap<ExecutionKey, StoredLease> leases = new TreeMap<>();
   final NavigableMap<String, String> leaseKey = new TreeMap<>();
@@ -164,6 +168,9 @@ final class Tables {
         queues,
         starts,
         holds,
+        queueStates,
+        keyLimits,
+        quotaWaits,
         tickets,
         dependencies.edges,
         dependencies.positions,

@@ -1,0 +1,92 @@
+package io.scheduleddb.api.store;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.LeaseLimits;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The part of a [QueueStore] that records whose turn it is: among the keys of a queue, and among
+/// the queues of a namespace. Valid only inside [JobStore#write].
+public interface TurnStore {
+  /// What a queue needs besides its settings to order its executions.
+  ///
+  /// @param lastTurn the highest [QueueTicket#turn] so far
+  /// @param limitedKeys the number of its [KeyLimit]s
+  /// @param reordered how far a change of the settings has been applied; null if it is complete
+  record QueueState(long lastTurn, int limitedKeys, @Nullable Position reordered) {
+    /// The state that isn't stored.
+    public static final QueueState NONE = new QueueState(0, 0, null);
+
+    public QueueState withLastTurn(long turn) {
+      return new QueueState(turn, limitedKeys, reordered);
+    }
+
+    public QueueState plusLimitedKeys(int count) {
+      return new QueueState(lastTurn, limitedKeys + count, reordered);
+    }
+
+    public QueueState withReordered(@Nullable Position position) {
+      return new QueueState(lastTurn, limitedKeys, position);
+    }
+  }
+
+  /// A position in [QueueTicket#ORDER] among the tickets at one stage.
+  record Position(Stage stage, int level, long rank, long job, Instant due) {
+    public static Position before(Stage stage) {
+      return new Position(stage, Integer.MIN_VALUE, 0, 0, Instant.EPOCH);
+    }
+
+    public static Position of(QueueTicket ticket) {
+      return new Position(
+          ticket.stage(), ticket.level(), ticket.rank(), ticket.job(), ticket.due());
+    }
+  }
+
+  /// The state of one key's rate limit. It exists only until the key has its whole burst again.
+  ///
+  /// @param nextMicros see [LeaseLimits.Pace]
+  /// @param heldUntil the end of the delay that a receiver or handler has requested, or the epoch
+  /// @param checkAt when the key may start an execution again, or else when this record expires
+  record KeyLimit(String queue, String key, long nextMicros, Instant heldUntil, Instant checkAt) {
+    /// Returns when the key may next start an execution.
+    public Instant opensAt(Queue.Rate rate) {
+      Instant opens = new LeaseLimits.Pace(rate, nextMicros).opensAt();
+      return opens.isAfter(heldUntil) ? opens : heldUntil;
+    }
+  }
+
+  /// A queue whose workers wait for the quota of its namespace.
+  ///
+  /// @param number ascends from the front of the line
+  /// @param offeredAt since when capacity has been reserved for the queue, or null
+  record QuotaWait(String queue, long number, @Nullable Instant offeredAt) {}
+
+  QueueState state(String queue);
+
+  void put(String queue, QueueState state);
+
+  @Nullable KeyLimit keyLimit(String queue, String key);
+
+  /// Returns the first key limits of a queue, ordered by [KeyLimit#checkAt] and then by key.
+  List<KeyLimit> keyLimits(String queue, int limit);
+
+  /// Returns up to `limit` key limits of a queue that are held after `now`, ordered by key.
+  List<KeyLimit> heldKeys(String queue, Instant now, int limit);
+
+  /// Inserts or replaces a key limit, which counts toward the history of its namespace. Returns
+  /// whether it is new.
+  boolean put(KeyLimit limit);
+
+  void remove(KeyLimit limit);
+
+  /// Returns the queues that wait for the quota of a namespace, in order.
+  List<QuotaWait> line(NamespaceName namespace);
+
+  void put(QuotaWait wait);
+
+  void remove(QuotaWait wait);
+}

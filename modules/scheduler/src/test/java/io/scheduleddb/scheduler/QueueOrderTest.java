@@ -1,0 +1,378 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Fair queues, strict priorities, key rates, reported rate limits and turns under a quota. A job
+/// named `a-7` has the key `a`, and one named `none-7` has no key.
+class QueueOrderTest {
+  private static final Queue.Order FAIR = new Queue.Order(true, false);
+  private static final Queue.Order STRICT = new Queue.Order(false, true);
+  private static final LeaseReport.Fail RATE_LIMITED =
+      new LeaseReport.Fail("429", false, Duration.ofSeconds(30), null, null, false, true);
+
+  @TempDir Path directory;
+  private Simulation simulation;
+  private LeaseFixture workers;
+  private int jobs;
+
+  @BeforeEach
+  void start() {
+    simulation = new Simulation(directory, 1);
+    workers = new LeaseFixture(simulation);
+    workers.advance(1);
+  }
+
+  @AfterEach
+  void stop() {
+    simulation.close();
+  }
+
+  private void set(Queue.Order order, int keyConcurrency, Queue.@Nullable Rate keyRate) {
+    simulation.apply(
+        new QueueCommand.PutQueue(
+            new Queue(
+                "work",
+                null,
+                0,
+                keyConcurrency,
+                false,
+                null,
+                null,
+                JobNotifications.NONE,
+                null,
+                order,
+                keyRate,
+                null),
+            false));
+  }
+
+  private JobCommand.CreateJob job(String key, int priority) {
+    return LeaseFixture.with(
+        LeaseFixture.worker("run"),
+        new QueuePlacement("work", priority, key.equals("none") ? null : key),
+        JobSamples.once(key + "-" + jobs++, simulation.now()));
+  }
+
+  private void create(String key, int priority, int count) {
+    simulation.apply(
+        new JobCommand.CreateJobs(
+            Stream.generate(() -> job(key, priority)).limit(count).toList(), null));
+    simulation.advance(Duration.ofMillis(50));
+  }
+
+  private String keys(int max) {
+    return workers.poll(max).stream()
+        .map(lease -> lease.job().value().split("-", -1)[0])
+        .collect(Collectors.joining(" "));
+  }
+
+  private String explain(String id) {
+    Instant due = simulation.store().reader().entries(simulation.job(id).number()).getFirst().due();
+    return simulation
+        .askServices(services -> services.insight().explain(new JobId(id), due, Consistency.LOCAL))
+        .summary();
+  }
+
+  @Test
+  void aNewKeyIsAmongTheNextStartsEvenAfterAFailover() {
+    set(FAIR, 0, null);
+    Stream.of("a", "b", "c", "none").forEach(key -> create(key, 5, 20));
+    assertEquals("a b c none a b", keys(6));
+    create("new", 5, 1);
+    simulation.crash();
+    workers.advance(5);
+    assertEquals("c none a b new c", keys(6));
+    assertTrue(
+        explain("a-19")
+            .contains(
+                "share one turn in the fair queue \"work\"; the first of them needs a worker for the handler \"run\""));
+  }
+
+  @Test
+  void oneKeyUsesAllCapacityUpToItsLimit() {
+    set(FAIR, 3, null);
+    create("a", 5, 8);
+    assertEquals("a a a", keys(10));
+    set(FAIR, 0, null);
+    assertEquals("a a a a a", keys(10));
+  }
+
+  @Test
+  void theRetriesOfAKeyShareItsTurn() {
+    set(FAIR, 0, null);
+    create("a", 5, 4);
+    workers.poll(4).forEach(lease -> workers.report(lease, LeaseFixture.FAIL));
+    workers.advance(11);
+    create("b", 5, 2);
+    assertEquals("a b a b a a", keys(10));
+  }
+
+  @Test
+  void aNewOrderReachesTheWholeBacklog() {
+    create("none", 5, 600);
+    workers.advance(60);
+    create("urgent", 9, 1);
+    create("new", 5, 1);
+    set(STRICT, 1, null);
+    simulation.crash();
+    workers.advance(5);
+    assertEquals("urgent none", keys(2));
+    set(FAIR, 0, null);
+    workers.advance(1);
+    assertTrue(keys(2).contains("new"));
+    simulation.apply(new QueueCommand.DeleteQueue("work"));
+    workers.advance(1);
+    assertEquals(598, IntStream.range(0, 7).map(_ -> workers.poll(100).size()).sum());
+    assertEquals(List.of(), simulation.store().reader().queues().waiting());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1, a", "false, 1, none", "true, 0, a", "true, 1, a", "true, 0, none"})
+  void aStrictPriorityOvertakesTheBacklogOfItsOwnKey(boolean fair, int keyConcurrency, String key) {
+    set(new Queue.Order(fair, true), keyConcurrency, null);
+    Instant began = simulation.now();
+    create("other", 5, 1);
+    create(key, 4, 3);
+    workers.advance(120);
+    create(key, 6, 1);
+    assertFalse(
+        simulation.store().reader().queues().load("work").oldest().isAfter(began.plusMillis(1)));
+    assertEquals(key + "-4", workers.take().job().value());
+    assertEquals("other", keys(1));
+  }
+
+  @Test
+  void aThrottledKeyBlocksNoOtherKey() {
+    set(Queue.Order.OLDEST, 10, new Queue.Rate(1, Duration.ofSeconds(10), 2));
+    create("a", 5, 5);
+    create("b", 5, 1);
+    create("none", 5, 3);
+    assertEquals("a a b none none none", keys(10));
+    assertTrue(explain("a-4").contains("has reached the key_rate of 1 per PT10S"));
+    simulation.crash();
+    workers.advance(9);
+    assertEquals("", keys(10));
+    workers.advance(2);
+    assertEquals("a", keys(10));
+    set(Queue.Order.OLDEST, 10, null);
+    assertEquals("a a", keys(10));
+  }
+
+  @Test
+  void theLimitOfAKeyCountsAsUsageUntilItExpires() {
+    set(FAIR, 0, new Queue.Rate(1, Duration.ofSeconds(10)));
+    create("a", 5, 1);
+    workers.take();
+    assertEquals(50, historyBytes());
+    workers.advance(11);
+    assertEquals(0, historyBytes());
+  }
+
+  private long historyBytes() {
+    return simulation
+        .store()
+        .reader()
+        .namespaces()
+        .usage(NamespaceName.DEFAULT)
+        .bytes(Usage.Kind.HISTORY);
+  }
+
+  @Test
+  void aReportedRateLimitHoldsTheQueueAndUsesNoAttempt() {
+    create("none", 5, 1);
+    for (int i = 0; i < 5; i++) {
+      workers.report(workers.take(), RATE_LIMITED);
+      workers.advance(31);
+    }
+    workers.report(workers.take(), RATE_LIMITED);
+    create("b", 5, 1);
+    workers.advance(29);
+    assertEquals("", keys(1));
+    workers.advance(2);
+    assertEquals(2, workers.poll(5).size());
+  }
+
+  @Test
+  void withAKeyRateItHoldsOnlyTheKeyUntilAResume() {
+    set(FAIR, 0, new Queue.Rate(100, Duration.ofSeconds(1), 100));
+    create("a", 5, 2);
+    GrantedLease lease = workers.take();
+    create("b", 5, 1);
+    workers.report(lease, RATE_LIMITED);
+    assertEquals("b", keys(1));
+    assertEquals("", keys(1));
+    assertTrue(explain("a-1").contains("a receiver or handler has throttled"));
+    simulation.apply(new QueueCommand.PauseQueue("work", false, null));
+    workers.advance(1);
+    assertEquals("a", keys(5));
+  }
+
+  @Test
+  void aRetryAfterHoldsOnlyTheKeyOfItsCall() {
+    set(FAIR, 1, new Queue.Rate(100, Duration.ofSeconds(1)));
+    simulation.receiver =
+        call ->
+            call.job().value().equals("a")
+                ? new Response(429, Duration.ofMillis(5), Duration.ofSeconds(30))
+                : new Response(200, Duration.ofMillis(5));
+    for (String key : List.of("a", "b")) {
+      simulation.apply(
+          JobSamples.in(
+              new QueuePlacement("work", 5, key), JobSamples.once(key, simulation.now())));
+      workers.advance(2);
+    }
+    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
+    assertTrue(
+        simulation
+            .store()
+            .reader()
+            .queues()
+            .standing(new QueuePlacement("work", 5, "a"), 0, Instant.EPOCH)
+            .isKeyHeld(simulation.now()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 14", "2, 5"})
+  void onlyALimitedKeyShortensRetries(int keyConcurrency, int attempts) {
+    set(FAIR, keyConcurrency, null);
+    JobValues values =
+        new JobValues()
+            .set(JobSchema.DELAY, Duration.ZERO)
+            .set(JobSchema.QUEUE, "work")
+            .set(JobSchema.HANDLER, "run")
+            .set(JobSchema.CONCURRENCY_KEY, "a");
+    Job job =
+        simulation
+            .askServices(services ->
+                services.jobs().create(new JobDraft(values, null, null, NamespaceName.DEFAULT)))
+            .job();
+    assertEquals(attempts, job.spec().retry().maxAttempts());
+  }
+
+  private void fillQueuesUnder(Quota quota) {
+    simulation.apply(new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, quota));
+    for (int i = 0; i < 24; i++) {
+      workers.create(
+          new QueuePlacement("q" + i % 3, 5, null), JobSamples.once("job-" + i, simulation.now()));
+    }
+    workers.advance(1);
+  }
+
+  private List<GrantedLease> poll(int queue) {
+    return workers.poll(new LeaseRequest("q" + queue, List.of("run"), "w", 10, null));
+  }
+
+  /// Polls all queues in order of name for each of six leases, and returns the queues that got
+  /// them.
+  private String servedQueues() {
+    StringBuilder served = new StringBuilder();
+    for (int round = 0; round < 6; round++) {
+      List<GrantedLease> leases = new ArrayList<>();
+      for (int queue = 0; queue < 3; queue++) {
+        if (leases.addAll(poll(queue))) {
+          served.append(queue);
+        }
+      }
+      workers.advance(1);
+      leases.forEach(lease -> workers.report(lease, LeaseFixture.COMPLETE));
+    }
+    return served.toString();
+  }
+
+  @Test
+  void queuesTakeTurnsOnlyAfterARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_1;
+    fillQueuesUnder(new Quota(0, null, null, 1));
+    GrantedLease lease = poll(0).getFirst();
+    long index = simulation.store().applied().index();
+    assertEquals(List.of(), poll(1));
+    assertEquals(index, simulation.store().applied().index());
+    simulation.apply(
+        new LeaseCommand.TakeLeases(
+            new LeaseRequest("q1", List.of("run"), "w", 1, null), "node-1"));
+    Set<String> signaled = new TreeSet<>();
+    simulation.scheduler().services().leases().onWork(signaled::add);
+    workers.report(lease, LeaseFixture.COMPLETE);
+    assertEquals(Set.of("q0", "q1", "q2"), signaled);
+    simulation.format = LogFormat.NEWEST;
+    assertEquals("012012", servedQueues());
+  }
+
+  @Test
+  void queuesTakeTurnsUnderARateQuota() {
+    fillQueuesUnder(new Quota(0, null, new Queue.Rate(1, Duration.ofSeconds(1)), 0));
+    assertEquals("012012", servedQueues());
+  }
+
+  @Test
+  void aQueueWhoseWorkerHasGoneLosesItsTurn() {
+    fillQueuesUnder(new Quota(0, null, null, 1));
+    GrantedLease lease = poll(0).getFirst();
+    assertEquals(List.of(), poll(1));
+    workers.report(lease, LeaseFixture.COMPLETE);
+    assertEquals(List.of(), poll(0));
+    simulation.advance(Duration.ofMillis(600));
+    assertEquals(1, poll(0).size());
+  }
+
+  @Tag("extended")
+  @Test
+  void aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_1;
+    simulation.apply(
+        new JobCommand.CreateJobs(
+            IntStream.range(0, 1_000).mapToObj(i -> job("k" + i, 5)).toList(), null));
+    create("z", 9, 3);
+    workers.advance(1);
+    set(Queue.Order.OLDEST, 2, null);
+    workers.advance(1);
+    assertEquals("z k0", keys(2));
+    simulation.format = LogFormat.NEWEST;
+    set(Queue.Order.OLDEST, 3, null);
+    workers.advance(1);
+    assertEquals("z z", keys(2));
+  }
+}

@@ -1,0 +1,33 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.dependency.JobGraph.Step;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.LeaseModel;
+
+/// With `strict_priority`, no execution starts while one with a higher priority waits for nothing
+/// but its turn.
+final class PrioritiesAreStrict extends OrderPromise {
+  @Override
+  void stepped(Step step, LeaseModel model, JobStore.Reader store) {
+    Queue queue = step.queue();
+    if (!queue.order().strictPriority()) {
+      return;
+    }
+    for (QueueTicket waiting : step.stillWaiting()) {
+      boolean isUnlimited =
+          waiting.placement().jobKey() == null
+              || (queue.keyConcurrency() == 0 && queue.keyRate() == null && waiting.work() != null);
+      if (waiting.isPromoted() || isUnlimited) {
+        for (Start start : step.starts()) {
+          check(
+              start.placement().priority() >= waiting.placement().priority(),
+              "a lower priority started first",
+              start,
+              waiting);
+        }
+      }
+    }
+  }
+}
