@@ -145,6 +145,7 @@ public final class VerifiedSnapshots implements Snapshots {
   }
 
   /// Returns whether the caller gets the result of `preparation`, which only one caller does.
+  @SuppressWarnings("UndefinedEquals") // Futures are compared by identity.
   private synchronized boolean claim(CompletableFuture<Copy> preparation) {
     return unclaimed.values().remove(preparation);
   }
