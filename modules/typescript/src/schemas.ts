@@ -102,6 +102,11 @@ export interface LeaseReport {
   final?: boolean;
   /** The worker stopped the handler in order to shut down. Set it only if the lease's `shutdown_returns` is above 0 */
   shutdown?: boolean;
+  /**
+   * Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires
+   * `retry_after`
+   */
+  rate_limited?: boolean;
   /** The least time until the next attempt, at most 30 days */
   retry_after?: string;
   /** How long to wait before the execution is leased again, at most 30 days. The default is 0 */
@@ -662,7 +667,13 @@ export interface Queue {
   namespace?: string;
   rate?: QueueRate;
   concurrency?: number;
+  /** 0 means no limit */
   key_concurrency: number;
+  key_rate?: QueueRate;
+  /** `fair`, or omitted for the default order */
+  order?: string;
+  strict_priority?: boolean;
+  keep_completed?: string;
   signing_secret?: string;
   oauth2?: OAuth2Credentials;
   on_failure?: NoticeRule;
@@ -692,8 +703,18 @@ export interface QueueRequest {
   rate?: QueueRate;
   /** The maximum number of concurrent calls. Unlimited if omitted */
   concurrency?: number;
-  /** The maximum number of concurrent jobs with the same `concurrency_key`. Default: 1 */
+  /**
+   * The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0,
+   * which means no limit
+   */
   key_concurrency?: number;
+  key_rate?: QueueRate;
+  /** `fair` serves concurrency keys in turn. Default: `oldest` */
+  order?: 'oldest' | 'fair';
+  /** Whether a higher priority starts first, however long other jobs have waited */
+  strict_priority?: boolean;
+  /** How long successful jobs are kept, from 1 minute to the retention of the cluster */
+  keep_completed?: string;
   /** The name of the secret that signs the calls of jobs that don't set their own */
   signing_secret?: string;
   oauth2?: OAuth2Credentials;
@@ -711,7 +732,13 @@ export interface QueueSettings {
   namespace?: string;
   rate?: QueueRate;
   concurrency?: number;
+  /** 0 means no limit */
   key_concurrency: number;
+  key_rate?: QueueRate;
+  /** `fair`, or omitted for the default order */
+  order?: string;
+  strict_priority?: boolean;
+  keep_completed?: string;
   signing_secret?: string;
   oauth2?: OAuth2Credentials;
   on_failure?: NoticeRule;
@@ -1133,6 +1160,11 @@ export interface QueueRate {
   starts: number;
   /** The period, from 1 s to 7 days */
   per: string;
+  /**
+   * How many calls can start at once after an idle period, from 1 to 1000000. Only for the `rate` and `key_rate` of a
+   * queue
+   */
+  burst?: number;
 }
 
 export interface QueueWorker {

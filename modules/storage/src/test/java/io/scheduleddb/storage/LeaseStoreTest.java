@@ -72,7 +72,7 @@ class LeaseStoreTest extends StoreContract {
     assertEquals(
         List.of(early),
         leases.open(NamespaceName.DEFAULT, new LeaseStatus.Position(1, at(60)), 9, 9));
-    assertEquals(3, leases.limits("mail", new Quota(0, null, null, 5)).room());
+    assertEquals(3, leases.limits("mail", new Quota(0, null, null, 5)).namespace().room());
 
     write(writer -> writer.delete(StoreSamples.once(3)));
     assertNull(leases.lease(3, at(60)));

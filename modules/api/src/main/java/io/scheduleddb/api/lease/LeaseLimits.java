@@ -1,7 +1,6 @@
 package io.scheduleddb.api.lease;
 
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.store.TurnStore.QuotaWait;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.QuotaWait;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,12 +59,6 @@ public interface TurnStore {
       return opens.isAfter(heldUntil) ? opens : heldUntil;
     }
   }
-
-  /// A queue whose workers wait for the quota of its namespace.
-  ///
-  /// @param number ascends from the front of the line
-  /// @param offeredAt since when capacity has been reserved for the queue, or null
-  record QuotaWait(String queue, long number, @Nullable Instant offeredAt) {}
 
   QueueState state(String queue);
 

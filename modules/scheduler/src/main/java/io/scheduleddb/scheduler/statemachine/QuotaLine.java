@@ -2,10 +2,10 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.QuotaWait;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.LeaseStore;
-import io.scheduleddb.api.store.TurnStore.QuotaWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

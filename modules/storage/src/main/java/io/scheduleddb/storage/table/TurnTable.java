@@ -3,10 +3,10 @@ package io.scheduleddb.storage.table;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.lease.QuotaWait;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.api.store.TurnStore;
-import io.scheduleddb.api.store.TurnStore.QuotaWait;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;

@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.lease.QuotaWait;
 import io.scheduleddb.api.store.TurnStore;
-import io.scheduleddb.api.store.TurnStore.QuotaWait;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.QuotaWait;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.namespace.Namespace;
@@ -70,7 +71,7 @@ final class Tables {
   final NavigableMap<String, Instant> holds = new TreeMap<>();
   final NavigableMap<String, TurnStore.QueueState> queueStates = new TreeMap<>();
   final NavigableMap<String, TurnStore.KeyLimit> keyLimits = new TreeMap<>();
-  final NavigableMap<String, TurnStore.QuotaWait> quotaWaits = new TreeMap<>();
+  final NavigableMap<String, QuotaWait> quotaWaits = new TreeMap<>();
   final NavigableMap<ExecutionKey, QueueTicket> tickets = new TreeMap<>();
   final NavigableMap<ExecutionKey, StoredLease> leases = new TreeMap<>();
   final NavigableMap<String, String> leaseKey = new TreeMap<>();
