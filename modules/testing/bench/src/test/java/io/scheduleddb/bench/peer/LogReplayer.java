@@ -5,21 +5,22 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.Scheduler;
-import io.scheduleddb.scheduler.config.AuditSummaries;
-import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /// Applies a node's log to a new store for `ReplayScenario`. The argument is the node's data
 /// directory. It runs with the modules of an image, so it may use only what release 1.1 also has.
@@ -57,27 +58,33 @@ public final class LogReplayer {
     CommandLoop.serve(new LogReplayer(Path.of(args[0]))::run);
   }
 
-  /// Of these options, only the slot gap affects the state machine.
-  @SuppressWarnings("NullAway") // The type of the defaults differs between releases.
+  /// Of these options, only the slot gap affects the state machine. The others differ between
+  /// releases, so they are filled in by type.
   private static SchedulerOptions options() {
-    Duration slotGap = Duration.ofSeconds(10);
-    Duration unused = Duration.ofSeconds(1);
-    return new SchedulerOptions(
-        "replay",
-        slotGap,
-        1,
-        1,
-        1,
-        1,
-        1,
-        1,
-        unused,
-        unused,
-        unused,
-        null,
-        EarlyPurge.AUTO,
-        AuditSummaries.AUTO,
-        "");
+    Map<Class<?>, Object> samples =
+        Map.of(
+            String.class,
+            "replay",
+            Duration.class,
+            Duration.ofSeconds(1),
+            int.class,
+            1,
+            long.class,
+            1L);
+    Class<?>[] types =
+        Stream.of(SchedulerOptions.class.getRecordComponents())
+            .map(RecordComponent::getType)
+            .toArray(Class<?>[]::new);
+    Object[] values =
+        Stream.of(SchedulerOptions.class.getRecordComponents())
+            .map(it ->
+                it.getName().equals("slotGap") ? Duration.ofSeconds(10) : samples.get(it.getType()))
+            .toArray();
+    try {
+      return SchedulerOptions.class.getConstructor(types).newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the options of this image are unsupported", e);
+    }
   }
 
   private String run(String name, int[] numbers) {
