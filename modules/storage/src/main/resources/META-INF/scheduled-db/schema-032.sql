@@ -73,6 +73,7 @@ CREATE TABLE queue_state (
 CREATE TABLE key_limit (
   queue      TEXT NOT NULL,
   key        TEXT NOT NULL,
+  rate       INTEGER NOT NULL,
   next_start INTEGER NOT NULL,
   held_until INTEGER NOT NULL,
   check_at   INTEGER NOT NULL,

@@ -167,6 +167,7 @@ CREATE TABLE job_label (
 CREATE TABLE key_limit (
   queue      TEXT NOT NULL,
   key        TEXT NOT NULL,
+  rate       INTEGER NOT NULL,
   next_start INTEGER NOT NULL,
   held_until INTEGER NOT NULL,
   check_at   INTEGER NOT NULL,

@@ -151,6 +151,51 @@ class QueueOrderTest {
   }
 
   @Test
+  void aHigherPriorityJoinsTheRoundFirstButGetsNoMoreTurns() {
+    set(FAIR, 0, null);
+    create("a", 5, 3);
+    create("low", 0, 3);
+    create("high", 9, 3);
+    assertEquals("high a low high a low", keys(6));
+  }
+
+  @Test
+  void aNewKeyLimitAppliesToRetries() {
+    set(FAIR, 0, null);
+    create("a", 5, 4);
+    workers.poll(4).forEach(lease -> workers.report(lease, LeaseFixture.FAIL));
+    set(FAIR, 2, null);
+    create("a", 5, 1);
+    assertEquals("a", keys(10));
+    workers.advance(11);
+    assertEquals("a", keys(10));
+  }
+
+  @Test
+  void aHandlerWithoutAWorkerBlocksNoOtherJobWithoutAKey() {
+    set(FAIR, 0, null);
+    simulation.apply(
+        LeaseFixture.with(
+            LeaseFixture.worker("typo"),
+            LeaseFixture.WORK,
+            JobSamples.once("typo", simulation.now())));
+    create("none", 5, 2);
+    assertEquals("none none", keys(10));
+  }
+
+  @Test
+  void aNewKeyRateStartsAfreshButKeepsHolds() {
+    set(FAIR, 0, new Queue.Rate(1, Duration.ofHours(1)));
+    create("a", 5, 2);
+    create("b", 5, 2);
+    workers.report(workers.poll(2).getFirst(), RATE_LIMITED);
+    set(FAIR, 0, new Queue.Rate(1, Duration.ofSeconds(5)));
+    assertEquals("b", keys(10));
+    workers.advance(31);
+    assertEquals("a", keys(10));
+  }
+
+  @Test
   void aNewOrderReachesTheWholeBacklog() {
     create("none", 5, 600);
     workers.advance(60);
@@ -345,6 +390,38 @@ class QueueOrderTest {
   void queuesTakeTurnsUnderARateQuota() {
     fillQueuesUnder(new Quota(0, null, new Queue.Rate(1, Duration.ofSeconds(1)), 0));
     assertEquals("012012", servedQueues());
+  }
+
+  @Test
+  void explainNamesTheQuota() {
+    fillQueuesUnder(new Quota(0, null, null, 1));
+    poll(0);
+    assertTrue(explain("job-1").contains("is at its concurrency quota"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2", "10, 0"})
+  void callsKeepTheirOrderUnderAQuota(int rate, int concurrency) {
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(
+            NamespaceName.DEFAULT,
+            new Quota(
+                0,
+                null,
+                rate == 0 ? null : new Queue.Rate(rate, Duration.ofSeconds(1)),
+                concurrency)));
+    set(STRICT, 1, null);
+    simulation.receiver = _ -> new Response(200, Duration.ofMillis(200));
+    for (int i = 0; i < 60; i++) {
+      simulation.apply(
+          JobSamples.in(LeaseFixture.WORK, JobSamples.once("job-" + i, simulation.now())));
+    }
+    workers.advance(1);
+    simulation.apply(
+        JobSamples.in(
+            new QueuePlacement("work", 9, null), JobSamples.once("urgent", simulation.now())));
+    workers.advance(1);
+    assertEquals(1, simulation.arrivals("urgent").size());
   }
 
   @Test

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param work null unless the execution is queued for a worker
 /// @param level takes precedence over all other ordering, lowest first. It is 0 unless the queue
 ///   has strict priorities
-/// @param turn in a fair queue, when the ticket joined the round, in unique microseconds; otherwise
-///   0
+/// @param turn in a fair queue, its position in the round, as a time in microseconds; otherwise 0
 public record QueueTicket(
     long job,
     Instant due,
@@ -50,8 +49,6 @@ public record QueueTicket(
           .thenComparing(QueueTicket::since)
           .thenComparingLong(QueueTicket::job)
           .thenComparing(QueueTicket::due);
-
-  private static final long STEP_MICROS = STEP.toMillis() * 1_000;
 
   /// What a worker must offer to take an execution.
   ///
@@ -129,9 +126,7 @@ public record QueueTicket(
   /// Returns the sort key among waiting executions; the lowest starts first. Each priority level is
   /// worth [#STEP] of waiting, so low priorities can't starve.
   public long rank() {
-    return turn == 0
-        ? since.toEpochMilli() - placement.priority() * STEP.toMillis()
-        : turn - placement.priority() * STEP_MICROS;
+    return turn == 0 ? since.toEpochMilli() - placement.priority() * STEP.toMillis() : turn;
   }
 
   /// Returns a copy with another position.
@@ -141,7 +136,7 @@ public record QueueTicket(
 
   /// Returns the ticket that has a stored level and rank. This one must be in the default order.
   public QueueTicket ranked(int level, long rank) {
-    return ordered(level, rank == rank() ? 0 : rank + placement.priority() * STEP_MICROS);
+    return ordered(level, rank == rank() ? 0 : rank);
   }
 
   /// Returns whether the execution waits only for its queue or for a worker.

@@ -140,6 +140,23 @@ public record Queue(
     return reorders() || keepCompleted != null || (rate != null && rate.burst() > 0);
   }
 
+  /// Returns a copy with another rate limit.
+  public Queue withRate(Rate other) {
+    return new Queue(
+        name,
+        other,
+        concurrency,
+        keyConcurrency,
+        paused,
+        reason,
+        signingSecret,
+        notifications,
+        oauth,
+        order,
+        keyRate,
+        keepCompleted);
+  }
+
   /// Returns a paused or resumed copy.
   public Queue paused(boolean paused, @Nullable String reason) {
     return new Queue(

@@ -20,17 +20,24 @@ public record QueuePlacement(@Nullable String queue, int priority, @Nullable Str
   /// No queue and no concurrency key.
   public static final QueuePlacement NONE = new QueuePlacement(null, USUAL_PRIORITY, null);
 
-  /// The key under which the tickets of jobs without a key share one turn in a fair queue. No job
-  /// can have it.
-  public static final String SHARED_TURN = "";
+  /// Begins the keys that only tickets have. The API rejects this character.
+  private static final String SHARED_TURN = "\0";
 
   public QueuePlacement {
     Invariant.check(priority >= 0 && priority <= HIGHEST_PRIORITY, "priority", priority);
   }
 
-  /// Returns the key, or null if it is [#SHARED_TURN].
+  /// Returns the key under which jobs without one share a turn in a fair queue. Each handler has
+  /// its own, so that one without a worker blocks no other.
+  ///
+  /// @param handler empty for calls
+  public static String sharedTurn(String handler) {
+    return SHARED_TURN + handler;
+  }
+
+  /// Returns the key, or null if it is a [#sharedTurn].
   public @Nullable String jobKey() {
-    return SHARED_TURN.equals(key) ? null : key;
+    return key != null && key.startsWith(SHARED_TURN) ? null : key;
   }
 
   /// Returns a copy with another key.

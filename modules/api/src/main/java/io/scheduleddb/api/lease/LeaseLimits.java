@@ -92,6 +92,12 @@ public record LeaseLimits(
     }
   }
 
+  /// Returns the limits of `queue` with the quota that was read for any queue of its namespace.
+  public LeaseLimits within(Share quota, String queue) {
+    return new LeaseLimits(
+        blocked, room, heldUntil, queueRate, new Share(queue, quota.room, quota.rate, quota.line));
+  }
+
   /// Returns how many leases may begin at `now`.
   public int allowed(Instant now) {
     return Math.min(allowedByQueue(now), namespace.allowed(now));

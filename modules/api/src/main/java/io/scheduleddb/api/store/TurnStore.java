@@ -49,13 +49,27 @@ public interface TurnStore {
 
   /// The state of one key's rate limit. It exists only until the key has its whole burst again.
   ///
+  /// @param rate identifies the rate for which `nextMicros` is valid
   /// @param nextMicros see [LeaseLimits.Pace]
   /// @param heldUntil the end of the delay that a receiver or handler has requested, or the epoch
   /// @param checkAt when the key may start an execution again, or else when this record expires
-  record KeyLimit(String queue, String key, long nextMicros, Instant heldUntil, Instant checkAt) {
+  record KeyLimit(
+      String queue, String key, int rate, long nextMicros, Instant heldUntil, Instant checkAt) {
+    /// Returns the stored identity of a rate.
+    public static int identify(Queue.Rate rate) {
+      return List.of((long) rate.starts(), rate.period().toMillis(), (long) rate.burst())
+          .toString()
+          .hashCode();
+    }
+
+    /// Returns the key's state under the queue's current rate. A new rate starts afresh.
+    public LeaseLimits.Pace pace(Queue.Rate current) {
+      return new LeaseLimits.Pace(current, rate == identify(current) ? nextMicros : 0);
+    }
+
     /// Returns when the key may next start an execution.
-    public Instant opensAt(Queue.Rate rate) {
-      Instant opens = new LeaseLimits.Pace(rate, nextMicros).opensAt();
+    public Instant opensAt(Queue.Rate current) {
+      Instant opens = pace(current).opensAt();
       return opens.isAfter(heldUntil) ? opens : heldUntil;
     }
   }
@@ -68,6 +82,9 @@ public interface TurnStore {
 
   /// Returns the first key limits of a queue, ordered by [KeyLimit#checkAt] and then by key.
   List<KeyLimit> keyLimits(String queue, int limit);
+
+  /// Returns the first key limits of a namespace other than the default one, by queue and key.
+  List<KeyLimit> keyLimits(NamespaceName namespace, int limit);
 
   /// Returns up to `limit` key limits of a queue that are held after `now`, ordered by key.
   List<KeyLimit> heldKeys(String queue, Instant now, int limit);

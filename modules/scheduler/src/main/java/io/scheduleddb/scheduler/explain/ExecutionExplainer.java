@@ -46,7 +46,7 @@ public final class ExecutionExplainer {
     this.reader = reader;
     this.dueTimes = dueTimes;
     this.calls = calls;
-    this.queueExplainer = new QueueExplainer(reader.queues());
+    this.queueExplainer = new QueueExplainer(reader);
   }
 
   /// Explains an execution that has an outcome. A cancelled execution can have an outcome before it

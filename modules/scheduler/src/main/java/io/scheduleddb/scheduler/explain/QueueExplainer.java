@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.explain;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -7,24 +8,25 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
-import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Explains the delays that a job's queue or concurrency key causes.
-record QueueExplainer(QueueStore.Reader queues) {
+record QueueExplainer(JobStore.Reader reader) {
 
   /// Explains what a queued execution is waiting for.
   void inLine(Job job, SlotEntry entry, Instant now, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
-    Standing standing = queues.standing(placement, entry.job(), entry.due());
+    Standing standing = reader.queues().standing(placement, entry.job(), entry.due());
     QueueTicket ticket = standing.ticket();
     Instant since = ticket == null ? null : ticket.asked();
     Queue queue = standing.queue();
@@ -53,8 +55,10 @@ record QueueExplainer(QueueStore.Reader queues) {
               .with("queue", placement.queue())
               .with("priority", placement.priority()));
     }
-    QueueTicket.Work work = ticket == null || byKey ? null : ticket.work();
+    QueueTicket.Work work =
+        ticket == null || (byKey && placement.key() != null) ? null : ticket.work();
     if (ticket != null && work != null) {
+      addQuota(queue.name(), now, reasons);
       reasons.add(LeaseExplainer.waiting(ticket, work));
     }
     boolean isLimited = queue.limitsStarts() || standing.isHeld(now);
@@ -63,6 +67,23 @@ record QueueExplainer(QueueStore.Reader queues) {
           Reason.of(Code.QUEUE, "it is waiting for " + limit(placement, standing, now))
               .with("queue", placement.queue())
               .with("since", since));
+    }
+  }
+
+  private void addQuota(String queue, Instant now, List<Reason> reasons) {
+    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(queue));
+    if (namespace == null) {
+      return;
+    }
+    LeaseLimits.Share share = reader.leases().limits(queue, namespace.quota()).namespace();
+    if (share.free(now) == 0) {
+      String quota = share.room() == 0 ? "concurrency" : "call_rate";
+      reasons.add(
+          Reason.of(
+                  Code.QUEUE,
+                  "namespace \"%s\" is at its %s quota".formatted(namespace.name(), quota))
+              .with("queue", queue)
+              .with("quota", quota));
     }
   }
 
@@ -89,10 +110,8 @@ record QueueExplainer(QueueStore.Reader queues) {
       text += ", which share one turn in the fair " + name(placement);
     }
     QueueTicket first =
-        queue.takesTurns()
-            ? queues.firstReady(
-                queue.name(),
-                Objects.requireNonNullElse(placement.key(), QueuePlacement.SHARED_TURN))
+        queue.takesTurns() && placement.key() != null
+            ? reader.queues().firstReady(queue.name(), placement.key())
             : null;
     String handler = first == null || first.work() == null ? null : first.work().handler();
     return Reason.of(
@@ -117,7 +136,7 @@ record QueueExplainer(QueueStore.Reader queues) {
       return name + ", which a receiver or handler has throttled until " + standing.heldUntil();
     }
     int concurrency = queue.concurrency();
-    if (concurrency > 0 && queues.load(queue.name()).inFlight() >= concurrency) {
+    if (concurrency > 0 && reader.queues().load(queue.name()).inFlight() >= concurrency) {
       return name + ", which is at its concurrency limit of " + concurrency;
     }
     Queue.Rate rate = queue.rate();
@@ -129,7 +148,7 @@ record QueueExplainer(QueueStore.Reader queues) {
   /// Adds a reason if a future execution would have to wait because its queue is paused.
   void ahead(Job job, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
-    Queue queue = placement.queue() == null ? null : queues.queue(placement.queue());
+    Queue queue = placement.queue() == null ? null : reader.queues().queue(placement.queue());
     if (queue != null && queue.paused()) {
       String text = name(placement) + " is paused, so it will wait until the queue is resumed";
       reasons.add(Reason.of(Code.QUEUE, text).with("queue", placement.queue()));
@@ -140,7 +159,9 @@ record QueueExplainer(QueueStore.Reader queues) {
   void addPastWait(Job job, SlotEntry entry, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     QueueTicket ticket =
-        placement.waits() ? queues.standing(placement, entry.job(), entry.due()).ticket() : null;
+        placement.waits()
+            ? reader.queues().standing(placement, entry.job(), entry.due()).ticket()
+            : null;
     if (ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED) {
       waited(placement, entry.attempt(), ticket.waited(entry.at()), reasons);
     }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -8,6 +9,8 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
@@ -51,6 +54,11 @@ record ApplyContext(
 
   DependencyStore.Writer dependencies() {
     return writer.dependencies();
+  }
+
+  Quota quota(NamespaceName name) {
+    Namespace namespace = writer.namespaces().namespace(name);
+    return namespace == null ? Quota.NONE : namespace.quota();
   }
 
   TurnStore turns() {

@@ -39,7 +39,10 @@ final class KeyPromoter {
   /// must free its placement.
   QueueTicket place(QueueTicket waiting) {
     String jobKey = waiting.placement().jobKey();
-    String key = jobKey == null && queue.order().fair() ? QueuePlacement.SHARED_TURN : jobKey;
+    String key =
+        jobKey == null && queue.order().fair()
+            ? QueuePlacement.sharedTurn(waiting.work() == null ? "" : waiting.work().handler())
+            : jobKey;
     int level =
         queue.order().strictPriority()
             ? QueuePlacement.USUAL_PRIORITY - waiting.placement().priority()
@@ -56,7 +59,7 @@ final class KeyPromoter {
     if (queue.order().strictPriority()) {
       yieldToHigherPriority(key);
     }
-    return queue.takesTurns() ? promoteOne(key) : promoteAll(key);
+    return queue.takesTurns() ? promoteOne(key, true) : promoteAll(key);
   }
 
   /// Returns whether a promoted ticket can start, and otherwise demotes it. Until a new `key_rate`
@@ -77,7 +80,7 @@ final class KeyPromoter {
       return List.of();
     }
     KeyRates.charge(queue, ticket, start, context);
-    return promoteOne(key);
+    return promoteOne(key, false);
   }
 
   private List<QueueTicket> promoteAll(String key) {
@@ -87,12 +90,13 @@ final class KeyPromoter {
       if (next == null) {
         break;
       }
-      promoted.add(promote(next));
+      promoted.add(promote(next, 0));
     }
     return promoted;
   }
 
-  private List<QueueTicket> promoteOne(String key) {
+  /// @param joins false if the key has just had its turn
+  private List<QueueTicket> promoteOne(String key, boolean joins) {
     if (KeyRates.isExhausted(queue, key, context)) {
       last(key, Stage.PROMOTED).ifPresent(this::demote);
       return List.of();
@@ -101,15 +105,25 @@ final class KeyPromoter {
       return List.of();
     }
     QueueTicket next = nextInTurn(key);
-    return next == null ? List.of() : List.of(promote(next));
+    return next == null
+        ? List.of()
+        : List.of(promote(next, queue.order().fair() ? nextTurn() - headStart(next, joins) : 0));
   }
 
-  private QueueTicket promote(QueueTicket waiting) {
+  private QueueTicket promote(QueueTicket waiting, long turn) {
     QueueTicket placed = place(waiting);
-    QueueTicket promoted =
-        placed.holdingKey().ordered(placed.level(), queue.order().fair() ? nextTurn() : 0);
+    QueueTicket promoted = placed.holdingKey().ordered(placed.level(), turn);
     queues.put(promoted);
     return promoted;
+  }
+
+  /// A higher priority lets a key join the round further ahead. If that applied to each of its
+  /// turns, its backlog would starve the other keys.
+  private long headStart(QueueTicket ticket, boolean joins) {
+    int levels = Math.max(0, ticket.placement().priority() - QueuePlacement.USUAL_PRIORITY);
+    return joins && !queue.order().strictPriority()
+        ? levels * TimeUnit.MICROSECONDS.convert(QueueTicket.STEP)
+        : 0;
   }
 
   private long nextTurn() {

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -9,6 +10,7 @@ import io.scheduleddb.scheduler.coordination.RateLimiter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Keeps the rate limits of a queue's concurrency keys. [KeyPromoter] enforces them.
 final class KeyRates {
@@ -35,7 +37,7 @@ final class KeyRates {
       store(
           queue,
           key,
-          new LeaseLimits.Pace(charged, before.nextMicros()).after(1, start),
+          new LeaseLimits.Pace(charged, nextMicros(queue, before)).after(1, start),
           before.heldUntil(),
           context);
     }
@@ -44,7 +46,7 @@ final class KeyRates {
   static void hold(Queue queue, String key, Instant until, ApplyContext context) {
     KeyLimit before = limit(queue, key, context);
     if (until.isAfter(before.heldUntil())) {
-      store(queue, key, before.nextMicros(), until, context);
+      store(queue, key, nextMicros(queue, before), until, context);
       free(before, context);
     }
   }
@@ -57,34 +59,40 @@ final class KeyRates {
       for (KeyLimit each : held) {
         context
             .turns()
-            .put(new KeyLimit(queue, each.key(), each.nextMicros(), Instant.EPOCH, context.now()));
+            .put(
+                new KeyLimit(
+                    queue,
+                    each.key(),
+                    each.rate(),
+                    each.nextMicros(),
+                    Instant.EPOCH,
+                    context.now()));
       }
     } while (!held.isEmpty());
   }
 
-  /// Removes the limits of all keys, because the rate has changed.
-  static void reset(String queue, ApplyContext context) {
-    List<KeyLimit> page;
-    do {
-      page = context.turns().keyLimits(queue, PAGE);
-      page.forEach(limit -> remove(limit, context));
-    } while (!page.isEmpty());
+  /// Removes up to `limit` key limits of a namespace that is being deleted, and returns how many.
+  static int purge(NamespaceName namespace, int limit, ApplyContext context) {
+    List<KeyLimit> page = context.turns().keyLimits(namespace, limit);
+    page.forEach(each -> remove(each, context));
+    return page.size();
   }
 
   /// Frees some of the keys that may start again, and removes the limits that have expired.
   static void proceed(String name, ApplyContext context) {
     Queue queue = context.queues().settings(name);
-    for (int done = 0; queue.keyRate() != null; done++) {
+    for (int done = 0; ; done++) {
       List<KeyLimit> first = context.turns().keyLimits(name, 1);
       if (first.isEmpty()) {
         return;
       }
       KeyLimit limit = first.getFirst();
-      if (done == PAGE || limit.checkAt().isAfter(context.now())) {
-        context.proceedAt(name, limit.checkAt());
+      Instant checkAt = queue.keyRate() == null ? context.now() : limit.checkAt();
+      if (done == PAGE || checkAt.isAfter(context.now())) {
+        context.proceedAt(name, checkAt);
         return;
       }
-      if (expiry(limit.nextMicros()).isAfter(context.now())) {
+      if (expiry(nextMicros(queue, limit)).isAfter(context.now())) {
         store(queue, limit.key(), limit.nextMicros(), limit.heldUntil(), context);
       } else {
         remove(limit, context);
@@ -95,12 +103,14 @@ final class KeyRates {
 
   private static void store(
       Queue queue, String key, long nextMicros, Instant heldUntil, ApplyContext context) {
-    KeyLimit open = new KeyLimit(queue.name(), key, nextMicros, heldUntil, expiry(nextMicros));
-    Instant opens = open.opensAt(Objects.requireNonNull(queue.keyRate()));
+    Queue.Rate rate = Objects.requireNonNull(queue.keyRate());
+    Instant checkAt =
+        Stream.of(heldUntil, new LeaseLimits.Pace(rate, nextMicros).opensAt())
+            .filter(context.now()::isBefore)
+            .findFirst()
+            .orElse(expiry(nextMicros));
     KeyLimit limit =
-        opens.isAfter(context.now())
-            ? new KeyLimit(queue.name(), key, nextMicros, heldUntil, opens)
-            : open;
+        new KeyLimit(queue.name(), key, KeyLimit.identify(rate), nextMicros, heldUntil, checkAt);
     context.proceedAt(queue.name(), limit.checkAt());
     if (context.turns().put(limit)
         && context.queues().update(queue.name(), state -> state.plusLimitedKeys(1)).limitedKeys()
@@ -111,6 +121,10 @@ final class KeyRates {
     }
   }
 
+  private static long nextMicros(Queue queue, KeyLimit limit) {
+    return queue.keyRate() == null ? 0 : limit.pace(queue.keyRate()).nextMicros();
+  }
+
   private static Instant expiry(long nextMicros) {
     return Instant.ofEpochMilli(Math.ceilDiv(nextMicros, MICROS));
   }
@@ -118,7 +132,7 @@ final class KeyRates {
   private static KeyLimit limit(Queue queue, String key, ApplyContext context) {
     return Objects.requireNonNullElse(
         context.turns().keyLimit(queue.name(), key),
-        new KeyLimit(queue.name(), key, 0, Instant.EPOCH, Instant.EPOCH));
+        new KeyLimit(queue.name(), key, 0, 0, Instant.EPOCH, Instant.EPOCH));
   }
 
   private static void remove(KeyLimit limit, ApplyContext context) {

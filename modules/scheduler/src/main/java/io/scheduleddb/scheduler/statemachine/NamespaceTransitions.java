@@ -106,6 +106,7 @@ public final class NamespaceTransitions {
     List<Content> others = namespaces.contents(namespace.name(), limit - jobs.size());
     others.forEach(each -> remove(each, context));
     int removed = jobs.size() + others.size();
+    removed += KeyRates.purge(namespace.name(), limit - removed, context);
     if (removed < limit) {
       WorkerTransitions.quotaChanged(namespace.name(), namespace.quota(), Quota.NONE, context);
       context.writer().recordUsage().stop(namespace.name());

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -71,7 +72,7 @@ public final class QueuePromoter {
   ///
   /// @param freedAt now if the current command has freed capacity, and the epoch otherwise
   void proceed(String name, int limit, Instant freedAt) {
-    Queue queue = context.queues().settings(name);
+    Queue queue = withinQuota(context.queues().settings(name));
     int done = 0;
     boolean workersPassed = false;
     while (!isFull(queue)) {
@@ -101,6 +102,28 @@ public final class QueuePromoter {
     }
   }
 
+  /// Gives a queue that orders its calls the rate of its namespace, if it has none. Its backlog
+  /// would otherwise be admitted, and then wait for the quota in no particular order. At least one
+  /// call per second is admitted, so a raised quota needs no signal.
+  private Queue withinQuota(Queue queue) {
+    Queue.Rate rate =
+        queue.reorders() && queue.rate() == null
+            ? context.quota(NamespaceName.of(queue.name())).callRate()
+            : null;
+    return rate == null
+        ? queue
+        : queue.withRate(
+            rate.gap().toSeconds() == 0 ? rate : new Queue.Rate(1, Duration.ofSeconds(1)));
+  }
+
+  /// Admitted calls start in the order of their admission, so a backlog must stay in a queue that
+  /// orders it.
+  private boolean hasAdmittedEnough(Queue queue) {
+    int quota = context.quota(NamespaceName.of(queue.name())).concurrency();
+    int limit = quota > 0 ? quota : queue.concurrency() > 0 ? queue.concurrency() : MAX_ADMITTED;
+    return queues.count(queue.name(), Stage.ADMITTED, limit) == limit;
+  }
+
   private boolean isBehindWorkerJob(QueueTicket call, Queue queue) {
     boolean limited = queue.concurrency() > 0 || queue.rate() != null;
     QueueTicket ready = limited ? context.writer().leases().firstReady(queue.name()) : null;
@@ -120,14 +143,9 @@ public final class QueuePromoter {
 
   private boolean isFull(Queue queue) {
     int limit = queue.concurrency();
-    // Admitted calls start in the order of their admission, so a backlog must stay in a queue that
-    // orders it.
-    if (limit == 0
-        && queue.reorders()
-        && queues.count(queue.name(), Stage.ADMITTED, MAX_ADMITTED) == MAX_ADMITTED) {
-      return true;
-    }
-    return queue.paused() || (limit > 0 && running(queue.name(), limit) >= limit);
+    return queue.paused()
+        || (queue.reorders() && hasAdmittedEnough(queue))
+        || (limit > 0 && running(queue.name(), limit) >= limit);
   }
 
   private int running(String queue, int limit) {

@@ -26,9 +26,7 @@ final class QueueReordering {
     context.queues().forget(name);
     Queue after = context.queues().settings(name);
     boolean hasNewKeyRate = !Objects.equals(before.keyRate(), after.keyRate());
-    if (hasNewKeyRate) {
-      KeyRates.reset(name, context);
-    }
+
     if ((hasNewKeyRate
             || !before.order().equals(after.order())
             || before.keyConcurrency() != after.keyConcurrency())

@@ -46,12 +46,13 @@ final class QueueTickets {
     }
   }
 
-  /// Called between attempts. The execution keeps its concurrency key, so that later executions
-  /// with that key can't overtake it, but frees its share of the queue's concurrency.
+  /// Called between attempts. The execution keeps a limited concurrency key, so that later
+  /// executions with that key can't overtake it, but frees its share of the queue's concurrency.
   static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
-      if (ticket.placement().jobKey() == null) {
+      if (ticket.placement().jobKey() == null
+          || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0) {
         context.writer().queues().remove(ticket);
       } else {
         context.writer().queues().put(ticket.at(Stage.RETRY));

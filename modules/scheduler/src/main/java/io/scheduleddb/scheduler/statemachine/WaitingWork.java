@@ -3,7 +3,6 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket;
-import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -101,7 +100,13 @@ final class WaitingWork {
       QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
       if (ticket != null) {
         QueueTicket changed = ticket.with(work(after, entry, context));
-        changed = ticket.isPromoted() ? changed.holdingKey() : changed;
+        if (!Objects.equals(ticket.placement().key(), ticket.placement().jobKey())) {
+          // Its shared turn depends on the handler.
+          changed = new KeyPromoter(ticket.placement().name(), context).place(changed);
+          context.free(changed.placement());
+        } else if (ticket.isPromoted()) {
+          changed = changed.holdingKey();
+        }
         if (!changed.equals(ticket)) {
           context.writer().queues().put(changed);
         }
@@ -152,7 +157,8 @@ final class WaitingWork {
     }
     Instant now = context.now();
     boolean isAbsent =
-        ticket.stage() == Stage.READY
+        (ticket.stage().hasKey()
+                || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0)
             && absent.contains(new QueueHandler(ticket.placement().name(), handler));
     Instant missedAt = isAbsent ? missedAt(job, entry, context) : null;
     if (missedAt != null && !missedAt.isAfter(now)) {

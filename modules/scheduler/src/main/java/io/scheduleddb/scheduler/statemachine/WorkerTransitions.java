@@ -13,7 +13,6 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
@@ -21,7 +20,9 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -66,7 +67,8 @@ public final class WorkerTransitions {
     if (!taken.isEmpty()) {
       return new Reply.LeasesTaken(taken);
     }
-    LeaseLimits limits = leases.limits(request.queue(), quota(request.queue(), context));
+    LeaseLimits limits =
+        leases.limits(request.queue(), context.quota(NamespaceName.of(request.queue())));
     int allowed = Math.min(request.max(), limits.allowed(context.now()));
     long characters = 0;
     KeyPromoter promoter = new KeyPromoter(request.queue(), context);
@@ -157,18 +159,22 @@ public final class WorkerTransitions {
   static void announce(Set<String> offered, ApplyContext context) {
     LeaseStore.Writer leases = context.writer().leases();
     Set<String> queues = new TreeSet<>(offered);
+    Map<NamespaceName, LeaseLimits.Share> quotas = new HashMap<>();
     for (NamespaceName namespace : offered.stream().map(NamespaceName::of).distinct().toList()) {
-      Quota quota = quota(namespace, context);
+      Quota quota = context.quota(namespace);
       if (quota.limitsCalls()) {
         queues.addAll(
             context.has(LogFeature.QUEUES_TAKE_TURNS)
                 ? QuotaLine.advance(namespace, quota, context)
                 : leases.readyQueues(namespace));
+        quotas.put(namespace, leases.limits(namespace.qualify(""), quota).namespace());
       }
     }
     for (String queue : queues) {
       if (leases.firstReady(queue) != null) {
-        LeaseLimits limits = leases.limits(queue, quota(queue, context));
+        LeaseLimits own = leases.limits(queue, Quota.NONE);
+        LeaseLimits limits =
+            own.within(quotas.getOrDefault(NamespaceName.of(queue), own.namespace()), queue);
         Instant at = limits.opensAt(context.now());
         if (limits.allowed(context.now()) > 0 || limits.joinsLine(context.now())) {
           context.effects().add(new Inbox.Message.WorkReady(queue, context.now()));
@@ -188,14 +194,5 @@ public final class WorkerTransitions {
     }
     QuotaLine.clear(namespace, context);
     context.writer().leases().readyQueues(namespace).forEach(context::offer);
-  }
-
-  private static Quota quota(String queue, ApplyContext context) {
-    return quota(NamespaceName.of(queue), context);
-  }
-
-  private static Quota quota(NamespaceName name, ApplyContext context) {
-    Namespace namespace = context.writer().namespaces().namespace(name);
-    return namespace == null ? Quota.NONE : namespace.quota();
   }
 }

@@ -71,7 +71,8 @@ public final class CheckedTables {
       CheckedTable.of(
           "queue_state", "queue", "queue, last_turn, limited_keys, stage, level, rank, job, due");
   public static final CheckedTable KEY_LIMIT =
-      CheckedTable.of("key_limit", "queue, key", "queue, key, next_start, held_until, check_at");
+      CheckedTable.of(
+          "key_limit", "queue, key", "queue, key, rate, next_start, held_until, check_at");
   public static final CheckedTable QUOTA_WAIT =
       CheckedTable.of("quota_wait", "namespace, number", "namespace, number, queue, offered_at");
   public static final CheckedTable QUEUE_HOLD =

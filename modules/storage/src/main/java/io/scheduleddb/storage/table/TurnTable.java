@@ -29,6 +29,9 @@ public record TurnTable(Session session) implements TurnStore {
   private static final String GET_LIMIT = LIMIT.select() + "WHERE queue = ? AND key = ?";
   private static final String FIRST_LIMITS =
       LIMIT.select() + "WHERE queue = ? ORDER BY check_at, key LIMIT ?";
+  private static final String IN_NAMESPACE =
+      LIMIT.select()
+          + "WHERE queue >= ?1 || '/' AND queue < ?1 || '0' ORDER BY queue, key LIMIT ?2";
   private static final String HELD =
       LIMIT.select() + "WHERE queue = ? AND held_until > ? ORDER BY key LIMIT ?";
   private static final String INSERT_LIMIT = "INSERT " + LIMIT.into();
@@ -103,9 +106,23 @@ public record TurnTable(Session session) implements TurnStore {
     return session.sql(HELD).text(queue).instant(now).number(limit).all(TurnTable::readLimit);
   }
 
+  @Override
+  public List<KeyLimit> keyLimits(NamespaceName namespace, int limit) {
+    return session
+        .sql(IN_NAMESPACE)
+        .text(namespace.value())
+        .number(limit)
+        .all(TurnTable::readLimit);
+  }
+
   private static KeyLimit readLimit(Row row) {
     return new KeyLimit(
-        row.verify(LIMIT).text(), row.text(), row.number(), row.instant(), row.instant());
+        row.verify(LIMIT).text(),
+        row.text(),
+        row.code(),
+        row.number(),
+        row.instant(),
+        row.instant());
   }
 
   @Override
@@ -115,6 +132,7 @@ public record TurnTable(Session session) implements TurnStore {
         .sql(INSERT_LIMIT)
         .text(limit.queue())
         .text(limit.key())
+        .number(limit.rate())
         .number(limit.nextMicros())
         .instant(limit.heldUntil())
         .instant(limit.checkAt())

@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.dependency.JobGraph.Step;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
 import java.time.Instant;
@@ -12,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// In a fair queue, no key starts twice while an execution of another key with at least the same
-/// priority is next in its key. Every key that nothing limits has such an execution, and a
+/// In a fair queue, no key starts twice while an execution of another key is next in its key,
+/// except with a higher priority. Every key that nothing limits has such an execution, and a
 /// throttled key has none, so it blocks no other.
 final class KeysTakeTurns extends OrderPromise {
   /// The keys that have started since each ticket was promoted.
@@ -35,7 +36,10 @@ final class KeysTakeTurns extends OrderPromise {
     Set<Optional<String>> keys = overtakenBy.computeIfAbsent(waiting, _ -> new HashSet<>());
     for (Start start : step.starts()) {
       check(
-          start.placement().priority() > waiting.placement().priority()
+          start.placement().priority()
+                  > (step.queue().order().strictPriority()
+                      ? waiting.placement().priority()
+                      : QueuePlacement.USUAL_PRIORITY)
               || keys.add(Optional.ofNullable(start.placement().key())),
           "a key started twice in one round",
           start,

@@ -57,7 +57,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
           tables.tickets.get(new ExecutionKey(job, due)),
           most > 0 && admitted > most,
           tables.holds.get(placement.name()),
-          placement.key() == null
+          queue.keyRate() == null || placement.key() == null
               ? null
               : new MemoryTurns(tables, null).keyLimit(placement.name(), placement.key()));
     });

@@ -48,6 +48,14 @@ record MemoryTurns(Tables tables, @Nullable MemoryWriter writer) implements Turn
   }
 
   @Override
+  public List<KeyLimit> keyLimits(NamespaceName namespace, int limit) {
+    return tables.keyLimits.values().stream()
+        .filter(each -> namespace.has(each.queue()))
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
   public List<KeyLimit> heldKeys(String queue, Instant now, int limit) {
     return keyLimits(queue).filter(each -> each.heldUntil().isAfter(now)).limit(limit).toList();
   }
