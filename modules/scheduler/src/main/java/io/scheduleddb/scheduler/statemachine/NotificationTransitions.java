@@ -125,7 +125,7 @@ final class NotificationTransitions {
 
   private static NotificationRules rules(Job job, ApplyContext context) {
     String name = job.spec().placement().queue();
-    Queue queue = name == null ? null : context.writer().queues().queue(name);
+    Queue queue = name == null ? null : context.queues().settings(name);
     JobNotifications all = context.writer().notifications().defaults();
     NamespaceName namespaceName = job.id().namespace();
     Namespace namespace = context.writer().namespaces().namespace(namespaceName);
