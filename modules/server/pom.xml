@@ -15,6 +15,7 @@
   <properties>
     <module.name>io.scheduleddb.server</module.name>
     <test.native.access>org.xerial.sqlitejdbc,org.apache.ratis</test.native.access>
+    <test.reads>--add-reads=${module.name}=java.net.http,jdk.httpserver,io.scheduleddb.client</test.reads>
   </properties>
 
   <dependencies>
@@ -88,4 +89,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <!-- A soak test uses the CLI's dependency. Declaring it for tests would remove it from the program. -->
+          <ignoredUsedUndeclaredDependencies>*:scheduled-db-client</ignoredUsedUndeclaredDependencies>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
