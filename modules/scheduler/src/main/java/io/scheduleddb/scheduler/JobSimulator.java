@@ -88,7 +88,24 @@ record JobSimulator(
     Queue limits =
         script.limits() != null || queue == null ? script.limits() : store.queues().queue(queue);
     if (limits != null) {
-      setup.accept(new QueueCommand.PutQueue(limits, false));
+      setup.accept(new QueueCommand.PutQueue(keepingAll(limits), false));
     }
+  }
+
+  /// Removes `keep_completed`, because the result is read from the history.
+  private static Queue keepingAll(Queue queue) {
+    return new Queue(
+        queue.name(),
+        queue.rate(),
+        queue.concurrency(),
+        queue.keyConcurrency(),
+        queue.paused(),
+        queue.reason(),
+        queue.signingSecret(),
+        queue.notifications(),
+        queue.oauth(),
+        queue.order(),
+        queue.keyRate(),
+        null);
   }
 }

@@ -43,6 +43,7 @@ import io.scheduleddb.scheduler.leader.LeaseTimer;
 import io.scheduleddb.scheduler.leader.NotificationSender;
 import io.scheduleddb.scheduler.leader.PauseTimer;
 import io.scheduleddb.scheduler.leader.QueueAdmitter;
+import io.scheduleddb.scheduler.leader.QueuePurger;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.SlotReader;
 import io.scheduleddb.scheduler.notification.NotificationOrigin;
@@ -266,6 +267,7 @@ public final class Scheduler {
             new NotificationSender(context, capacity),
             processor,
             new CalendarRescheduler(context),
+            new QueuePurger(reader, commandSender),
             new Housekeeper(context, capacity));
     SlotGranter granter = new SlotGranter(context, slotReader, tracing, delegation::owners);
     return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, delegation);

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,5 +31,16 @@ record EarlyPurgeReader(SqliteJobStore store) implements EarlyPurgeStore.Reader 
   public EarlyPurgeStore.Scan scan(
       NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
     return read(table -> table.scan(namespace, after, before, limit));
+  }
+
+  @Override
+  public List<String> queuesWithRetention() {
+    return read(EarlyPurgeTable::queuesWithRetention);
+  }
+
+  @Override
+  public EarlyPurgeStore.Scan scanQueue(
+      String queue, @Nullable Recorded after, Instant before, Instant now, int limit) {
+    return read(table -> table.scanQueue(queue, after, before, now, limit));
   }
 }

@@ -32,6 +32,17 @@ public interface EarlyPurgeStore {
     /// @param after where the previous scan ended; null to start with the oldest
     /// @param before only executions that ended before this time are examined
     Scan scan(NamespaceName namespace, @Nullable Recorded after, Instant before, int limit);
+
+    /// Returns the names of the queues with `keep_completed`, in order.
+    List<String> queuesWithRetention();
+
+    /// Examines up to `limit` jobs and executions of a queue in creation order, and returns the
+    /// executions that completed before `before`. Skips jobs that have an unsent notification, or
+    /// are within their `unique_for` at `now`.
+    ///
+    /// @param after where the previous scan ended; null to start with the oldest job
+    /// @return a scan whose `last` is null if nothing is left to examine
+    Scan scanQueue(String queue, @Nullable Recorded after, Instant before, Instant now, int limit);
   }
 
   /// Write operations, valid only inside [JobStore#write].

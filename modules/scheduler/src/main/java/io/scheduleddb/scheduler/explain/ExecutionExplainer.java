@@ -262,7 +262,16 @@ public final class ExecutionExplainer {
       reasons.add(next == null ? exhausted(job) : notNext(next));
       return Verdict.WILL_NOT_RUN;
     }
-    reasons.add(unrecorded(at, now));
+    Instant purged = reader.earlyPurge().purgedThrough(job.id());
+    reasons.add(
+        purged == null || at.isAfter(purged)
+            ? unrecorded(at, now)
+            : Reason.of(
+                    Code.NO_RECORD,
+                    "its successes up to "
+                        + purged
+                        + " were purged, because of keep_completed or to free space")
+                .with("purged_through", purged));
     return Verdict.UNKNOWN;
   }
 

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,11 @@ public final class CommandSender {
   /// that the caller repeats anyway.
   public void sendOnce(Command command) {
     var _ = replicator.submit(command);
+  }
+
+  /// Like [#sendOnce], and returns the reply.
+  CompletableFuture<Reply> submit(Command command) {
+    return replicator.submit(command);
   }
 
   private void replied(Command command, Reply reply) {

@@ -37,7 +37,7 @@ final class SpaceAdvice {
                 new Part(
                     "the Raft log and other files",
                     usedBytes - storeBytes,
-                    "delete files outside state/ and raft/"))
+                    "delete other files outside DATA_DIR"))
             .filter(part -> part.bytes > 0)
             .sorted(Comparator.comparingLong(Part::bytes).reversed())
             .limit(MAX_PARTS)

@@ -9,6 +9,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -54,6 +55,23 @@ public final class EarlyPurgeTable {
       FROM ledger INDEXED BY ledger_by_age
       WHERE (recorded_at, job, due) > (?3, ?4, ?5) AND recorded_at < ?6
       ORDER BY recorded_at, job, due LIMIT ?7\
+      """;
+
+  private static final String RETENTIONS =
+      "SELECT name FROM queue WHERE keep_completed_ms IS NOT NULL ORDER BY name";
+
+  /// Selects the jobs of a queue with their executions, which the primary key of `ledger` returns
+  /// in order. A job without an old execution has one row, so that it counts toward the limit.
+  private static final String SCAN_QUEUE =
+      """
+      SELECT spec.number, coalesce(due, ?4), coalesce(recorded_at, 0),
+        coalesce(outcome = 0 AND recorded_at < ?4, 0) AND NOT EXISTS (
+          SELECT 1 FROM unique_key WHERE unique_key.job = spec.number AND window_end > ?5),
+        created_at < ?4
+      FROM spec INDEXED BY spec_by_queue CROSS JOIN job ON job.number = spec.number
+      LEFT JOIN ledger ON ledger.job = spec.number AND due < ?4
+        AND due > iif(spec.number = ?2, ?3, -9223372036854775807)
+      WHERE queue = ?1 AND spec.number >= ?2 ORDER BY spec.number LIMIT ?6\
       """;
 
   /// Selects the jobs with pending notifications, which early purging skips. The query returns at
@@ -119,7 +137,11 @@ public final class EarlyPurgeTable {
     return Boolean.TRUE.equals(session.sql(HAS_HISTORY).number(job).first(Row::flag));
   }
 
-  private record Examined(Recorded execution, boolean wanted) {}
+  private record Examined(Recorded execution, boolean wanted) {
+    static Examined read(Row row) {
+      return new Examined(new Recorded(row.number(), row.instant(), row.instant()), row.flag());
+    }
+  }
 
   /// Implements [EarlyPurgeStore.Reader#scan].
   public EarlyPurgeStore.Scan scan(
@@ -136,14 +158,43 @@ public final class EarlyPurgeTable {
             .instant(from.due())
             .instant(before)
             .number(limit)
-            .all(row ->
-                new Examined(new Recorded(row.number(), row.instant(), row.instant()), row.flag()));
-    Set<Long> notifying = new HashSet<>(session.sql(NOTIFYING).all(Row::number));
+            .all(Examined::read);
+    return result(rows, rows.isEmpty());
+  }
+
+  public List<String> queuesWithRetention() {
+    return session.sql(RETENTIONS).all(Row::text);
+  }
+
+  /// Implements [EarlyPurgeStore.Reader#scanQueue]. It ends at the first job that was created too
+  /// late to have such an execution.
+  public EarlyPurgeStore.Scan scanQueue(
+      String queue, @Nullable Recorded after, Instant before, Instant now, int limit) {
+    Recorded from = Objects.requireNonNullElse(after, START);
+    List<Examined> rows = new ArrayList<>();
+    session
+        .sql(SCAN_QUEUE)
+        .text(queue)
+        .number(from.job())
+        .instant(from.due())
+        .instant(before)
+        .instant(now)
+        .number(limit)
+        .each(row -> {
+          Examined examined = Examined.read(row);
+          return row.flag() && rows.add(examined);
+        });
+    return result(rows, rows.size() < limit);
+  }
+
+  private EarlyPurgeStore.Scan result(List<Examined> rows, boolean hasEnded) {
+    Set<Long> notifying =
+        rows.isEmpty() ? Set.of() : new HashSet<>(session.sql(NOTIFYING).all(Row::number));
     return new EarlyPurgeStore.Scan(
         rows.stream()
             .filter(each -> each.wanted && !notifying.contains(each.execution.job()))
             .map(Examined::execution)
             .toList(),
-        rows.isEmpty() ? null : rows.getLast().execution);
+        hasEnded ? null : rows.getLast().execution);
   }
 }

@@ -4,6 +4,8 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
@@ -61,6 +63,31 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
             examined.stream().filter(each -> isWanted(tables, namespace, each)).toList(),
             examined.isEmpty() ? null : examined.getLast());
       });
+    }
+
+    @Override
+    public List<String> queuesWithRetention() {
+      return store.committed(tables ->
+          tables.queues.values().stream()
+              .filter(queue -> queue.keepCompleted() != null)
+              .map(Queue::name)
+              .toList());
+    }
+
+    /// Examines the whole queue at once.
+    @Override
+    public EarlyPurgeStore.Scan scanQueue(
+        String queue, @Nullable Recorded after, Instant before, Instant now, int limit) {
+      List<Recorded> completed =
+          scan(NamespaceName.of(queue), null, before, Integer.MAX_VALUE).completed().stream()
+              .filter(each ->
+                  store.reader().job(each.job()) instanceof Job job
+                      && queue.equals(job.spec().placement().queue())
+                      && !(job.spec().policies().unique() instanceof Uniqueness unique
+                          && unique.windowEnd(job).isAfter(now)))
+              .limit(limit)
+              .toList();
+      return new EarlyPurgeStore.Scan(completed, null);
     }
 
     private static boolean isWanted(Tables tables, NamespaceName namespace, Recorded execution) {
