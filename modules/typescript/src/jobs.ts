@@ -38,6 +38,8 @@ export class Jobs extends Resource {
   readonly #creator = new JobCreator(this.transport);
 
   /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
+  create(job: Api.JobRequest, options?: IdempotentOptions): Promise<CreatedJob>;
+  create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job>;
   async create(job: Api.JobRequest, options?: IdempotentOptions): Promise<CreatedJob> {
     const { body, status } = await this.#creator.create(job, options);
     return Object.defineProperty(body, 'created', { value: status === 201 });
