@@ -54,7 +54,7 @@ public final class QueuePurger implements LeaderTask {
   }
 
   @Override
-  public Instant step(Instant now) {
+  public @Nullable Instant step(Instant now) {
     if (!reply.isDone()) {
       return now.plus(REPLY_POLL);
     }
@@ -63,7 +63,8 @@ public final class QueuePurger implements LeaderTask {
     }
     Sweep sweep = sweeps.poll();
     if (sweep == null) {
-      return listedAt.plus(INTERVAL);
+      // Without such queues, the steps of the other tasks suffice to notice the first one.
+      return restsUntil.isEmpty() ? null : listedAt.plus(INTERVAL);
     }
     purgeWindow(sweep, now);
     return now;
