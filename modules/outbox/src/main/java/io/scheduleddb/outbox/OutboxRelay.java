@@ -67,16 +67,19 @@ final class OutboxRelay {
       lastId = candidates.get(candidates.size() - 1).id();
       previousJobs = candidates.stream().map(OutboxTable.Position::jobId).distinct().toList();
       List<OutboxRow> independent = new ArrayList<>();
+      List<OutboxRow> unique = new ArrayList<>();
       List<OutboxRow> dependent = new ArrayList<>();
       for (OutboxRow row : table.lock(connection, candidates)) {
         try {
           FieldRules.check("id", row.jobId());
-          (row.predecessors().isEmpty() ? independent : dependent).add(row);
+          (row.takesUniqueKey() ? unique : row.predecessors().isEmpty() ? independent : dependent)
+              .add(row);
         } catch (IllegalArgumentException e) {
           reject(connection, row, "the row is invalid: " + e.getMessage());
         }
       }
       send(connection, independent);
+      sendUnique(connection, unique);
       for (OutboxRow row : dependent) {
         if (!isUnreachable && !table.waitsForPredecessor(connection, row)) {
           send(connection, List.of(row));
@@ -84,6 +87,14 @@ final class OutboxRelay {
       }
       return candidates.size() == PAGE_ROWS && !isUnreachable;
     });
+  }
+
+  /** Sends rows with a unique key, unless an earlier cancellation may yet free that key. */
+  private void sendUnique(Connection connection, List<OutboxRow> rows) throws SQLException {
+    if (!rows.isEmpty() && !isUnreachable) {
+      long limit = table.firstCancellation(connection, lastId);
+      send(connection, rows.stream().filter(row -> row.id() <= limit).toList());
+    }
   }
 
   /** Sends rows concurrently, which lets the client combine them into batches. */

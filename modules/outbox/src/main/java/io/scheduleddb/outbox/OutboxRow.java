@@ -34,6 +34,12 @@ record OutboxRow(
     return operation().job(body);
   }
 
+  boolean takesUniqueKey() {
+    return operation() != Operation.CANCEL
+        && !isCancelledLater
+        && job().value("unique_key") != null;
+  }
+
   List<String> predecessors() {
     if (operation() == Operation.CANCEL || !(job().value("after") instanceof List<?> ids)) {
       return List.of();

@@ -196,6 +196,15 @@ final class OutboxTable {
         .isEmpty();
   }
 
+  /** Returns the ID of the first pending cancellation, or {@code maxId} if none precedes that. */
+  long firstCancellation(Connection connection, long maxId) throws SQLException {
+    String sql =
+        "SELECT id FROM {table} WHERE id < ? AND operation = 'cancel' AND "
+            + IS_PENDING
+            + " ORDER BY id LIMIT 1";
+    return query(connection, row -> row.getLong(1), sql, maxId).stream().findFirst().orElse(maxId);
+  }
+
   /** Deletes applied rows, and the rejected rows that a cancellation or replacement supersedes. */
   void deleteApplied(Connection connection, List<OutboxRow> rows) throws SQLException {
     Map<String, Long> superseding =

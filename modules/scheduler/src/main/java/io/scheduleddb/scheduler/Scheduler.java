@@ -212,7 +212,7 @@ public final class Scheduler {
                     clock)),
             notifications(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)));
-    EarlyPurger purger = new EarlyPurger(options, store.reader(), replicator);
+    EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
     return new Running(dispatcher, purger, services, fence, inbox, delegation, searches);
   }
 

@@ -247,4 +247,17 @@ class RequestRecordsTest {
     simulation.apply(cancel);
     assertEquals(StorageDemand.RECORD, machine.demand(cancel));
   }
+
+  @Test
+  void evenAnUnchangedReplacementMakesAGeneratedIdTheCallers() {
+    simulation.diskPressure = true;
+    simulation.apply(create("a", IdOrigin.SERVER, null));
+    Command put =
+        new JobCommand.ReplaceJob(
+            create("a", IdOrigin.CALLER, null), simulation.now(), List.of(), List.of(), List.of());
+    simulation.apply(put);
+    simulation.advance(Duration.ofMinutes(2));
+    assertInstanceOf(Reply.Refused.class, simulation.apply(put));
+    assertEquals(1, simulation.deliveries().size());
+  }
 }

@@ -114,9 +114,9 @@ final class WriteOnlyKeyTest {
   @Test
   void aDuplicateRevealsNeitherAPasswordNorAJobThatTheKeyDoesNotCover() {
     KeyedClient writer = writer(",'labels':{'team':'a'}");
-    admin.expect(200, "PATCH", "/jobs/j", "{'unique_key':'k'}");
+    admin.expect(200, "PATCH", "/jobs/j", "{'unique_key':'k','payload':'cGFzcw'}");
     String duplicate = JOB.replace("'id':'j'", "'unique_key':'k'");
-    writer.expect(200, "POST", "/jobs", duplicate, "********");
+    assertFalse(writer.expect(200, "POST", "/jobs", duplicate).body().contains("cGFzcw"));
 
     admin.expect(200, "PATCH", "/jobs/j", "{'labels':{'team':'b'}}");
     writer.expect(409, "POST", "/jobs", duplicate, "held by another job");

@@ -71,7 +71,7 @@ public interface JobService {
   @Nullable Job storedBy(IdempotencyKey key);
 
   /// Returns the job that holds the draft's `unique_key`, or null.
-  @Nullable Job uniqueHolder(JobDraft draft);
+  @Nullable Job uniqueHolder(JobDraft draft, Consistency consistency);
 
   /// Returns the job that [#replace] would store, with its next scheduled times.
   Preview previewReplacement(JobDraft draft, Precondition expected, int count);

@@ -4,6 +4,7 @@ import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import java.util.Collection;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks on the leader whether every voter has disk space for more jobs. Thread-safe.
@@ -24,9 +25,13 @@ public final class VoterCapacity implements Capacity {
             .map(Response::pulse)
             .filter(each -> each.shortage() != null)
             .map(VoterCapacity::describe)
-            .findFirst()
+            .max(Comparator.comparing(VoterCapacity::isFull))
             .orElse(null);
     othersUnderPressure = responses.stream().anyMatch(each -> each.pulse().diskPressure());
+  }
+
+  private static boolean isFull(@Nullable String shortage) {
+    return shortage != null && shortage.contains(FULL);
   }
 
   private static String describe(PulseResponse response) {
@@ -42,7 +47,8 @@ public final class VoterCapacity implements Capacity {
   @Override
   public @Nullable String shortage() {
     String here = own.shortage();
-    return here != null ? here : others;
+    String elsewhere = others;
+    return here == null || (isFull(elsewhere) && !isFull(here)) ? elsewhere : here;
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator;
@@ -11,7 +10,6 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.EarlyPurge;
-import io.scheduleddb.scheduler.config.SchedulerOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Purges the oldest history of successful executions in two cases: while a voter's disk is under
-/// pressure or completed jobs fill the job limit, starting with the largest namespace, and while a
-/// namespace is close to its byte quota. Runs on the dispatcher's thread while this node leads.
+/// pressure, starting with the largest namespace, and while a namespace is close to its byte quota.
+/// Runs on the dispatcher's thread while this node leads.
 ///
 /// No index orders history by namespace and age. Instead, each namespace has its own cursor into
 /// the history of all namespaces, and each step scans a bounded window from there. The purge
@@ -53,7 +51,6 @@ public final class EarlyPurger {
   private static final double NEAR_QUOTA = 0.9;
 
   private final EarlyPurge setting;
-  private final long jobLimit;
   private final JobStore.Reader reader;
   private final Replicator replicator;
   private final Map<NamespaceName, HistoryCommand.Recorded> cursors = new HashMap<>();
@@ -69,9 +66,8 @@ public final class EarlyPurger {
   private record Batch(
       NamespaceName namespace, HistoryCommand.Recorded last, CompletableFuture<Reply> reply) {}
 
-  public EarlyPurger(SchedulerOptions options, JobStore.Reader reader, Replicator replicator) {
-    this.setting = options.earlyPurge();
-    this.jobLimit = options.jobLimit();
+  public EarlyPurger(EarlyPurge setting, JobStore.Reader reader, Replicator replicator) {
+    this.setting = setting;
     this.reader = reader;
     this.replicator = replicator;
   }
@@ -120,7 +116,7 @@ public final class EarlyPurger {
       warnOnce(pressure);
       return IDLE;
     }
-    NamespaceName namespace = next(pressure || isNearJobLimit());
+    NamespaceName namespace = next(pressure);
     if (namespace == null) {
       exhausted.clear();
       nearQuota = limitedNamespaces();
@@ -141,13 +137,6 @@ public final class EarlyPurger {
       return AFTER_COMMAND;
     }
     return AFTER_EMPTY_WINDOW;
-  }
-
-  /// Returns whether the job limit is nearly reached, mostly by jobs that purging can remove.
-  private boolean isNearJobLimit() {
-    Map<JobStatus, Long> counts = reader.counts();
-    return counts.getOrDefault(JobStatus.COMPLETED, 0L) > jobLimit / 2
-        && counts.values().stream().mapToLong(Long::longValue).sum() >= jobLimit * NEAR_QUOTA;
   }
 
   private boolean isEnabled() {

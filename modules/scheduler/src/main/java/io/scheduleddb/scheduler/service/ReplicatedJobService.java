@@ -319,12 +319,12 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public @Nullable Job uniqueHolder(JobDraft draft) {
+  public @Nullable Job uniqueHolder(JobDraft draft, Consistency consistency) {
     String key = draft.get(JobSchema.UNIQUE_KEY);
     if (key == null) {
       return null;
     }
-    commandClient.catchUp(Consistency.LINEARIZABLE);
+    commandClient.catchUp(consistency);
     return UniqueJobs.holder(draft.namespace(), key, reader, clock.instant());
   }
 

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
@@ -72,6 +73,11 @@ final class ReplacementTransitions {
         job == null ? request : DebounceTransitions.inRound(request, job, context);
     JobSpec spec = replace.job().spec();
     if (job != null && spec.equals(job.spec()) && !relinks) {
+      // A caller who can repeat this request needs a lasting purge mark.
+      if (!spec.schedule().recurring()
+          && IdOrigin.of(context.writer().fingerprint(job.number())) != IdOrigin.CALLER) {
+        context.writer().replace(job, job, replace.job().fingerprint());
+      }
       return new Reply.Stored(job, false);
     }
     if (job != null) {

@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.time.Instant;
@@ -34,14 +35,14 @@ record BoundJobService(BoundJobs jobs) implements JobService {
     if (stored.isDuplicate()) {
       jobs.requireHolder(stored.job());
     }
-    return stored.created()
-        ? stored
-        : new Reply.Stored(jobs.shown(stored.job()), false, stored.match());
+    // A key that can write has its headers masked only if it lacks the scope `read`.
+    Job job = stored.isDuplicate() && jobs.masks() ? stored.job().bare() : stored.job();
+    return stored.created() ? stored : new Reply.Stored(jobs.shown(job), false, stored.match());
   }
 
   @Override
-  public @Nullable Job uniqueHolder(JobDraft draft) {
-    Job holder = jobs.all().uniqueHolder(draft);
+  public @Nullable Job uniqueHolder(JobDraft draft, Consistency consistency) {
+    Job holder = jobs.all().uniqueHolder(draft, consistency);
     jobs.requireHolder(holder);
     return holder == null ? null : jobs.shown(holder);
   }
@@ -61,7 +62,13 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
     jobs.requireEach(drafts);
     if (jobs.binding().isBound()) {
-      drafts.forEach(draft -> jobs.requireHolder(jobs.all().uniqueHolder(draft)));
+      Consistency consistency = Consistency.LINEARIZABLE;
+      for (JobDraft draft : drafts) {
+        if (draft.get(JobSchema.UNIQUE_KEY) != null) {
+          jobs.requireHolder(jobs.all().uniqueHolder(draft, consistency));
+          consistency = Consistency.LOCAL;
+        }
+      }
     }
     // A holder that has appeared since can no longer fail the batch, whose response has only its
     // ID.

@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
@@ -52,7 +53,7 @@ final class DraftReview {
 
   /// Warns if the job of a dry run has a key that another job holds.
   void previewed(JobDraft draft, JobService jobs) {
-    Job holder = jobs.uniqueHolder(draft);
+    Job holder = jobs.uniqueHolder(draft, Consistency.LINEARIZABLE);
     if (holder != null && !holder.id().equals(draft.id())) {
       warnings.add(
           Uniqueness.CONFLICT + "job " + holder.id().name() + ", so this job can't run now");

@@ -186,4 +186,19 @@ class ReusedIdsIT extends OutboxTestBase {
         IllegalArgumentException.class,
         () -> outbox.create(connection, NewJob.every(DAY).uniqueKey("k")));
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCancellationFreesItsUniqueKeyForALaterRow(TestDatabase kind) throws Exception {
+    connect(kind);
+    outbox.create(connection, job(HOUR).id("a").uniqueKey("k"));
+    commitAndFlush();
+    // This row delays the cancellation to a second pass.
+    outbox.createIfAbsent(connection, job(HOUR).id("a"));
+    outbox.cancel(connection, "a");
+    outbox.create(connection, job(DAY).id("b").uniqueKey("k"));
+    commitAndFlush();
+    assertEquals(START.plus(DAY), nextDue("b"));
+    assertEquals(EMPTY, outbox.status());
+  }
 }

@@ -1,0 +1,23 @@
+package io.scheduleddb.consensus.quorum;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
+import io.scheduleddb.consensus.quorum.MemberResponses.Response;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class VoterCapacityTest {
+  @Test
+  void aFullDiskOutranksTheShortagesOfOtherVoters() {
+    VoterCapacity capacity = new VoterCapacity(() -> "over the limit");
+    capacity.update(List.of(response("a", "over the limit"), response("b", Capacity.FULL)));
+    assertEquals("member b: the disk is full", capacity.shortage());
+  }
+
+  private static Response response(String peer, String shortage) {
+    return new Response(new PulseResponse(peer, 1, Instant.EPOCH, shortage, null, 0, true), 0);
+  }
+}
