@@ -141,4 +141,14 @@ final class UniqueJobsTest {
               .contains("job a has already finished as completed"));
     }
   }
+
+  @Test
+  void dryRunsPredictDuplicatesAndConflicts() {
+    create("a", ",'unique_for':'1h'");
+    String batch = "[" + job("b", "") + "," + job("c", "") + "]";
+    expect(409, "held by job ..a", send("PUT", "/jobs/b?dry_run=true", "1", job("b", "")));
+    expect(200, "'duplicate':true.*'existing':2", server.post("/jobs/batch?dry_run=true", batch));
+    expect(200, "", send("PATCH", "/jobs/a", "2", "{\"unique_key\":null}"));
+    expect(200, "'existing':1", server.post("/jobs/batch?dry_run=true", batch));
+  }
 }

@@ -55,6 +55,14 @@ public record Policies(
         unique);
   }
 
+  public @Nullable String uniqueKey() {
+    return unique == null ? null : unique.key();
+  }
+
+  public @Nullable Duration uniqueFor() {
+    return unique == null ? null : unique.window();
+  }
+
   /// Returns whether the triggered runs of a dependent job wait, although others are skipped.
   public boolean queuesTriggeredRuns() {
     return overlap == Overlap.SKIP && triggeredRuns == TriggeredRuns.WAIT;

@@ -24,4 +24,10 @@ public record Uniqueness(String key, @Nullable Duration window) {
         || now.isBefore(windowEnd(job))
         || hasOpenExecution.getAsBoolean();
   }
+
+  /// Returns whether a job is within its `unique_for`.
+  public static boolean isInWindow(Job job, Instant now) {
+    Uniqueness unique = job.spec().policies().unique();
+    return unique != null && now.isBefore(unique.windowEnd(job));
+  }
 }

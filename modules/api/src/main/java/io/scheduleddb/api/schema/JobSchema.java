@@ -19,7 +19,6 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -399,8 +398,7 @@ public final class JobSchema {
   public static final JobField<String> UNIQUE_KEY =
       add(
           row("unique_key", word(256))
-              .from(spec ->
-                  spec.policies().unique() instanceof Uniqueness unique ? unique.key() : null)
+              .from(spec -> spec.policies().uniqueKey())
               .optional(POLICIES, 8, 19),
           """
           A namespace has at most one unfinished job with this key. Creating another returns the \
@@ -410,8 +408,7 @@ public final class JobSchema {
   public static final JobField<Duration> UNIQUE_FOR =
       add(
           row("unique_for", new FieldType.Span(Duration.ofSeconds(1), TEN_YEARS))
-              .from(spec ->
-                  spec.policies().unique() instanceof Uniqueness unique ? unique.window() : null)
+              .from(spec -> spec.policies().uniqueFor())
               .optional(POLICIES, 9, 19),
           """
           The job holds its `unique_key` for at least this long after its creation, even if it \

@@ -85,7 +85,8 @@ public final class Explainer {
               ? executionExplainer.unknownSchedule(job, at, now, reasons)
               : Verdict.NOT_DUE;
     }
-    if (job.spec().policies().unique() instanceof Uniqueness unique) {
+    Uniqueness unique = job.spec().policies().unique();
+    if (unique != null) {
       addUniqueKey(job, unique, now, reasons);
     }
     Instant before = Boolean.FALSE.equals(dueStatus.due) ? before(job, at) : null;

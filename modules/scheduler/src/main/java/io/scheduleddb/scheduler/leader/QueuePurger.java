@@ -83,8 +83,8 @@ public final class QueuePurger implements LeaderTask {
   /// Purges the next window of a queue. If the command fails, the next sweep finds its executions
   /// again.
   private void purgeWindow(Sweep sweep, Instant now) {
-    Duration keep =
-        reader.queues().queue(sweep.queue) instanceof Queue queue ? queue.keepCompleted() : null;
+    Queue queue = reader.queues().queue(sweep.queue);
+    Duration keep = queue == null ? null : queue.keepCompleted();
     EarlyPurgeStore.Scan scan =
         keep == null
             ? new EarlyPurgeStore.Scan(List.of(), null)

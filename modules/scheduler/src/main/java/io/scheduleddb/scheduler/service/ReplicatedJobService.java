@@ -226,9 +226,17 @@ public final class ReplicatedJobService implements JobService {
     if (rejectionReason != null) {
       throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, rejectionReason);
     }
-    if (stored == null) {
-      return preview(draft, count);
+    Preview preview = stored == null ? preview(draft, count) : previewChange(draft, stored, count);
+    Problem conflict =
+        UniqueJobs.replacementConflict(
+            stored, preview.spec(), uniqueHolder(draft, Consistency.LOCAL));
+    if (conflict != null) {
+      throw new ProblemException(conflict);
     }
+    return preview;
+  }
+
+  private Preview previewChange(JobDraft draft, Job stored, int count) {
     Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     JobCommand.CreateJob job = replaceCommands.replacement(draft, stored, from, null).job();
     if (!job.spec().schedule().hasInstants()) {

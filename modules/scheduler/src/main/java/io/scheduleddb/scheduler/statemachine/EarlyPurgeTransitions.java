@@ -55,8 +55,7 @@ public final class EarlyPurgeTransitions {
         && execution.at().equals(context.writer().redeliveries().recordedAt(job.number(), due))
         && (next == null || due.isBefore(next))
         && due.isBefore(context.now())
-        && !(job.spec().policies().unique() instanceof Uniqueness unique
-            && unique.windowEnd(job).isAfter(context.now()))
+        && !Uniqueness.isInWindow(job, context.now())
         && context.entry(job, due) == null;
   }
 

@@ -46,7 +46,9 @@ final class ReplacementTransitions {
       return repeated;
     }
     Job job = context.writer().job(request.id());
-    Problem conflict = UniqueJobs.conflict(job, request.job().spec(), context);
+    Problem conflict =
+        UniqueJobs.replacementConflict(
+            job, request.job().spec(), UniqueJobs.holder(request.job().spec(), context));
     if (conflict != null) {
       return new Reply.Refused(conflict);
     }

@@ -97,11 +97,13 @@ final class RequestRecords {
       case JobCommand.CreateJobs(var jobs, _) ->
           jobs.isEmpty() ? null : owner(jobs.getFirst(), context);
       case JobCommand.UseKey(var key) -> IdempotencyKey.namespace(key.value());
-      case ManualRunCommand.RedeliverExecutions all ->
-          !all.executions().isEmpty()
-                  && context.writer().job(all.executions().getFirst().job()) instanceof Job job
-              ? job.id().namespace()
-              : null;
+      case ManualRunCommand.RedeliverExecutions all -> {
+        Job job =
+            all.executions().isEmpty()
+                ? null
+                : context.writer().job(all.executions().getFirst().job());
+        yield job == null ? null : job.id().namespace();
+      }
       case CredentialCommand.CreateKey(var key) -> team(key);
       case CredentialCommand.RotateKey rotate -> team(context.writer().apiKeys().key(rotate.id()));
       case JobCommand _,
@@ -111,13 +113,16 @@ final class RequestRecords {
           CalendarCommand _,
           CredentialCommand.PutSecret _,
           CredentialCommand.DeleteSecret _ ->
-          command.auditSubject() instanceof String name ? namespaceOf(name) : null;
+          namespaceOf(command.auditSubject());
       default -> null;
     };
   }
 
   /// Returns null for a malformed name, which the command itself then reports as unknown.
-  private static @Nullable NamespaceName namespaceOf(String name) {
+  private static @Nullable NamespaceName namespaceOf(@Nullable String name) {
+    if (name == null) {
+      return null;
+    }
     int end = name.indexOf('/');
     return end < 0 || NamespaceName.isValid(name.substring(0, end)) ? NamespaceName.of(name) : null;
   }

@@ -133,14 +133,15 @@ record StorageGrowth(
           HistoryCommand.CheckContent _,
           LeaseCommand _ ->
           StorageDemand.NONE;
-      case JobCommand.CancelJob cancel ->
-          recordIf(
-              jobs.apply(cancel.id()) instanceof Job job && job.status() == JobStatus.CANCELLED);
-      case ManualRunCommand.CancelExecution cancel ->
-          recordIf(
-              jobs.apply(cancel.id()) instanceof Job job
-                  && leases.apply(job.number(), cancel.due()) instanceof StoredLease lease
-                  && lease.phase() == StoredLease.Phase.CANCELLING);
+      case JobCommand.CancelJob cancel -> {
+        Job job = jobs.apply(cancel.id());
+        yield recordIf(job != null && job.status() == JobStatus.CANCELLED);
+      }
+      case ManualRunCommand.CancelExecution cancel -> {
+        Job job = jobs.apply(cancel.id());
+        StoredLease lease = job == null ? null : leases.apply(job.number(), cancel.due());
+        yield recordIf(lease != null && lease.phase() == StoredLease.Phase.CANCELLING);
+      }
       case JobCommand.ReplaceJob replace -> dataIf(isNew(replace.key()) && addsData(replace));
       case ManualRunCommand.TriggerJob trigger -> dataIf(isNew(trigger.key()));
       case ManualRunCommand.RedeliverExecution redeliver -> dataIf(isNew(redeliver.key()));
@@ -167,11 +168,12 @@ record StorageGrowth(
   /// it.
   private boolean addsData(JobCommand.ReplaceJob replace) {
     long bytes = of(replace);
+    Job before = jobs.apply(replace.id());
     JobSpec spec = replace.job().spec();
     return bytes > 0
         || (bytes == 0
             && !spec.schedule().recurring()
-            && jobs.apply(replace.id()) instanceof Job before
+            && before != null
             && !spec.isDueAs(before.spec()));
   }
 

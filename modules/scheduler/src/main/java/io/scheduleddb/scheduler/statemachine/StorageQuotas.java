@@ -100,9 +100,10 @@ final class StorageQuotas {
   /// Returns whether a command is a create that stores nothing.
   private static boolean isRepeatedCreate(Command command, ApplyContext context) {
     return switch (command) {
-      case JobCommand.CreateJob create ->
-          NewJobs.repeatedRequestReply(create, context) instanceof Reply reply
-              && !NewJobs.storesKey(create, reply, context);
+      case JobCommand.CreateJob create -> {
+        Reply reply = NewJobs.repeatedRequestReply(create, context);
+        yield reply != null && !NewJobs.storesKey(create, reply, context);
+      }
       case JobCommand.CreateJobs all -> IdempotencyTransitions.isUsed(all.key(), context);
       default -> false;
     };

@@ -38,8 +38,9 @@ public final class UniqueJobs {
 
   private static @Nullable Job ifHolding(
       @Nullable Job job, OpenExecutions.Source store, Instant now) {
+    Uniqueness unique = job == null ? null : job.spec().policies().unique();
     return job != null
-            && job.spec().policies().unique() instanceof Uniqueness unique
+            && unique != null
             && unique.isHeldBy(job, () -> !OpenExecutions.of(store, job.number()).isEmpty(), now)
         ? job
         : null;
@@ -47,7 +48,17 @@ public final class UniqueJobs {
 
   /// Returns a problem if another job holds the key of `spec`, or null.
   static @Nullable Problem conflict(JobSpec spec, ApplyContext context) {
-    Job holder = holder(spec, context);
+    return conflictWith(holder(spec, context), spec);
+  }
+
+  /// Returns the conflict of a replacement with the key's `holder`, or null. A finished job can be
+  /// edited as long as it doesn't run again and keeps its key and window.
+  public static @Nullable Problem replacementConflict(
+      @Nullable Job stored, JobSpec spec, @Nullable Job holder) {
+    return stored != null && isSame(stored.spec(), spec) ? null : conflictWith(holder, spec);
+  }
+
+  private static @Nullable Problem conflictWith(@Nullable Job holder, JobSpec spec) {
     return holder == null || holder.id().equals(spec.id())
         ? null
         : Problem.of(
@@ -58,14 +69,6 @@ public final class UniqueJobs {
                 + "\"; wait until it frees the key, or delete it");
   }
 
-  /// Returns the conflict of a replacement, or null. A finished job can be edited as long as it
-  /// doesn't run again and keeps its key and window.
-  static @Nullable Problem conflict(@Nullable Job stored, JobSpec spec, ApplyContext context) {
-    return spec.policies().unique() == null || (stored != null && isSame(stored.spec(), spec))
-        ? null
-        : conflict(spec, context);
-  }
-
   private static boolean isSame(JobSpec before, JobSpec after) {
     return Objects.equals(before.policies().unique(), after.policies().unique())
         && before.isDueAs(after);
@@ -73,7 +76,8 @@ public final class UniqueJobs {
 
   /// Gives a job its key, if it has one. The caller has ruled out a conflict.
   static void take(Job job, ApplyContext context) {
-    if (job.spec().policies().unique() instanceof Uniqueness unique) {
+    Uniqueness unique = job.spec().policies().unique();
+    if (unique != null) {
       context.writer().uniqueKeys().take(job, unique);
     }
   }
@@ -89,7 +93,7 @@ public final class UniqueJobs {
 
   /// Returns false if an earlier job of the same batch has the key of `spec`.
   static boolean isFirstInBatch(JobSpec spec, Set<String> seenKeys) {
-    return !(spec.policies().unique() instanceof Uniqueness unique)
-        || seenKeys.add(spec.id().namespace() + "/" + unique.key());
+    Uniqueness unique = spec.policies().unique();
+    return unique == null || seenKeys.add(spec.id().namespace() + "/" + unique.key());
   }
 }

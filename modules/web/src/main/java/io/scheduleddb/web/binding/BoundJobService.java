@@ -94,7 +94,8 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public Preview previewReplacement(JobDraft draft, Precondition expected, int count) {
-    return jobs.all().previewReplacement(draft, jobs.requireReplaceable(draft, expected), count);
+    return jobs.hidingHolder(() ->
+        jobs.all().previewReplacement(draft, jobs.requireReplaceable(draft, expected), count));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -52,6 +53,8 @@ public final class BatchEndpoints {
 
   /// The IDs that were proposed since the window was last emptied.
   private final Set<String> unsettled = new HashSet<>();
+
+  private final Set<String> previewedKeys = new HashSet<>();
 
   private record Proposed(int index, CompletableFuture<Reply.Stored> stored) {}
 
@@ -99,7 +102,7 @@ public final class BatchEndpoints {
     for (int i = 0; i < body.count(); i++) {
       try {
         JobDraft draft = draft(i);
-        response.previewed(i, draft.id(), scheduling.preview(draft, 1));
+        response.previewed(i, draft.id(), scheduling.preview(draft, 1), isDuplicate(draft));
       } catch (ProblemException refusal) {
         if (atomic) {
           throw new ProblemException(refusal.problem().of(i));
@@ -108,6 +111,15 @@ public final class BatchEndpoints {
       }
     }
     return response.respond(Status.OK_200);
+  }
+
+  /// Returns whether a stored job or an earlier one of this dry run has the draft's unique key.
+  private boolean isDuplicate(JobDraft draft) {
+    String uniqueKey = draft.get(JobSchema.UNIQUE_KEY);
+    Consistency consistency =
+        previewedKeys.isEmpty() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
+    return uniqueKey != null
+        && (!previewedKeys.add(uniqueKey) || scheduling.uniqueHolder(draft, consistency) != null);
   }
 
   private boolean hasDependents() {
@@ -120,7 +132,7 @@ public final class BatchEndpoints {
     List<JobDraft> drafts = drafts();
     List<JobService.Preview> previews = scheduling.previewAll(drafts);
     for (int i = 0; i < previews.size(); i++) {
-      response.previewed(i, drafts.get(i).id(), previews.get(i));
+      response.previewed(i, drafts.get(i).id(), previews.get(i), isDuplicate(drafts.get(i)));
     }
     return response.respond(Status.OK_200);
   }

@@ -53,7 +53,7 @@ public final class JobReplaceEndpoints {
             ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
             : draft;
     if (exchange.query().bool("dry_run")) {
-      review.previewed(draft, scheduling);
+
       return review.warned(
           JobWriteEndpoints.preview(
               scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED)));

@@ -55,8 +55,13 @@ public final class BatchResponse {
 
   /// Adds the result of a dry run. Nothing is stored, so the result has an ID only if the client
   /// set one.
-  public void previewed(int index, @Nullable JobId id, JobService.Preview preview) {
+  public void previewed(
+      int index, @Nullable JobId id, JobService.Preview preview, boolean isDuplicate) {
     begin(index, 200);
+    if (isDuplicate) {
+      existing++;
+      out.name("duplicate").bool(true);
+    }
     if (id != null) {
       out.name("id").text(id.name());
     }

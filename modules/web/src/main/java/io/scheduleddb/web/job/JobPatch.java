@@ -34,6 +34,9 @@ public final class JobPatch {
     SchedulePatch.removeReplacedSchedule(job, changes);
     removeReplacedTarget(job, changes);
     removeReplacedPayload(job, changes);
+    if (JSON_NULL.equals(changes.get("unique_key"))) {
+      job.remove("unique_for");
+    }
     PolicyPatch.removeDefaults(job, changes, spec);
     JsonBuffer merged = new JsonBuffer();
     write(merge(job, changes), merged);

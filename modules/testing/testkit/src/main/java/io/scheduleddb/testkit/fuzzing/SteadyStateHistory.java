@@ -125,6 +125,7 @@ final class SteadyStateHistory implements SimulationObserver {
   }
 
   private void act(int step) {
+    SimulatedNode leader = cluster.leader();
     int choice = random.nextInt(10);
     if (choice < 4 || drafts.isEmpty()) {
       drafts.add(draw());
@@ -134,7 +135,7 @@ final class SteadyStateHistory implements SimulationObserver {
     } else if (choice < 9 && !uniqueJobs.isEmpty()) {
       change(
           uniqueJobs.get(uniqueJobs.size() - 1 - random.nextInt(Math.min(4, uniqueJobs.size()))));
-    } else if (cluster.leader() instanceof SimulatedNode leader
+    } else if (leader != null
         && leader.isRunning()
         && leader.reader().namespaces().namespace(new NamespaceName("team")) != null) {
       submit(
@@ -213,9 +214,8 @@ final class SteadyStateHistory implements SimulationObserver {
   }
 
   private void submit(Command command) {
-    if (cluster.leader() instanceof SimulatedNode leader
-        && leader.isRunning()
-        && !leader.isFrozen()) {
+    SimulatedNode leader = cluster.leader();
+    if (leader != null && leader.isRunning() && !leader.isFrozen()) {
       var _ = leader.submit(command);
     }
   }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ public final class UniqueKeysHold extends Promise {
     }
     if (!(command instanceof JobCommand.CreateJob create
         && reply instanceof Reply.Stored stored
-        && create.spec().policies().unique() instanceof Uniqueness unique)) {
+        && create.spec().policies().unique() != null)) {
       return;
     }
     Job job = stored.job();
@@ -35,7 +36,7 @@ public final class UniqueKeysHold extends Promise {
     if (earlier != null) {
       check(earlier == job.number(), "a retry returned another job", create, job);
     } else if (stored.created()) {
-      Job before = newest.put(unique.key(), job);
+      Job before = newest.put(create.spec().policies().uniqueKey(), job);
       check(
           before == null || !isInWindow(before, now),
           "a job was created within a window",
@@ -50,17 +51,16 @@ public final class UniqueKeysHold extends Promise {
   }
 
   private static boolean isInWindow(Job job, Instant now) {
-    return job.spec().policies().unique() instanceof Uniqueness(_, var window)
-        && window != null
-        && now.isBefore(job.createdAt().plus(window));
+    Duration window = job.spec().policies().uniqueFor();
+    return window != null && now.isBefore(job.createdAt().plus(window));
   }
 
   /// Checks the jobs in a node's store.
   public void observe(JobStore.Reader store) {
     Set<String> held = new HashSet<>();
     for (Job job : store.jobs(JobFilter.ALL, 0, Integer.MAX_VALUE)) {
-      if (job.spec().policies().unique() instanceof Uniqueness unique
-          && (!job.status().isFinal() || !store.entries(job.number()).isEmpty())) {
+      Uniqueness unique = job.spec().policies().unique();
+      if (unique != null && (!job.status().isFinal() || !store.entries(job.number()).isEmpty())) {
         check(held.add(unique.key()), "two unfinished jobs share a key", job);
       }
     }

@@ -80,11 +80,12 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
         String queue, @Nullable Recorded after, Instant before, Instant now, int limit) {
       List<Recorded> completed =
           scan(NamespaceName.of(queue), null, before, Integer.MAX_VALUE).completed().stream()
-              .filter(each ->
-                  store.reader().job(each.job()) instanceof Job job
-                      && queue.equals(job.spec().placement().queue())
-                      && !(job.spec().policies().unique() instanceof Uniqueness unique
-                          && unique.windowEnd(job).isAfter(now)))
+              .filter(each -> {
+                Job job = store.reader().job(each.job());
+                return job != null
+                    && queue.equals(job.spec().placement().queue())
+                    && !Uniqueness.isInWindow(job, now);
+              })
               .limit(limit)
               .toList();
       return new EarlyPurgeStore.Scan(completed, null);
