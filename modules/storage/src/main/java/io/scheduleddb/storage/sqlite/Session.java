@@ -143,9 +143,13 @@ public final class Session implements AutoCloseable {
     return statement.restart();
   }
 
+  /// SQLite compiles a statement again whenever the value of a `LIMIT` changes, or that of a
+  /// parameter that could select a partial index. That takes ten times as long as a lookup. A unary
+  /// plus hides the value from the query planner.
   private SqlStatement prepare(String text) {
+    String opaque = text.replaceAll("([=<>] |LIMIT )\\?", "$1+?");
     try {
-      return new SqlStatement(text, file, connection.prepareStatement(text));
+      return new SqlStatement(text, file, connection.prepareStatement(opaque));
     } catch (SQLException e) {
       throw SqliteStorageException.of(text, file, e);
     }
