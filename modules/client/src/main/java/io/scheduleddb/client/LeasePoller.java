@@ -31,6 +31,7 @@ final class LeasePoller {
   private static final long RETRY_PAUSE_MS = 1000;
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
+  private static final long OVERTAKEN_MS = 100;
 
   private final Requests requests;
   private final WorkerSettings settings;
@@ -221,6 +222,12 @@ final class LeasePoller {
   void awaitEnd() throws InterruptedException {
     try {
       repeat.get(END_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+      thread.join(OVERTAKEN_MS);
+      if (open != null) {
+        // The repeat may have reached the server before the poll that it was meant to end.
+        close();
+        repeat.get(END_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+      }
       thread.join(WAIT.toMillis() + END_TIMEOUT_MS);
     } catch (ExecutionException | TimeoutException e) {
       BackgroundLog.log(Level.DEBUG, "The last poll was not answered", e);

@@ -66,9 +66,10 @@ class JavaWorkerFaultsTest {
   private String respond(Request request) {
     JsonObject body = JsonObject.parse(request.body());
     if (request.line().startsWith("POST /namespaces/team/queues/q/leases ")) {
+      boolean answersAtOnce = isClosing && pollResponses.isEmpty();
       polls.add(body);
       try {
-        return isClosing && pollResponses.isEmpty() ? leases() : pollResponses.take();
+        return answersAtOnce ? leases() : pollResponses.take();
       } catch (InterruptedException e) {
         throw new AssertionError(e);
       }
@@ -355,5 +356,18 @@ class JavaWorkerFaultsTest {
     pollResponses.add(leases("a"));
     next("complete");
     assertTrue(worker.pollFailure().isEmpty());
+  }
+
+  @Test
+  void repeatsAPollThatOutlastsItsFirstRepeatAtShutdown() throws Exception {
+    worker = builder().handle("h", _ -> {}).start();
+    Object id = polls.take().value("request_id");
+    isClosing = true;
+    Thread closing = new Thread(worker::close);
+    closing.start();
+    assertEquals(id, polls.take().value("request_id"));
+    assertEquals(id, polls.take().value("request_id"));
+    pollResponses.add(leases());
+    closing.join();
   }
 }
