@@ -41,7 +41,7 @@ class SteadyStateSoak {
   private static final int JOBS_PER_ROUND = 500;
 
   /// The size of a finished job in the manual's sizing table, without its request records.
-  private static final int JOB_BYTES = 570;
+  private static final int JOB_BYTES = 480;
 
   private static final String KEY = "the-key-of-the-administrator-of-this-soak";
 
