@@ -96,7 +96,8 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <!-- A soak test uses the CLI's dependency. Declaring it for tests would remove it from the program. -->
-          <ignoredUsedUndeclaredDependencies>*:scheduled-db-client</ignoredUsedUndeclaredDependencies>
+          <ignoredUsedUndeclaredDependencies>io.scheduleddb:client</ignoredUsedUndeclaredDependencies>
+          <ignoredNonTestScopedDependencies>io.scheduleddb:client</ignoredNonTestScopedDependencies>
         </configuration>
       </plugin>
     </plugins>
