@@ -21,6 +21,7 @@ const TRANSIT_MS = 250;
  * outcome is `timeout` instead of depending on a race.
  */
 const EXPIRY_WAIT_MS = 3000;
+const DEFAULT_RATE_LIMIT_DELAY = '30s';
 
 /** The error of an attempt that an earlier handler keeps from starting. */
 export const STILL_RUNNING = 'not started: an abandoned handler of this job is still running in the worker';
@@ -216,7 +217,9 @@ export class Attempt {
       if (!(error instanceof JobFailure) && !this.isStopped && !isReported) {
         this.#context.onError(error, this.#job);
       }
-      const { final, retryAfter, rateLimited, result } = error instanceof JobFailure ? error.options : {};
+      const options = error instanceof JobFailure ? error.options : {};
+      const { final, rateLimited, result } = options;
+      const retryAfter = options.retryAfter ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
       const isShutdown = this.#stopError?.reason === 'shutdown' && !final && retryAfter === undefined;
       const text = cut(
         (isShutdown && !(error instanceof JobFailure) ? 'the worker shut down: ' : '') + messageOf(error),

@@ -38,8 +38,8 @@ export interface FailureOptions {
   /** The delay before the next attempt, such as `10m`. */
   retryAfter?: string | undefined;
   /**
-   * Reports that another service has rate limited the work, and requires `retryAfter`. The failure uses up no attempt,
-   * and holds the job's queue, or only its concurrency key if the queue has a `key_rate`.
+   * Reports that another service has rate limited the work. The failure uses up no attempt, and holds the job's queue
+   * for `retryAfter` (30 seconds by default), or only its concurrency key if the queue has a `key_rate`.
    */
   rateLimited?: boolean | undefined;
   /** Is kept in the history, and passed to dependent jobs. */

@@ -148,7 +148,7 @@ describe('workers and callbacks', () => {
   it('a rate limit holds the queue, and uses no attempt', async () => {
     const run: Handler = (job) => {
       if (job.attempt === 1) {
-        throw new JobFailure('slow down', { rateLimited: true, retryAfter: '10m' });
+        throw new JobFailure('slow down', { rateLimited: true });
       }
     };
     await node().work('q', { run });
