@@ -13,8 +13,10 @@ import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
@@ -234,6 +236,21 @@ class RequestRecordsTest {
                 List.of(),
                 List.of(),
                 List.of());
+    Queue brief =
+        new Queue(
+            "new",
+            null,
+            0,
+            1,
+            false,
+            null,
+            null,
+            JobNotifications.NONE,
+            null,
+            Queue.Order.OLDEST,
+            null,
+            Duration.ofMinutes(1));
+    assertEquals(StorageDemand.NONE, machine.demand(new QueueCommand.PutQueue(brief, true)));
     assertEquals(StorageDemand.DATA, machine.demand(put.apply(60)));
     assertEquals(StorageDemand.RECORD, machine.demand(Envelope.audited(SHOP, put.apply(50))));
     assertEquals(StorageDemand.NONE, machine.demand(put.apply(50)));

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// Computes how many bytes a client's command adds to the store. Byte quotas refuse only commands
 /// that add bytes, so deleting and shrinking always work.
 ///
-/// Operations that may be needed in an emergency count as no growth: pausing a queue, rotating a
-/// key or a secret, and creating keys outside of team namespaces.
+/// Operations that may be needed in an emergency count as no growth: pausing a queue or setting its
+/// `keep_completed`, rotating a key or a secret, and creating keys outside of team namespaces.
 record StorageGrowth(
     Function<JobId, @Nullable Job> jobs,
     Function<String, @Nullable Calendar> calendars,
@@ -88,6 +88,9 @@ record StorageGrowth(
       }
       case QueueCommand.PutQueue put -> {
         Queue before = queues.apply(put.queue().name());
+        if (before == null && put.queue().keepCompleted() != null) {
+          before = Queue.unlimited(put.queue().name());
+        }
         yield StoredSize.of(put.queue()) - (before == null ? 0 : StoredSize.of(before));
       }
       case CredentialCommand.PutSecret put -> ofSecret(put);

@@ -89,7 +89,8 @@ final class StorageQuotas {
     }
     String detail =
         ("max_bytes of namespace \"%s\" allows %d bytes of idempotency keys, audit records and"
-                + " purge markers, and it has %d; raise max_bytes, or wait until they expire")
+                + " purge markers, and it has %d; raise max_bytes above that, or wait until"
+                + " they expire")
             .formatted(
                 name,
                 RequestRecords.allowance(name, context),
