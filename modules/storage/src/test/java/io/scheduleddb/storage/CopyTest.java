@@ -36,6 +36,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.lease.QuotaWait;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.namespace.Namespace;
@@ -47,6 +48,7 @@ import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.MigrationProgress;
+import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Schema;
@@ -168,6 +170,11 @@ class CopyTest {
       writer.pastSpecs().startAt(1);
       writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
       writer.queues().hold("mail", at(9));
+      TurnStore turns = writer.queues().turns();
+      turns.put(
+          "mail", new TurnStore.QueueState(7, 1, TurnStore.Position.before(QueueTicket.Stage.KEY)));
+      turns.put(new TurnStore.KeyLimit("mail", "eve", 1, 2, at(3), at(4)));
+      turns.put(new QuotaWait("mail", 0, at(5)));
       writer.put(StoreSamples.entry(100, number));
       writer.leases().put(LeaseStoreTest.lease(number, "r-1", 70));
       DependencyStore.Writer dependencies = writer.dependencies();
