@@ -83,7 +83,7 @@ export class JobCreator {
       throw new TypeError(`The job is ${inspect(job, { depth: -1 })}; expected one object, such as { queue, handler }`);
     }
     const timeoutMs = given.timeoutMs ?? this.#transport.timeoutMs;
-    // Only a key tells a retry from another call with the same ID or unique key.
+    // Only a key distinguishes a retry from another call with the same ID or unique key.
     const needsKey = typeof (job.id ?? job.unique_key) === 'string' || timeoutMs > SHORTEST_RETENTION_MS;
     const options = needsKey ? once(given, timeoutMs) : given;
     // With a key, a repeated call must have the same body.

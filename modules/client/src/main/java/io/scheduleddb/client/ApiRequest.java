@@ -188,7 +188,7 @@ public final class ApiRequest {
 
   /** Begins with the time, so that the server appends to its index instead of rewriting it. */
   private static String newKey(Duration timeLimit) {
-    // The prefix tells the server for how long the key is needed.
+    // The prefix specifies how long the server must keep the key.
     long seconds = Math.min(timeLimit.toSeconds(), Duration.ofDays(1).toSeconds());
     return "sdb-retry."
         + seconds

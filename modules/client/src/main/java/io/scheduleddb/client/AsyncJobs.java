@@ -52,7 +52,7 @@ public final class AsyncJobs {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(job.fields(requests.codec()));
     ApiRequest request =
         ApiRequest.post(JOBS).body(fields).with(options).minimal(true).repeatable();
-    // Only a key tells a retry from another call with the same ID or unique key.
+    // Only a key distinguishes a retry from another call with the same ID or unique key.
     if (fields.get("id") != null
         || fields.get("unique_key") != null
         || request.timeLimitOr(requests.timeLimit()).compareTo(SHORTEST_RETENTION) > 0) {

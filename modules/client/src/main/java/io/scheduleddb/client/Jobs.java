@@ -42,8 +42,8 @@ public final class Jobs {
    * Creates a job at a lower cost than {@link #create}, and returns only its ID.
    *
    * <p>Unless you set an ID, a unique key or an idempotency key, the client generates the ID. The
-   * server recognizes a retry by that ID, so retries create one job, provided that nobody deletes
-   * or replaces the job before this method returns.
+   * server recognizes a retry by that ID, so retries create one job, provided that no caller
+   * deletes or replaces the job before this method returns.
    *
    * @param job typically starts with {@link NewJob#now}; without a schedule, it runs now
    * @throws ApiException if a field is invalid, or a different job has the same ID

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each queue is swept in the order of its jobs, up to the first job that is too young. That needs
 /// no index of its own, so completing a job costs nothing extra, and a changed setting or a moved
-/// job needs no bookkeeping. Queues take turns, one window at a time. Every sweep passes over the
-/// old jobs that have to stay, so a queue rests for longer the more of them it has.
+/// job needs no bookkeeping. Queues take turns, one window at a time. Every sweep rereads the old
+/// jobs that have to stay, so a queue rests for longer the more of them it has.
 public final class QueuePurger implements LeaderTask {
   private static final int WINDOW_ROWS = 500;
   private static final Duration INTERVAL = Duration.ofSeconds(5);
