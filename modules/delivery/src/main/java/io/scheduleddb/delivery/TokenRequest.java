@@ -139,7 +139,8 @@ record TokenRequest(OAuthClient client, CallContext context) {
     if (!ACCESS_TOKEN.matcher(token).matches()) {
       throw failure("returned an access_token that isn't 1 to 8192 visible ASCII characters");
     }
-    if (!body.getOrDefault("token_type", "Bearer").equalsIgnoreCase("Bearer")) {
+    // Apigee calls the type BearerToken.
+    if (!body.getOrDefault("token_type", "Bearer").matches("(?i)Bearer(Token)?")) {
       throw failure("returned a token_type other than Bearer");
     }
     // Some providers send the number as a string, or with a fraction.

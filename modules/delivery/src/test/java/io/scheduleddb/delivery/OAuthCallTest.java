@@ -131,6 +131,13 @@ class OAuthCallTest {
   }
 
   @Test
+  void apigeesNameForABearerTokenIsAccepted() throws Exception {
+    accepted = "apigee";
+    tokenResponse = "{\"token_type\":\"BearerToken\",\"access_token\":\"apigee\"}";
+    assertEquals(200, call().httpStatus());
+  }
+
+  @Test
   void theCallAfterA401HasANewToken() throws Exception {
     assertEquals(200, call().httpStatus());
     accepted = "token/2";
