@@ -1,5 +1,6 @@
 package io.scheduleddb.schedule;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
@@ -43,7 +44,9 @@ final class ScheduleExplainer {
           List.of(
               Reason.of(
                       Code.SCHEDULE,
-                      "each execution is due " + delay + " after the previous one has ended")
+                      "each execution is due "
+                          + DurationText.of(delay)
+                          + " after the previous one has ended")
                   .with("fixed_delay", delay.toString()));
       case Schedule.Cron cron -> {
         CronTimes times = CronExpressionCache.read(cron, job.id());
@@ -88,10 +91,11 @@ final class ScheduleExplainer {
   private static Reason every(Schedule.Every every, Instant at, boolean due) {
     Duration since = Duration.between(every.anchor(), at);
     Duration past = Duration.ofMillis(since.toMillis() % every.interval().toMillis());
-    String whole = "a whole number of intervals of " + every.interval() + " after the anchor";
+    String whole =
+        "a whole number of intervals of " + DurationText.of(every.interval()) + " after the anchor";
     return (due
             ? Reason.of(Code.SCHEDULE, "it is " + whole)
-            : Reason.of(Code.INTERVAL, "it is " + past + " past " + whole))
+            : Reason.of(Code.INTERVAL, "it is " + DurationText.of(past) + " past " + whole))
         .with("interval", every.interval().toString())
         .with("anchor", every.anchor());
   }

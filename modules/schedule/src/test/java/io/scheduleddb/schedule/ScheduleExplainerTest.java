@@ -123,7 +123,7 @@ class ScheduleExplainerTest {
     assertEquals(
         List.of(
             "not due",
-            "INTERVAL: it is PT1H past a whole number of intervals of PT1H30M after the anchor"),
+            "INTERVAL: it is 1 hour past a whole number of intervals of 1 hour 30 minutes after the anchor"),
         explain(exact, "2026-01-01T09:00:00Z"));
     assertEquals(
         List.of("not due", "START: anchor is later, at 2026-01-01T08:00:00Z"),

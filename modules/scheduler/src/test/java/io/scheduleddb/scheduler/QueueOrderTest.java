@@ -236,7 +236,7 @@ class QueueOrderTest {
     create("b", 5, 1);
     create("none", 5, 3);
     assertEquals("a a b none none none", keys(10));
-    assertTrue(explain("a-4").contains("has reached the key_rate of 1 per PT10S"));
+    assertTrue(explain("a-4").contains("has reached the key_rate of 1 per 10 seconds"));
     simulation.crash();
     workers.advance(9);
     assertEquals("", keys(10));

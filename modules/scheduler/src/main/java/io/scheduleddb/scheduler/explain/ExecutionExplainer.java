@@ -4,6 +4,7 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
@@ -90,7 +91,7 @@ public final class ExecutionExplainer {
 
   private static String ended(Job job, Execution execution, Outcome outcome) {
     if (execution.reason() != null) {
-      return outcome.text() + ": " + execution.reason();
+      return outcome.text() + ": " + DurationText.inStored(execution.reason());
     }
     return switch (outcome) {
       case COMPLETED ->
@@ -347,7 +348,8 @@ public final class ExecutionExplainer {
   private Reason unrecorded(Instant at, Instant now) {
     boolean old = at.isBefore(now.minus(options.retention()));
     return old
-        ? Reason.of(Code.NO_RECORD, "history is kept for only " + options.retention())
+        ? Reason.of(
+                Code.NO_RECORD, "history is kept for only " + DurationText.of(options.retention()))
             .with("retention", options.retention().toString())
         : Reason.of(
             Code.NO_RECORD,

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.explain;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -146,7 +147,7 @@ public final class Explainer {
       List<Reason> reasons = new ArrayList<>(dueTimes.reasons(spec, at));
       if (due && spec.jitter() != null) {
         reasons.add(
-            Reason.of(Code.JITTER, "jitter delays its start by " + spec.offset())
+            Reason.of(Code.JITTER, "jitter delays its start by " + DurationText.of(spec.offset()))
                 .with("jitter_offset", spec.offset().toString())
                 .with("starts_at", spec.startOf(at)));
       }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.explain;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
@@ -96,7 +97,8 @@ record QueueExplainer(JobStore.Reader reader) {
       String cause =
           standing.isKeyHeld(now)
               ? "a receiver or handler has throttled"
-              : "has reached the key_rate of %d per %s".formatted(rate.starts(), rate.period());
+              : "has reached the key_rate of %d %s"
+                  .formatted(rate.starts(), DurationText.per(rate.period()));
       return Reason.of(
               Code.CONCURRENCY_KEY,
               "it is waiting at least until %s for %s, which %s"
@@ -142,7 +144,8 @@ record QueueExplainer(JobStore.Reader reader) {
     Queue.Rate rate = queue.rate();
     return rate == null
         ? name
-        : "%s, which has a rate limit of %d per %s".formatted(name, rate.starts(), rate.period());
+        : "%s, which has a rate limit of %d %s"
+            .formatted(name, rate.starts(), DurationText.per(rate.period()));
   }
 
   /// Adds a reason if a future execution would have to wait because its queue is paused.
@@ -194,7 +197,10 @@ record QueueExplainer(JobStore.Reader reader) {
     Code code =
         placement.queue() == null && placement.key() != null ? Code.CONCURRENCY_KEY : Code.QUEUE;
     reasons.add(
-        Reason.of(code, "attempt %d waited %s for %s".formatted(attempt, waited, cause))
+        Reason.of(
+                code,
+                "attempt %d waited %s for %s"
+                    .formatted(attempt, DurationText.rounded(waited), cause))
             .with("attempt", attempt)
             .with("queue", placement.queue())
             .with("concurrency_key", placement.key())
