@@ -3331,6 +3331,10 @@ components:
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         attempts_limit: {type: integer, format: int32, description: The number of an open execution's last possible attempt}
         request: {$ref: '#/components/schemas/AttemptRequest'}
+        input: {$ref: '#/components/schemas/AttemptInput'}
+        log: {type: array, items: {type: string}, description: The last lines that the attempt in progress has reported}
+        result: {description: The result that a worker or callback has completed it with}
+        result_truncated: {type: boolean, description: Present instead of a `result` that was not kept}
     AttemptRequest:
       type: object
       additionalProperties: true
@@ -3348,6 +3352,18 @@ components:
         body_base64: {type: string, description: The body of a job with `payload_base64`}
         job_changed: {type: boolean, description: Present if the job's request was edited after the attempt}
         may_differ: {type: boolean, description: 'Present if the job may have had another request at the time, which is no longer known'}
+    AttemptInput:
+      type: object
+      additionalProperties: true
+      required: [attempt, handler, queue]
+      properties:
+        attempt: {type: integer, format: int32}
+        handler: {type: string}
+        queue: {type: string}
+        payload: {description: The payload that the handler received}
+        after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}}
+        job_changed: {type: boolean, description: True if the job was edited after the attempt}
+
     RequestHeader:
       type: object
       additionalProperties: true
@@ -3580,9 +3596,10 @@ components:
         job_id: {type: string}
         outcome: {$ref: '#/components/schemas/Outcome'}
         result: {description: 'The stored response body or result of its last attempt: a JSON value if it is valid JSON, and otherwise a string'}
-        result_omitted: {type: boolean, description: Present instead of `result` once the results exceed 256 KiB in total}
+        result_omitted: {type: boolean, description: Present instead of `result` once the results exceed their total limit}
         error: {type: string, description: 'Why it failed or, with `after_outcome: upstream_failed`, why a job before it did. Omitted once the errors exceed 64 KiB in total'}
         failed_job_id: {type: string, description: 'The job that `error` belongs to, if that is further upstream'}
+        result_truncated: {type: boolean, description: 'True if the result was too large. For a response body, `result` then has its start as a string'}
     JobGraph:
       type: object
       additionalProperties: true
@@ -3782,6 +3799,7 @@ components:
         shutdown_returns: {type: integer, format: int32, description: 'How often a failure with `shutdown` can still return the execution to its queue without using up an attempt'}
         after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'The outcomes and results of the predecessors of a dependent job, as in `Envelope`'}
         traceparent: {type: string, description: 'The W3C trace context of the attempt, if it is traced'}
+        max_log_bytes: {type: integer, format: int32, description: 'How much of `log` and `stack_trace` a failure keeps. Omitted while a node rejects those fields'}
     LeasePage:
       type: object
       additionalProperties: true
@@ -3816,12 +3834,15 @@ components:
         progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
         message: {type: string, maxLength: 1024, description: 'Describes the progress'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
+        log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
       example: {progress: 0.4, message: 400 of 1000 rows, checkpoint: {row: 400}}
     CompleteRequest:
       type: object
       additionalProperties: false
       properties:
-        result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
+        result: {description: 'Any JSON value. It is kept if it has at most 65,536 bytes'}
+        log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
+        result_truncated: {type: boolean, description: 'Replaces a `result` that is too large to send'}
     FailRequest:
       type: object
       additionalProperties: false
@@ -3831,8 +3852,11 @@ components:
         shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
         rate_limited: {type: boolean, description: 'Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires `retry_after`'}
         retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
-        result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
+        result: {description: 'Any JSON value. It is kept if it has at most 65,536 bytes'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
+        log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
+        stack_trace: {type: string, description: 'Send it only if the lease has `max_log_bytes`'}
+        result_truncated: {type: boolean, description: 'Replaces a `result` that is too large to send'}
     ReleaseRequest:
       type: object
       additionalProperties: false
@@ -3854,7 +3878,7 @@ components:
         applied: {type: boolean, description: 'False if the report repeats an earlier one and changed nothing'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         next_attempt_at: {type: string, format: date-time, description: 'When a failed execution is retried'}
-        result_truncated: {type: boolean, description: 'True if only the start of `result` was kept'}
+        result_truncated: {type: boolean, description: 'True if `result` was too large, or storage was short. Only its excerpt was kept'}
     LeaseReports:
       type: object
       additionalProperties: false
@@ -3871,13 +3895,16 @@ components:
         progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
         message: {type: string, maxLength: 1024, description: 'Describes the progress'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
-        result: {description: 'Any JSON value. Its first 1,024 bytes are kept in the history'}
+        result: {description: 'Any JSON value. It is kept if it has at most 65,536 bytes'}
         error: {type: string, description: 'Its first 1,024 bytes are kept in the history'}
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
         shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
         rate_limited: {type: boolean, description: 'Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires `retry_after`'}
         retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         delay: {type: string, description: 'How long to wait before the execution is leased again, at most 30 days. The default is 0'}
+        log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
+        stack_trace: {type: string, description: 'Send it only if the lease has `max_log_bytes`'}
+        result_truncated: {type: boolean, description: 'Replaces a `result` that is too large to send'}
     LeaseReportResults:
       type: object
       additionalProperties: true
@@ -3896,7 +3923,7 @@ components:
         applied: {type: boolean, description: 'False if the report repeats an earlier one and changed nothing'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         next_attempt_at: {type: string, format: date-time, description: 'When a failed execution is retried'}
-        result_truncated: {type: boolean, description: 'True if only the start of `result` was kept'}
+        result_truncated: {type: boolean, description: 'True if `result` was too large, or storage was short. Only its excerpt was kept'}
         problem: {$ref: '#/components/schemas/Problem'}
     QueueWorker:
       type: object
@@ -4431,6 +4458,14 @@ components:
         response_excerpt: {type: string}
         error_type: {type: string, x-extensible-enum: [timeout, connection_error, dns_error, tls_error, http_error, blocked, cancelled, unknown, lease_expired, work_failed], description: '`timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled`, `unknown`, `lease_expired` or `work_failed`'}
         error_message: {type: string}
+        worker: {type: string, description: The name of the worker that held the lease}
+        handler: {type: string, description: This and the following fields appear only in the response for a single execution}
+        stack_trace: {type: array, items: {type: string}, description: The lines of the reported stack trace}
+        log: {type: array, items: {type: string}, description: The last lines of the reported log}
+        result: {description: The reported result}
+        result_truncated: {type: boolean, description: Present instead of a `result` that was not kept}
+        log_url: {type: string, description: The link that `LOG_URL_TEMPLATE` defines}
+        details_omitted: {type: boolean, description: 'True if the details are available only with `?attempt=`'}
     Probe:
       type: object
       additionalProperties: true

@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
@@ -67,6 +68,15 @@ final class LeaseSamples {
                     new LeaseReport.Fail(
                         null, false, Duration.ofSeconds(30), null, null, false, true),
                     retry))));
+    all.put(
+        "report-output",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                new LeaseCommand.Report(
+                    id,
+                    new LeaseReport.Fail("broken", false, null, "[1", null),
+                    retry,
+                    new AttemptOutput("started", "at main", "[1]")))));
     JobId job = new JobId("export");
     all.put(
         "redeliver-options",

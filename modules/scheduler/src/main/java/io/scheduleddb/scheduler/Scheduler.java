@@ -208,6 +208,7 @@ public final class Scheduler {
                     stateMachine.workSignal(),
                     fence.log(),
                     retryRules(dueTimes),
+                    capacity,
                     tracing,
                     clock)),
             notifications(commandClient, withCredentials(calls, cipher)),

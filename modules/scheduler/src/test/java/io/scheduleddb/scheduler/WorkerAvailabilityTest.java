@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -141,5 +142,25 @@ class WorkerAvailabilityTest {
     job.perform(Operation.RESUME_QUEUE);
     observed.workUntil(230);
     assertEquals(Collections.nCopies(4, Outcome.COMPLETED), observed.outcomes());
+  }
+
+  @Test
+  void outputIsKeptOnlyAfterARollingUpgrade() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    for (int format : List.of(LogFormat.VERSION_1_1, LogFormat.NEWEST)) {
+      boolean isUpgraded = format == LogFormat.NEWEST;
+      simulation.format = format;
+      workers.enqueue("job-" + format);
+      GrantedLease lease = workers.take();
+      assertEquals(isUpgraded, lease.acceptsOutput());
+      LeaseReport report =
+          new LeaseReport(
+              lease.token(), LeaseFixture.COMPLETE, new AttemptOutput("done", null, "4242"));
+      ReportResult.Accepted accepted = new ReportResult.Accepted(true, Outcome.COMPLETED, null);
+      assertEquals(
+          List.of(isUpgraded ? accepted : new ReportResult.Truncated(accepted)),
+          simulation.askServices(services -> services.leases().report(List.of(report))));
+      assertEquals(isUpgraded ? "w1" : null, workers.attempts("job-" + format).getFirst().worker());
+    }
   }
 }

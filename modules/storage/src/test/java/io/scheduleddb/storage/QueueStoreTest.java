@@ -293,7 +293,8 @@ class QueueStoreTest extends StoreContract {
   void keepsHowLongAnAttemptWaited() {
     Attempt quick = StoreSamples.attempt(1);
     Attempt waited =
-        new Attempt(2, "n", 1, quick.lateness(), quick.result(), Duration.ofMillis(90_001));
+        new Attempt(
+            2, "n", 1, quick.lateness(), quick.result(), Duration.ofMillis(90_001), "host\n1");
     store.write(writer -> {
       writer.insert(StoreSamples.once(1), null);
       writer.record(1, at(60), quick);

@@ -23,7 +23,8 @@ final class CallerIdentityTest {
           new CallSettings(
               TokenAudiences.parse("bravo=https://pay.test,alpha=api://alpha"),
               null,
-              JobNotifications.NONE));
+              JobNotifications.NONE,
+              null));
   private KeyedClient alpha;
 
   @BeforeEach

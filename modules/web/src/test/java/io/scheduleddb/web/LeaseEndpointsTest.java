@@ -70,7 +70,8 @@ final class LeaseEndpointsTest {
         "{'leases':[{'token':'T','job_id':'a','webhook_id':'a@1767323046006',"
             + "'scheduled_at':'2026-01-02T03:04:06.006Z','attempt':1,'handler':'h','fence':F,"
             + "'data':[1.0],'checkpoint':null,'expires_at':'2026-01-02T03:05:06.006Z',"
-            + "'heartbeat_timeout':'PT1M','work_timeout':'PT1H','shutdown_returns':25}]}",
+            + "'heartbeat_timeout':'PT1M','work_timeout':'PT1H','shutdown_returns':25,"
+            + "'max_log_bytes':16384}]}",
         poll.body().replace('"', '\'').replace(token, "T").replaceFirst("ce':\\d+", "ce':F"));
     admin.expect(200, "POST", POLL, NOW, "{'leases':[]}");
     assertHas("'expires_at'", report(200, token, "heartbeat", "{'progress':0.5,'message':'half'}"));
@@ -127,7 +128,7 @@ final class LeaseEndpointsTest {
     assertHas("'message':'at sdbl_********'", get("/leases"));
     report(200, first, "fail", "{'error':'\\u0000\\ud800 at /leases/" + first + "/fail'}");
     assertHas("?? at /leases/sdbl_********/fail", get("/jobs/a/executions"));
-    String result = "{'result':'" + second + " " + "€".repeat(400) + "'}";
+    String result = "{'result':'" + second + " " + "€".repeat(22_000) + "'}";
     assertHas("'result_truncated':true", report(200, second, "complete", result));
     assertHas("sdbl_******** " + "€".repeat(336) + "'", get("/jobs/b/executions"));
     assertFalse(server.get("/metrics").body().contains(first));

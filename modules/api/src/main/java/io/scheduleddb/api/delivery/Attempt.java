@@ -14,8 +14,22 @@ import org.jspecify.annotations.Nullable;
 /// @param lateness the time from its planned start to its actual start
 /// @param result the result of the call
 /// @param waited how long it waited for its queue or concurrency key before its planned start
+/// @param worker the name of the worker that held its lease, or null
 public record Attempt(
-    int number, String node, long fence, Duration lateness, Result result, Duration waited) {
+    int number,
+    String node,
+    long fence,
+    Duration lateness,
+    Result result,
+    Duration waited,
+    @Nullable String worker) {
+
+  /// Creates an attempt that no named worker has made.
+  public Attempt(
+      int number, String node, long fence, Duration lateness, Result result, Duration waited) {
+    this(number, node, fence, lateness, result, waited, null);
+  }
+
   /// Creates an attempt that didn't wait in a queue.
   public Attempt(int number, String node, long fence, Duration lateness, Result result) {
     this(number, node, fence, lateness, result, Duration.ZERO);
@@ -32,12 +46,12 @@ public record Attempt(
             result.errorType,
             result.errorMessage,
             null);
-    return new Attempt(number, node, fence, lateness, stripped, waited);
+    return new Attempt(number, node, fence, lateness, stripped, waited, worker);
   }
 
   /// Returns the approximate size of the attempt's text, in characters.
   public int length() {
-    int length = node.length();
+    int length = node.length() + (worker == null ? 0 : worker.length());
     length += result.excerpt == null ? 0 : result.excerpt.length();
     return length + (result.errorMessage == null ? 0 : result.errorMessage.length());
   }

@@ -41,6 +41,9 @@ public record ExecutionNote(String key) {
   /// The last checkpoint of an execution that has ended without completing.
   public static final ExecutionNote CHECKPOINT = new ExecutionNote("!checkpoint");
 
+  /// The total size of its predecessors' results that exceed an excerpt, in bytes.
+  public static final ExecutionNote LARGE_INPUTS = new ExecutionNote("!large");
+
   /// The notes that a redelivery removes.
   public static final List<ExecutionNote> OF_ONE_DELIVERY =
       List.of(
@@ -56,5 +59,20 @@ public record ExecutionNote(String key) {
   /// Returns the note for the failure of a predecessor, or of a job upstream of it.
   public static ExecutionNote failureVia(String predecessor) {
     return new ExecutionNote("!failure:" + predecessor);
+  }
+
+  /// Returns the note for [AttemptOutput#log].
+  public static ExecutionNote log(int attempt) {
+    return new ExecutionNote("!log:" + attempt);
+  }
+
+  /// Returns the note for [AttemptOutput#stackTrace].
+  public static ExecutionNote stackTrace(int attempt) {
+    return new ExecutionNote("!trace:" + attempt);
+  }
+
+  /// Returns the note for [AttemptOutput#result].
+  public static ExecutionNote result(int attempt) {
+    return new ExecutionNote("!result:" + attempt);
   }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param after the JSON array that describes the job's predecessors, or null if it has none
 /// @param trace the span of this attempt, if it is traced
 /// @param shutdownReturns how many more attempts a shutdown may end without using one up
+/// @param acceptsOutput whether all nodes accept a log and a stack trace in its reports
 public record GrantedLease(
     String token,
     JobId job,
@@ -29,7 +30,8 @@ public record GrantedLease(
     LeaseTerms terms,
     @Nullable String after,
     @Nullable TraceContext trace,
-    int shutdownReturns) {
+    int shutdownReturns,
+    boolean acceptsOutput) {
 
   @Override
   public String toString() {

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.lease;
 
+import io.scheduleddb.api.delivery.AttemptOutput;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -7,12 +8,16 @@ import org.jspecify.annotations.Nullable;
 /// checkpoint, progress or message leaves the stored value as it is.
 ///
 /// @param token as the holder sent it, so it may be forged or malformed
-public record LeaseReport(String token, Action action) {
+public record LeaseReport(String token, Action action, AttemptOutput output) {
   public static final int MAX_CHECKPOINT_BYTES = 4_096;
   public static final int MAX_MESSAGE_LENGTH = 1_024;
 
-  /// The size of a stored result or error, which is that of a stored response body.
-  public static final int MAX_RESULT_BYTES = 1_024;
+  /// The size of an error or the excerpt of a result, which is that of a stored response body.
+  public static final int MAX_EXCERPT_BYTES = 1_024;
+
+  public LeaseReport(String token, Action action) {
+    this(token, action, AttemptOutput.NONE);
+  }
 
   /// What the holder reports.
   public sealed interface Action {}
@@ -26,7 +31,7 @@ public record LeaseReport(String token, Action action) {
 
   /// The work has succeeded.
   ///
-  /// @param result cut to [#MAX_RESULT_BYTES], after which it is no longer valid JSON
+  /// @param result the excerpt; a longer result is in the report's output
   public record Complete(@Nullable String result) implements Action {}
 
   /// The attempt has failed.

@@ -21,6 +21,9 @@ public sealed interface ReportResult {
   record Accepted(boolean applied, @Nullable Outcome outcome, @Nullable Instant nextAttemptAt)
       implements ReportResult {}
 
+  /// A report was accepted, but only the excerpt of its result was kept.
+  record Truncated(Accepted accepted) implements ReportResult {}
+
   /// The lease had ended, and the report doesn't repeat the one that ended it.
   ///
   /// @param outcome the outcome of the execution, or null if it remains open

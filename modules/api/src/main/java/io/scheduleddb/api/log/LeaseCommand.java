@@ -3,6 +3,7 @@ package io.scheduleddb.api.log;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -41,7 +42,12 @@ public sealed interface LeaseCommand extends Command {
   /// A report whose token has been verified.
   ///
   /// @param retry for a failure, what the job's retry policy decides; otherwise null
-  record Report(LeaseId lease, LeaseReport.Action action, @Nullable Verdict retry) {}
+  record Report(
+      LeaseId lease, LeaseReport.Action action, @Nullable Verdict retry, AttemptOutput output) {
+    public Report(LeaseId lease, LeaseReport.Action action, @Nullable Verdict retry) {
+      this(lease, action, retry, AttemptOutput.NONE);
+    }
+  }
 
   /// Fails the attempt of a lease, unless a heartbeat has moved its end since the leader read it.
   ///
@@ -123,8 +129,9 @@ public sealed interface LeaseCommand extends Command {
     }
 
     private static boolean isNewerThanRelease11(Report report) {
-      return report.action() instanceof LeaseReport.Fail fail
-          && (fail.isShutdown() || fail.isRateLimited());
+      return !report.output().equals(AttemptOutput.NONE)
+          || (report.action() instanceof LeaseReport.Fail fail
+              && (fail.isShutdown() || fail.isRateLimited()));
     }
 
     private static void writeHandler(ProtoWriter out, QueueHandler handler) {

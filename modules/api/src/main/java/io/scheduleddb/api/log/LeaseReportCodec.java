@@ -3,6 +3,7 @@ package io.scheduleddb.api.log;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 
@@ -34,6 +35,9 @@ final class LeaseReportCodec {
       case LeaseReport.Fail it -> out.message(9, it, LeaseReportCodec::writeFail);
       case LeaseReport.Release it -> out.message(10, it, LeaseReportCodec::writeRelease);
     }
+    out.maybeText(13, report.output().log());
+    out.maybeText(14, report.output().stackTrace());
+    out.maybeText(15, report.output().result());
   }
 
   private static void writeHeartbeat(ProtoWriter out, LeaseReport.Heartbeat heartbeat) {
@@ -62,7 +66,8 @@ final class LeaseReportCodec {
     return new LeaseCommand.Report(
         in.message(1, LeaseReportCodec::readId),
         readAction(in),
-        ExecutionCommand.Types.readVerdict(in));
+        ExecutionCommand.Types.readVerdict(in),
+        new AttemptOutput(in.maybeText(13), in.maybeText(14), in.maybeText(15)));
   }
 
   private static LeaseReport.Action readAction(ProtoFields report) {

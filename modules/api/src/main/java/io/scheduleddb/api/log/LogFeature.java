@@ -83,7 +83,9 @@ public enum LogFeature {
 
   /// Generated keys and IDs leave only short-lived records, and namespaces have a quota for
   /// records.
-  BOUNDED_RECORDS(VERSION_1_2);
+  BOUNDED_RECORDS(VERSION_1_2),
+  /// An attempt keeps the name of its worker and its output.
+  ATTEMPT_OUTPUT(VERSION_1_2);
 
   private final int since;
 

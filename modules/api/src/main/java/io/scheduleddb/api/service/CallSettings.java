@@ -1,6 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.access.TokenAudiences;
+import io.scheduleddb.api.delivery.LogUrlTemplate;
 import io.scheduleddb.api.job.JobNotifications;
 import org.jspecify.annotations.Nullable;
 
@@ -8,9 +9,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param signingSecret the name of the secret in `SIGNING_SECRET`, or null
 /// @param notifications the cluster's default notification rules
+/// @param logUrl the value of `LOG_URL_TEMPLATE`, or null
 public record CallSettings(
-    TokenAudiences audiences, @Nullable String signingSecret, JobNotifications notifications) {
+    TokenAudiences audiences,
+    @Nullable String signingSecret,
+    JobNotifications notifications,
+    @Nullable LogUrlTemplate logUrl) {
   /// The value for a node that configures none of these settings.
   public static final CallSettings NONE =
-      new CallSettings(TokenAudiences.NONE, null, JobNotifications.NONE);
+      new CallSettings(TokenAudiences.NONE, null, JobNotifications.NONE, null);
 }

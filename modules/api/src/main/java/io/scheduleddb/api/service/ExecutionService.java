@@ -49,6 +49,12 @@ public interface ExecutionService {
   /// @param caller the results of predecessors that it doesn't cover are omitted from the request
   @Nullable AttemptRequest request(Snapshot execution, int attempt, KeyBinding caller);
 
+  /// Returns the input and the output of an execution that workers or callbacks have run.
+  ///
+  /// @param attempt as in [#request]. That attempt's output is always included
+  /// @param caller as in [#request]
+  ExecutionDetails details(Snapshot execution, int attempt, KeyBinding caller);
+
   /// Returns a future that completes when the execution may have changed on this node. The caller
   /// must cancel it if it stops waiting.
   CompletableFuture<Void> nextChange(Snapshot execution);

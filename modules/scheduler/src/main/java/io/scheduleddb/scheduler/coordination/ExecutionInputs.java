@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
@@ -9,6 +11,7 @@ import io.scheduleddb.api.dependency.UpstreamFailure;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
@@ -30,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 public record ExecutionInputs(@Nullable String payload, @Nullable String after) {
   public static final ExecutionInputs NONE = new ExecutionInputs(null, null);
 
-  /// The limit for the results in `after` together, in bytes.
+  /// The limit for the results in `after` that exceed an excerpt, together.
+  public static final int MAX_LARGE_RESULT_BYTES = 512 << 10;
+
+  /// The limit for the other results in `after` together, in bytes.
   private static final int MAX_RESULT_BYTES = 256 << 10;
 
   /// The same for the errors.
@@ -76,7 +82,42 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
   public static int bytes(DependencyStore.Reader dependencies, Job job, SlotEntry entry) {
     String payload = mayBeTriggered(entry) ? dependencies.payload(job.number(), entry.due()) : null;
     int results = job.spec().schedule().predecessors().size() * BYTES_PER_PREDECESSOR;
-    return (payload == null ? 0 : payload.length()) + Math.min(results, MAX_RESULT_BYTES);
+    String large =
+        results == 0
+            ? null
+            : dependencies.note(
+                job.number(), DependentRun.of(job, entry.due()), ExecutionNote.LARGE_INPUTS);
+    return (payload == null ? 0 : payload.length())
+        + (large == null ? 0 : Integer.parseInt(large))
+        + Math.min(results, MAX_RESULT_BYTES);
+  }
+
+  /// Returns the size of a result that exceeds an excerpt, and otherwise 0.
+  public static int largeBytes(@Nullable String result) {
+    int bytes = Utf8Text.size(result);
+    return bytes > LeaseReport.MAX_EXCERPT_BYTES ? bytes : 0;
+  }
+
+  /// Returns whether an excerpt may have been cut, because it has no room for the widest character.
+  public static boolean fillsExcerpt(String excerpt) {
+    return Utf8Text.size(excerpt) + 4 > LeaseReport.MAX_EXCERPT_BYTES;
+  }
+
+  /// Converts a stored result or response excerpt for [AttemptOutput#writeResult]. A response that
+  /// isn't JSON becomes a string.
+  public static @Nullable String asResult(@Nullable String stored) {
+    if (stored == null || stored.isEmpty()) {
+      return null;
+    }
+    if (stored.equals(AttemptOutput.TRUNCATED)
+        || stored.equals(AttemptOutput.OMITTED)
+        || largeBytes(stored) > 0
+        || JsonSyntax.isValid(stored)) {
+      return stored.strip();
+    }
+    return fillsExcerpt(stored)
+        ? AttemptOutput.TRUNCATED
+        : new JsonBuffer().text(stored).toString();
   }
 
   public static boolean mayBeTriggered(SlotEntry entry) {
@@ -108,11 +149,15 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
       if (!showsResult.test(name)) {
         out.name("result_omitted").bool(true);
       } else if (result != null && !result.isEmpty()) {
-        String value =
-            JsonSyntax.isValid(result) ? result.strip() : new JsonBuffer().text(result).toString();
-        roomBytes -= value.getBytes(StandardCharsets.UTF_8).length;
-        var _ =
-            roomBytes < 0 ? out.name("result_omitted").bool(true) : out.name("result").raw(value);
+        String value = asResult(result);
+        if (AttemptOutput.TRUNCATED.equals(value) && !result.equals(value)) {
+          // The start of a long response is still passed on, as text.
+          AttemptOutput.writeResult(value, out);
+          value = new JsonBuffer().text(result).toString();
+        }
+        boolean isLarge = largeBytes(result) > 0;
+        roomBytes -= isLarge ? 0 : Utf8Text.size(value);
+        AttemptOutput.writeResult(isLarge || roomBytes >= 0 ? value : AttemptOutput.OMITTED, out);
       }
       String failure = showsResult.test(name) ? failures.apply(predecessor) : null;
       if (failure != null && errorRoomBytes > 0) {

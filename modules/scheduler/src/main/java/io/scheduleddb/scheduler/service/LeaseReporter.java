@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -15,9 +16,13 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.policy.LateReports;
 import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,9 +35,17 @@ import org.jspecify.annotations.Nullable;
 
 /// Verifies reports, logs them in batches, and explains those that changed nothing.
 record LeaseReporter(
-    CommandClient commandClient, LeaseTokens tokens, LeaseRetryRules retries, InstantSource clock) {
+    CommandClient commandClient,
+    LeaseTokens tokens,
+    LeaseRetryRules retries,
+    Capacity capacity,
+    AppliedLog log,
+    InstantSource clock) {
   /// The reports in one command. With their checkpoints and messages, they fit into a log entry.
   private static final int MAX_PER_COMMAND = 250;
+
+  /// A command takes no further report once their output has reached this size.
+  private static final int MAX_OUTPUT_BYTES = 512 << 10;
 
   List<ReportResult> report(List<LeaseReport> reports) {
     // The verdict on a failure is computed from this node's store, which must have the lease.
@@ -44,9 +57,15 @@ record LeaseReporter(
       commandClient.catchUp(Consistency.LINEARIZABLE);
     }
     List<ReportResult> results = new ArrayList<>(reports.size());
-    for (int from = 0; from < reports.size(); from += MAX_PER_COMMAND) {
-      results.addAll(
-          submit(reports.subList(from, Math.min(reports.size(), from + MAX_PER_COMMAND))));
+    int bytes = 0;
+    for (int end = 1; end <= reports.size(); end++) {
+      bytes += reports.get(end - 1).output().size();
+      if (end == reports.size()
+          || end - results.size() == MAX_PER_COMMAND
+          || bytes >= MAX_OUTPUT_BYTES) {
+        results.addAll(submit(reports.subList(results.size(), end)));
+        bytes = 0;
+      }
     }
     return results;
   }
@@ -58,6 +77,7 @@ record LeaseReporter(
   private List<ReportResult> submit(List<LeaseReport> reports) {
     ReportResult[] results = new ReportResult[reports.size()];
     List<LeaseCommand.Report> valid = new ArrayList<>(reports.size());
+    OutputLimiter limiter = new OutputLimiter(commandClient.reader(), capacity);
     for (int i = 0; i < results.length; i++) {
       LeaseReport.Action action = reports.get(i).action();
       LeaseId id = tokens.verify(reports.get(i).token());
@@ -70,7 +90,7 @@ record LeaseReporter(
                     Problem.Kind.CONFLICT,
                     "only a worker can release a lease; report a failure instead"));
       } else {
-        valid.add(prepared(id, action));
+        valid.add(prepared(id, action, limiter.fit(id.job(), reports.get(i).output())));
       }
     }
     List<ReportResult> applied =
@@ -80,32 +100,55 @@ record LeaseReporter(
     for (int i = 0, next = 0; i < results.length; i++) {
       if (results[i] == null) {
         ReportResult result = applied.get(next);
-        results[i] = result instanceof ReportResult.Ended ? explain(valid.get(next)) : result;
+        results[i] =
+            flagged(
+                result instanceof ReportResult.Ended ? explain(valid.get(next)) : result,
+                valid.get(next).output());
         next++;
       }
     }
     return List.of(results);
   }
 
-  /// Returns whether any report concerns an open execution. A token stays authentic forever and
-  /// needs no API key, so one that has leaked must not be able to fill the log.
+  private ReportResult flagged(ReportResult result, AttemptOutput output) {
+    boolean isTruncated =
+        output.result() != null
+            && (output.result().equals(AttemptOutput.TRUNCATED)
+                || !log.has(LogFeature.ATTEMPT_OUTPUT));
+    return isTruncated && result instanceof ReportResult.Accepted accepted
+        ? new ReportResult.Truncated(accepted)
+        : result;
+  }
+
+  /// Returns whether any report can have an effect. A token stays authentic forever and needs no
+  /// API key, so one that has leaked must not be able to fill the log.
   private boolean isWorthLogging(List<LeaseCommand.Report> reports) {
-    if (reports.isEmpty() || concernOpenExecution(reports)) {
+    if (reports.isEmpty() || mayHaveEffect(reports)) {
       return !reports.isEmpty();
     }
     commandClient.catchUp(Consistency.LINEARIZABLE);
-    return concernOpenExecution(reports);
+    return mayHaveEffect(reports);
   }
 
-  private boolean concernOpenExecution(List<LeaseCommand.Report> reports) {
-    return reports.stream().anyMatch(report -> entry(report.lease()) != null);
+  private boolean mayHaveEffect(List<LeaseCommand.Report> reports) {
+    return reports.stream().anyMatch(report -> entry(report.lease()) != null || addsOutput(report));
+  }
+
+  private boolean addsOutput(LeaseCommand.Report report) {
+    LeaseId id = report.lease();
+    JobStore.Reader reader = commandClient.reader();
+    return report.action() instanceof LeaseReport.Fail
+        && !report.output().equals(AttemptOutput.NONE)
+        && reader.job(id.job()) != null
+        && LateReports.isAwaited(id, reader.attempts(id.job(), id.due()), reader.dependencies());
   }
 
   /// Adds the verdict to a failure, and brings the report into the form that the log stores.
-  private LeaseCommand.Report prepared(LeaseId id, LeaseReport.Action action) {
+  private LeaseCommand.Report prepared(
+      LeaseId id, LeaseReport.Action action, AttemptOutput output) {
     return switch (action) {
       case LeaseReport.Heartbeat _, LeaseReport.Complete _ ->
-          new LeaseCommand.Report(id, action, null);
+          new LeaseCommand.Report(id, action, null, output);
       case LeaseReport.Release(var delay, var checkpoint) ->
           new LeaseCommand.Report(
               id, new LeaseReport.Release(delay.truncatedTo(ChronoUnit.MILLIS), checkpoint), null);
@@ -127,7 +170,10 @@ record LeaseReporter(
             job != null && entry != null && entry.attempt() == id.attempt()
                 ? retries.failed(job.spec(), entry, fail, clock.instant())
                 : null;
-        yield new LeaseCommand.Report(id, fail, verdict);
+        // A late failure is stored only through its output.
+        boolean isLate = verdict == null && result != null && output.equals(AttemptOutput.NONE);
+        yield new LeaseCommand.Report(
+            id, fail, verdict, isLate ? new AttemptOutput(null, "", null) : output);
       }
     };
   }

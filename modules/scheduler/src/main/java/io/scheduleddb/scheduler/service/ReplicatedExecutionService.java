@@ -17,6 +17,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.JobStore;
@@ -88,6 +89,11 @@ public record ReplicatedExecutionService(
   @Override
   public @Nullable AttemptRequest request(Snapshot execution, int attempt, KeyBinding caller) {
     return new AttemptRequests(reader(), clock, caller).of(execution, attempt);
+  }
+
+  @Override
+  public ExecutionDetails details(Snapshot execution, int attempt, KeyBinding caller) {
+    return new ExecutionDetailsReader(reader(), execution, caller).read(attempt);
   }
 
   @Override

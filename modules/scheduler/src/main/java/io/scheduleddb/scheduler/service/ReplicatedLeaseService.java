@@ -21,6 +21,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.LeaseService;
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
@@ -57,6 +58,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       WorkSignal signal,
       AppliedLog log,
       RetryRules retries,
+      Capacity capacity,
       Tracing tracing,
       InstantSource clock) {
     this.node = node;
@@ -65,7 +67,9 @@ public final class ReplicatedLeaseService implements LeaseService {
     this.tokens = tokens;
     this.signal = signal;
     this.log = log;
-    this.reporter = new LeaseReporter(commandClient, tokens, new LeaseRetryRules(retries), clock);
+    this.reporter =
+        new LeaseReporter(
+            commandClient, tokens, new LeaseRetryRules(retries), capacity, log, clock);
     this.tracing = tracing;
     this.clock = clock;
   }
@@ -144,7 +148,8 @@ public final class ReplicatedLeaseService implements LeaseService {
         tracing.leased(job, lease),
         log.has(LogFeature.EXECUTION_PHASES)
             ? ShutdownReturns.left(reader.dependencies(), job.spec(), lease)
-            : 0);
+            : 0,
+        log.has(LogFeature.ATTEMPT_OUTPUT));
   }
 
   @Override

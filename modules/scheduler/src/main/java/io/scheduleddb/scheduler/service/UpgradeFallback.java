@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Keeps requests of release 1.1 working during a rolling upgrade. An explicit `overlap_policy:
 /// skip` on a dependent job implies a field that 1.1 can't store, so such a job is then stored as
 /// 1.1 would store it. A reported rate limit only delays its own retry, so that it doesn't block
-/// the other reports of its batch.
+/// the other reports of its batch. The output of an attempt is dropped for the same reason.
 final class UpgradeFallback {
   private UpgradeFallback() {}
 
@@ -59,7 +59,7 @@ final class UpgradeFallback {
             new LeaseReport.Fail(
                 fail.error(), false, fail.retryAfter(), fail.result(), fail.checkpoint()),
             report.retry())
-        : report;
+        : new LeaseCommand.Report(report.lease(), report.action(), report.retry());
   }
 
   private static boolean skips(JobCommand.CreateJob create) {

@@ -61,6 +61,12 @@ record ApplyContext(
     return namespace == null ? Quota.NONE : namespace.quota();
   }
 
+  /// Returns whether the `max_bytes` of a namespace allows `bytes` more.
+  boolean hasRoom(NamespaceName name, long bytes) {
+    long limit = quota(name).maxBytes();
+    return limit == 0 || writer.namespaces().usage(name).total() + bytes <= limit;
+  }
+
   TurnStore turns() {
     return writer.queues().turns();
   }

@@ -46,7 +46,7 @@ final class DependencyTransitions {
             && (recurring || hasFinished(job, context)))) {
       boolean abandoned =
           recurring && event.outcome() == Outcome.CANCELLED && due.isAfter(context.now());
-      String result = store.lastResponse(job.number(), event.due());
+      String result = AttemptOutputs.lastResult(job.number(), event.due(), context);
       Signals.raise(
           job,
           due,

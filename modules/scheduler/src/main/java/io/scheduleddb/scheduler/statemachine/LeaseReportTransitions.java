@@ -4,6 +4,7 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -65,6 +66,7 @@ final class LeaseReportTransitions {
               new Inbox.Message.WorkerActive(
                   lease.holder().queue(), lease.holder().worker(), null));
     }
+    storeOutput(report, lease, context);
     return switch (report.action()) {
       case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) -> {
         StoredLease.Timing timing = lease.timing().beating(context.now());
@@ -86,6 +88,27 @@ final class LeaseReportTransitions {
       case LeaseReport.Release(var delay, var checkpoint) ->
           release(lease.saving(checkpoint), delay, context);
     };
+  }
+
+  private static void storeOutput(
+      LeaseCommand.Report report, StoredLease lease, ApplyContext context) {
+    AttemptOutput output = report.output();
+    switch (report.action()) {
+      case LeaseReport.Heartbeat _ -> {
+        if (output.log() != null) {
+          AttemptOutputs.put(lease.id(), lease.attempt(), output, context);
+        }
+      }
+      case LeaseReport.Complete _ ->
+          AttemptOutputs.store(lease, output, AttemptOutput.SHORT_TEXT_BYTES, context);
+      case LeaseReport.Fail _ -> {
+        if (report.retry() != null) {
+          AttemptOutputs.store(lease, output, AttemptOutput.MAX_TEXT_BYTES, context);
+        }
+      }
+      case LeaseReport.Release _ ->
+          AttemptOutputs.put(lease.id(), lease.attempt(), AttemptOutput.NONE, context);
+    }
   }
 
   private static ReportResult fail(
@@ -184,6 +207,9 @@ final class LeaseReportTransitions {
     LeaseId id = report.lease();
     Job job = context.writer().job(id.job());
     SlotEntry entry = job == null ? null : context.entry(job, id.due());
+    if (job != null && report.action() instanceof LeaseReport.Fail fail) {
+      AttemptOutputs.reportedLate(report, fail.result(), context);
+    }
     if (job == null || entry == null || entry.state() == LEASED) {
       return UNCHANGED;
     }
@@ -201,14 +227,19 @@ final class LeaseReportTransitions {
           : apply(report, Leases.openEarly(job, entry, context), context);
     }
     return report.action() instanceof LeaseReport.Complete(var result)
-        ? completeLate(job, entry, id, result, context)
+        ? completeLate(job, entry, id, result, report.output(), context)
         : UNCHANGED;
   }
 
   /// Accepts a completion after the lease has expired or the call has timed out, unless the next
   /// attempt may have begun. The success replaces the failure in the history.
   private static ReportResult completeLate(
-      Job job, SlotEntry retry, LeaseId id, @Nullable String result, ApplyContext context) {
+      Job job,
+      SlotEntry retry,
+      LeaseId id,
+      @Nullable String result,
+      AttemptOutput output,
+      ApplyContext context) {
     StoredLease latest = context.writer().leases().lease(id.job(), id.due());
     StoredLease own = latest != null && latest.id().equals(id) ? latest : null;
     boolean givenUp = own == null ? !id.isOfWorker() : own.phase() == Phase.EXPIRED;
@@ -224,6 +255,7 @@ final class LeaseReportTransitions {
         own == null
             ? lateAttempt(id, result, context)
             : LeaseTransitions.attempt(own, result, null, null, null, context);
+    AttemptOutputs.put(id, id.attempt(), output.limitedTo(AttemptOutput.SHORT_TEXT_BYTES), context);
     context.executions().remove(retry);
     AttemptTransitions.conclude(
         job, new ExecutionCommand.RecordAttempt(retry, attempt, SUCCESS, false), context);

@@ -12,6 +12,7 @@ import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
@@ -58,6 +59,7 @@ final class LeaseTransitions {
             ? "no heartbeat within heartbeat_timeout " + timing.terms().heartbeatTimeout()
             : "not finished within work_timeout " + timing.terms().workTimeout();
     Attempt attempt = attempt(lease, null, ErrorType.LEASE_EXPIRED, message, null, context);
+    AttemptOutputs.expired(lease, context);
     end(lease, Phase.EXPIRED, attempt, expire.verdict(), false, context);
     return new Reply.Done();
   }
@@ -83,7 +85,8 @@ final class LeaseTransitions {
         timing.lateness(),
         new Attempt.Result(
             timing.leasedAt(), context.now(), status, result, error, message, retryAfter),
-        timing.waited());
+        timing.waited(),
+        context.has(LogFeature.ATTEMPT_OUTPUT) ? lease.holder().worker() : null);
   }
 
   /// Ends an open lease and records its attempt. If the holder was asked to stop, anything but a

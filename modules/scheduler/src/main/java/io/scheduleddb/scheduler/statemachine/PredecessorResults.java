@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.policy.UnblockRules;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 record PredecessorResults(Job job, Instant due, ApplyContext context) {
   /// How many predecessors count as one step of [SignalTransitions].
   private static final int PREDECESSORS_PER_STEP = 4;
+
+  private static final int COPIED_BYTES_PER_STEP = 8 << 10;
 
   /// Copies the outcomes that the predecessors have now, and counts them. This is for outcomes that
   /// sent the job no signal, because they are older than the dependency.
@@ -50,12 +54,33 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
 
   /// Stores the result of a predecessor, with its failure or one that it has received itself.
   void put(long predecessor, PredecessorResult result) {
-    context.dependencies().put(job.number(), due, result);
+    context.dependencies().put(job.number(), due, fitted(result));
     String failure =
         DependentRun.Tally.isFailure(result.outcome())
             ? new UpstreamFailure(result.name(), error(predecessor, result.outcome())).text()
             : upstreamFailure(predecessor);
     context.putNote(job.number(), due, ExecutionNote.failureVia(result.name()), failure);
+  }
+
+  /// Omits a large result for which the job or its namespace has no room.
+  private PredecessorResult fitted(PredecessorResult result) {
+    int bytes = ExecutionInputs.largeBytes(result.result());
+    if (bytes == 0) {
+      return result;
+    }
+    int total =
+        bytes
+            + context.dependencies().results(job.number(), due).stream()
+                .filter(other -> !other.name().equals(result.name()))
+                .mapToInt(other -> ExecutionInputs.largeBytes(other.result()))
+                .sum();
+    context.events().steps -= total / COPIED_BYTES_PER_STEP;
+    if (total > ExecutionInputs.MAX_LARGE_RESULT_BYTES
+        || !context.hasRoom(job.id().namespace(), bytes)) {
+      return new PredecessorResult(result.name(), result.outcome(), AttemptOutput.OMITTED);
+    }
+    context.putNote(job.number(), due, ExecutionNote.LARGE_INPUTS, Integer.toString(total));
+    return result;
   }
 
   boolean hasUpstreamFailure() {
@@ -124,7 +149,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
         : new PredecessorResult(
             edge.name(),
             outcome,
-            context.dependencies().lastResponse(edge.predecessor(), execution));
+            AttemptOutputs.lastResult(edge.predecessor(), execution, context));
   }
 
   /// Returns why the job is skipped, naming a predecessor that didn't complete.

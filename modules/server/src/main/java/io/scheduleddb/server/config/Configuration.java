@@ -1,6 +1,7 @@
 package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
+import io.scheduleddb.api.delivery.LogUrlTemplate;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
@@ -38,6 +39,7 @@ public record Configuration(
     String node,
     Address http,
     @Nullable String publicUrl,
+    @Nullable LogUrlTemplate logUrl,
     WebOptions.Browsers browsers,
     Address raft,
     String advertisedHost,
@@ -150,6 +152,7 @@ public record Configuration(
         settings.text(Setting.NODE_ID, host, NODE_NAME),
         address(settings, Setting.HTTP_HOST, Setting.HTTP_PORT, 8080),
         publicUrl,
+        logUrl(settings),
         BrowserSettings.read(settings, publicUrl, ownHosts),
         address(settings, Setting.RAFT_HOST, Setting.RAFT_PORT, 7000),
         advertisedHost,
@@ -174,6 +177,19 @@ public record Configuration(
       SettingSource settings, Setting host, Setting port, int defaultPort) {
     return new Address(
         settings.text(host, "0.0.0.0", HOST), (int) settings.number(port, defaultPort, 0, 65_535));
+  }
+
+  private static @Nullable LogUrlTemplate logUrl(SettingSource settings) {
+    String text = settings.get(Setting.LOG_URL_TEMPLATE);
+    if (text != null && !LogUrlTemplate.isValid(text)) {
+      throw InvalidSettingException.of(
+          Setting.LOG_URL_TEMPLATE,
+          text,
+          "an http or https URL with only these placeholders after its host: {"
+              + String.join("}, {", LogUrlTemplate.PLACEHOLDERS)
+              + "}");
+    }
+    return text == null ? null : new LogUrlTemplate(text);
   }
 
   private static Cluster cluster(SettingSource settings) {

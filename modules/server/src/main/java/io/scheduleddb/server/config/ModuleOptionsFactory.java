@@ -129,7 +129,11 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
   /// Returns the settings that are used to validate requests for jobs and secrets.
   public CallSettings calls() {
     SecretSettings secrets = configuration.secrets();
-    return new CallSettings(secrets.audiences(), secrets.signing(), configuration.notifications());
+    return new CallSettings(
+        secrets.audiences(),
+        secrets.signing(),
+        configuration.notifications(),
+        configuration.logUrl());
   }
 
   private List<SigningKey> signingKeys() {

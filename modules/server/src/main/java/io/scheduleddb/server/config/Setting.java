@@ -18,6 +18,8 @@ public enum Setting {
   PUBLIC_URL(
       "base URL for links in responses, such as https://example.com/jobs-api; default:"
           + " from the proxy's headers"),
+  LOG_URL_TEMPLATE(
+      "link from each attempt to your own logs, such as https://logs.example.com/?q={job_id}&from={from}&to={to}"),
   RAFT_HOST("address to listen on for the other nodes; default 0.0.0.0"),
   RAFT_PORT("port for the other nodes, 0 to pick a free port and keep it; default 7000"),
   RAFT_ADVERTISE_HOST("address at which the other nodes reach this one; default: the host name"),

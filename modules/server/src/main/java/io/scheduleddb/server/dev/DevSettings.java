@@ -44,6 +44,7 @@ record DevSettings(Configuration configuration, Instant now) {
           Setting.HTTP_ALLOWED_HOSTS,
           Setting.HTTP_ALLOWED_ORIGINS,
           Setting.PUBLIC_URL,
+          Setting.LOG_URL_TEMPLATE,
           Setting.MAX_IN_FLIGHT,
           Setting.MAX_IN_FLIGHT_PER_HOST,
           Setting.QUEUE_JOB_LIMIT,

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// is held back (`WriteBuffers`), because its outcome usually follows, and both are then one
 /// insert.
 public final class AttemptTable {
+  /// Precedes the name of the worker in the column `node`. No node ID contains it.
+  static final String WORKER = "\n";
+
   private static final CheckedTable ATTEMPT = CheckedTables.ATTEMPT;
   private static final CheckedTable LEDGER = CheckedTables.HISTORY;
 
@@ -246,7 +249,7 @@ public final class AttemptTable {
       job,
       due.toEpochMilli(),
       (long) attempt.number(),
-      attempt.node(),
+      attempt.worker() == null ? attempt.node() : attempt.node() + WORKER + attempt.worker(),
       attempt.fence(),
       attempt.lateness().toMillis(),
       result.startedAt().toEpochMilli(),

@@ -157,10 +157,17 @@ public final class HistoryTable {
 
   private static Attempt readAttempt(Row row) {
     int number = row.code();
-    String node = row.text();
+    String[] names = row.text().split(AttemptTable.WORKER, 2);
     long fence = row.number();
     Duration lateness = row.millis();
-    return new Attempt(number, node, fence, lateness, readResult(row), row.millis());
+    return new Attempt(
+        number,
+        names[0],
+        fence,
+        lateness,
+        readResult(row),
+        row.millis(),
+        names.length > 1 ? names[1] : null);
   }
 
   private static Attempt.Result readResult(Row row) {

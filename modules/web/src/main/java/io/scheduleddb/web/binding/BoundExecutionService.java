@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +61,11 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   @Override
   public @Nullable AttemptRequest request(Snapshot execution, int attempt, KeyBinding caller) {
     return all.request(execution, attempt, caller);
+  }
+
+  @Override
+  public ExecutionDetails details(Snapshot execution, int attempt, KeyBinding caller) {
+    return all.details(execution, attempt, jobs.binding());
   }
 
   @Override

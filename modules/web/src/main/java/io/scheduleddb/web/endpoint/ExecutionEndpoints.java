@@ -7,6 +7,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.web.http.ApiRequest;
@@ -14,6 +15,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.AttemptRequestWriter;
 import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.job.ExecutionDetailsWriter;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.TimeParser;
@@ -42,12 +44,18 @@ public final class ExecutionEndpoints {
     Snapshot snapshot = awaitOutcome(exchange, exchange.query().duration("wait", MAX_WAIT));
     ExecutionService executions = exchange.parts().services().executions();
     ExecutionService.AttemptRequest request = executions.request(snapshot, attempt);
+    ExecutionDetails details = executions.details(snapshot, attempt, exchange.rights().binding());
     if (request == null
+        && details.input() == null
         && attempt != 0
         && snapshot.execution().attempts().stream().noneMatch(it -> it.number() == attempt)) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "the execution has no attempt " + attempt);
     }
-    JsonBuffer out = open(exchange, snapshot);
+    String webhookId =
+        exchange.parts().scheduling().webhookId(snapshot.id(), snapshot.execution().due());
+    JsonBuffer out =
+        new ExecutionDetailsWriter(snapshot, webhookId, details, exchange.parts().calls().logUrl())
+            .open(new JsonBuffer());
     if (request != null) {
       AttemptRequestWriter.write(request, out);
     }

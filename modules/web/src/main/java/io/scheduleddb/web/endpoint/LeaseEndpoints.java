@@ -32,7 +32,7 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
       Set.of("queue", "job", "cursor", "limit", QueryParameters.CONSISTENCY);
 
   /// The memory for a lease with the largest payload and results of predecessors.
-  private static final long LEASE_BYTES = 768 << 10;
+  private static final long LEASE_BYTES = 1_280 << 10;
 
   /// `POST /queues/{name}/leases`.
   public ApiResponse poll(ApiRequest exchange) {

@@ -40,10 +40,10 @@ public final class LeaseReportEndpoints {
         exchange.parts().services().leases().report(List.of(form.report())).getFirst();
     Problem problem = problem(result);
     if (problem != null) {
-      return ProblemWriter.respond(problem, exchange.path(), out -> write(result, form, out));
+      return ProblemWriter.respond(problem, exchange.path(), out -> write(result, out));
     }
     JsonBuffer out = new JsonBuffer().open('{');
-    write(result, form, out);
+    write(result, out);
     return ApiResponse.ok(out.close('}'));
   }
 
@@ -60,27 +60,26 @@ public final class LeaseReportEndpoints {
       ReportForm form = forms.get(i);
       Problem invalid = form.problem();
       out.open('{').name("index").number(i);
-      writeElement(
-          invalid == null ? results.next() : new ReportResult.Rejected(invalid), form, out);
+      writeElement(invalid == null ? results.next() : new ReportResult.Rejected(invalid), out);
       out.close('}');
     }
     return ApiResponse.ok(out.close(']').close('}'));
   }
 
-  private static void writeElement(ReportResult result, ReportForm form, JsonBuffer out) {
+  private static void writeElement(ReportResult result, JsonBuffer out) {
     Problem problem = problem(result);
     out.name("status").number(problem == null ? 200 : problem.kind().status());
     if (problem == null) {
-      write(result, form, out);
+      write(result, out);
     } else {
-      ProblemWriter.write(problem, out.name("problem"), more -> write(result, form, more));
+      ProblemWriter.write(problem, out.name("problem"), more -> write(result, more));
     }
   }
 
   /// Returns why a report was rejected, or null if it was accepted.
   private static @Nullable Problem problem(ReportResult result) {
     return switch (result) {
-      case ReportResult.Extended _, ReportResult.Accepted _ -> null;
+      case ReportResult.Extended _, ReportResult.Accepted _, ReportResult.Truncated _ -> null;
       case ReportResult.UnknownToken _ -> UNKNOWN_TOKEN;
       case ReportResult.Rejected rejected -> rejected.problem();
       case ReportResult.Ended ended ->
@@ -94,7 +93,7 @@ public final class LeaseReportEndpoints {
   }
 
   /// Writes the fields of a result, which a rejected report has in its problem.
-  private static void write(ReportResult result, ReportForm form, JsonBuffer out) {
+  private static void write(ReportResult result, JsonBuffer out) {
     switch (result) {
       case ReportResult.Extended extended -> {
         out.name("expires_at").instant(extended.expiresAt());
@@ -107,10 +106,9 @@ public final class LeaseReportEndpoints {
         if (accepted.nextAttemptAt() != null) {
           out.name("next_attempt_at").instant(accepted.nextAttemptAt());
         }
-        if (form.isResultTruncated()) {
-          out.name("result_truncated").bool(true);
-        }
       }
+      case ReportResult.Truncated(var accepted) ->
+          write(accepted, out.name("result_truncated").bool(true));
       case ReportResult.Ended ended -> write(ended.outcome(), out);
       case ReportResult.UnknownToken _, ReportResult.Rejected _ -> {}
     }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Instant;
+import java.util.function.BiConsumer;
 
 /// Writes executions as JSON.
 public final class ExecutionWriter {
@@ -14,15 +15,24 @@ public final class ExecutionWriter {
 
   public static void write(Execution execution, String webhookId, JsonBuffer out) {
     out.open('{');
-    writeMembers(execution, webhookId, out);
+    writeMembers(execution, webhookId, (_, _) -> {}, out);
     out.close('}');
   }
 
   /// Writes an execution with its job's ID and its state, as an unclosed object.
   public static JsonBuffer open(
       ExecutionService.Snapshot snapshot, String webhookId, JsonBuffer out) {
+    return open(snapshot, webhookId, (_, _) -> {}, out);
+  }
+
+  /// @param details writes further members of each attempt
+  static JsonBuffer open(
+      ExecutionService.Snapshot snapshot,
+      String webhookId,
+      BiConsumer<Attempt, JsonBuffer> details,
+      JsonBuffer out) {
     LocalNames.write("job_id", snapshot.id().value(), out.open('{'));
-    writeMembers(snapshot.execution(), webhookId, out);
+    writeMembers(snapshot.execution(), webhookId, details, out);
     if (snapshot.execution().outcome() != null) {
       out.name("state").text(snapshot.execution().outcome().text());
     }
@@ -46,7 +56,11 @@ public final class ExecutionWriter {
     }
   }
 
-  private static void writeMembers(Execution execution, String webhookId, JsonBuffer out) {
+  private static void writeMembers(
+      Execution execution,
+      String webhookId,
+      BiConsumer<Attempt, JsonBuffer> details,
+      JsonBuffer out) {
     out.name("scheduled_at").instant(execution.due());
     out.name("webhook_id").text(webhookId);
     out.name("origin").text(execution.origin().text());
@@ -60,11 +74,12 @@ public final class ExecutionWriter {
       out.name("reason").text(execution.reason());
     }
     out.name("attempts").open('[');
-    execution.attempts().forEach(attempt -> write(attempt, out));
+    execution.attempts().forEach(attempt -> write(attempt, details, out));
     out.close(']');
   }
 
-  private static void write(Attempt attempt, JsonBuffer out) {
+  private static void write(
+      Attempt attempt, BiConsumer<Attempt, JsonBuffer> details, JsonBuffer out) {
     Attempt.Result result = attempt.result();
     out.open('{');
     out.name("attempt").number(attempt.number());
@@ -76,7 +91,11 @@ public final class ExecutionWriter {
     if (!attempt.waited().isZero()) {
       out.name("queued_ms").number(attempt.waited().toMillis());
     }
+    if (attempt.worker() != null) {
+      out.name("worker").text(attempt.worker());
+    }
     writeResult(result, out);
+    details.accept(attempt, out);
     out.close('}');
   }
 

@@ -2,6 +2,7 @@ package io.scheduleddb.web.resource;
 
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseStatus;
@@ -30,6 +31,9 @@ public record LeaseWriter(JobService jobs) {
     text("heartbeat_timeout", heartbeatTimeout == null ? null : heartbeatTimeout.toString(), out);
     out.name("work_timeout").text(lease.terms().workTimeout().toString());
     out.name("shutdown_returns").number(lease.shutdownReturns());
+    if (lease.acceptsOutput()) {
+      out.name("max_log_bytes").number(AttemptOutput.MAX_TEXT_BYTES);
+    }
     if (lease.after() != null) {
       out.name("after").raw(lease.after());
     }

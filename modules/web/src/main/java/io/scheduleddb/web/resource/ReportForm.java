@@ -4,6 +4,8 @@ import static io.scheduleddb.web.json.Scalars.field;
 
 import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.web.json.CompactJson;
 import io.scheduleddb.web.json.FieldErrors;
@@ -13,8 +15,6 @@ import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,9 +34,10 @@ public final class ReportForm {
 
   /// The kinds of report, with the fields that each accepts.
   public enum Kind {
-    HEARTBEAT("progress message checkpoint"),
-    COMPLETE("result"),
-    FAIL("error final shutdown rate_limited retry_after result checkpoint"),
+    HEARTBEAT("progress message checkpoint log"),
+    COMPLETE("result result_truncated log"),
+    FAIL(
+        "error final shutdown rate_limited retry_after result result_truncated checkpoint log stack_trace"),
     RELEASE("delay checkpoint");
 
     private final String fields;
@@ -55,27 +56,24 @@ public final class ReportForm {
   private static final ObjectReader<ReportForm> ELEMENT;
 
   private static final Map<String, FieldReader<ReportForm>> TABLE =
-      Map.of(
-          "progress",
-          field(in -> Scalars.decimal(in, 0, 1), (form, v) -> form.progress = v),
-          "message",
-          field(ReportForm::message, (form, v) -> form.message = v),
-          "checkpoint",
-          field(ReportForm::checkpoint, (form, v) -> form.checkpoint = v),
-          "result",
-          field(in -> LeaseTokenMask.mask(CompactJson.copy(in)), ReportForm::setResult),
-          "error",
-          field(in -> cut(output(in)), (form, v) -> form.error = v),
-          "final",
-          field(Scalars::bool, (form, v) -> form.isFinal = v),
-          "shutdown",
-          field(Scalars::bool, (form, v) -> form.isShutdown = v),
-          "rate_limited",
-          field(Scalars::bool, (form, v) -> form.isRateLimited = v),
-          "retry_after",
-          field(ReportForm::delay, (form, v) -> form.retryAfter = v),
-          "delay",
-          field(ReportForm::delay, (form, v) -> form.delay = v));
+      Map.ofEntries(
+          Map.entry(
+              "progress", field(in -> Scalars.decimal(in, 0, 1), (form, v) -> form.progress = v)),
+          Map.entry("message", field(ReportForm::message, (form, v) -> form.message = v)),
+          Map.entry("checkpoint", field(ReportForm::checkpoint, (form, v) -> form.checkpoint = v)),
+          Map.entry(
+              "result",
+              field(in -> LeaseTokenMask.mask(CompactJson.copy(in)), (form, v) -> form.result = v)),
+          Map.entry(
+              "result_truncated", field(Scalars::bool, (form, v) -> form.resultTruncated = v)),
+          Map.entry("error", field(in -> excerpt(output(in)), (form, v) -> form.error = v)),
+          Map.entry("log", field(ReportForm::output, (form, v) -> form.log = v)),
+          Map.entry("stack_trace", field(ReportForm::output, (form, v) -> form.stackTrace = v)),
+          Map.entry("final", field(Scalars::bool, (form, v) -> form.isFinal = v)),
+          Map.entry("shutdown", field(Scalars::bool, (form, v) -> form.isShutdown = v)),
+          Map.entry("rate_limited", field(Scalars::bool, (form, v) -> form.isRateLimited = v)),
+          Map.entry("retry_after", field(ReportForm::delay, (form, v) -> form.retryAfter = v)),
+          Map.entry("delay", field(ReportForm::delay, (form, v) -> form.delay = v)));
 
   static {
     for (Kind kind : Kind.values()) {
@@ -106,6 +104,8 @@ public final class ReportForm {
   private @Nullable String result;
   private boolean resultTruncated;
   private @Nullable String error;
+  private @Nullable String log;
+  private @Nullable String stackTrace;
   private boolean isFinal;
   private boolean isShutdown;
   private boolean isRateLimited;
@@ -123,7 +123,7 @@ public final class ReportForm {
     if (!body.isEmpty()) {
       FieldErrors errors = new FieldErrors();
       Objects.requireNonNull(READERS.get(kind)).readBody(body, form, errors);
-      form.checkRateLimit(errors);
+      form.checkTogether(errors);
       errors.refuse();
     }
     return form;
@@ -157,7 +157,10 @@ public final class ReportForm {
     return form;
   }
 
-  private void checkRateLimit(FieldErrors errors) {
+  private void checkTogether(FieldErrors errors) {
+    if (resultTruncated && result != null) {
+      errors.add("/result_truncated", "can't be true together with result");
+    }
     if (isRateLimited && (isFinal || isShutdown)) {
       errors.add(
           "/rate_limited", "can't be true together with " + (isFinal ? "final" : "shutdown"));
@@ -167,7 +170,7 @@ public final class ReportForm {
   }
 
   private void checkElement(FieldErrors errors) {
-    checkRateLimit(errors);
+    checkTogether(errors);
     errors.require("token", token);
     errors.require("action", kind);
     for (String name : given) {
@@ -210,21 +213,19 @@ public final class ReportForm {
     return LeaseTokenMask.mask(new String(utf8, StandardCharsets.UTF_8));
   }
 
-  private void setResult(String json) {
-    result = cut(json);
-    resultTruncated = result.length() < json.length();
+  private static String excerpt(String text) {
+    return Utf8Text.head(text, LeaseReport.MAX_EXCERPT_BYTES);
   }
 
-  /// Returns the whole characters that fit the size of a stored result.
-  private static String cut(String text) {
-    if (text.length() <= LeaseReport.MAX_RESULT_BYTES / 3) {
-      return text;
-    }
-    CharBuffer chars = CharBuffer.wrap(text);
-    StandardCharsets.UTF_8
-        .newEncoder()
-        .encode(chars, ByteBuffer.allocate(LeaseReport.MAX_RESULT_BYTES), true);
-    return text.substring(0, chars.position());
+  private AttemptOutput attemptOutput() {
+    int bytes = Utf8Text.size(result);
+    String whole =
+        resultTruncated || bytes > AttemptOutput.MAX_RESULT_BYTES
+            ? AttemptOutput.TRUNCATED
+            : bytes > LeaseReport.MAX_EXCERPT_BYTES ? result : null;
+    return new AttemptOutput(log, stackTrace, whole)
+        .limitedTo(
+            kind == Kind.COMPLETE ? AttemptOutput.SHORT_TEXT_BYTES : AttemptOutput.MAX_TEXT_BYTES);
   }
 
   /// Returns why an element of a batch is invalid, or null if it is valid.
@@ -232,21 +233,19 @@ public final class ReportForm {
     return problem;
   }
 
-  public boolean isResultTruncated() {
-    return resultTruncated;
-  }
-
   /// Returns the report, which must be valid.
   public LeaseReport report() {
+    String excerpt = resultTruncated ? "" : result == null ? null : excerpt(result);
     return new LeaseReport(
         Objects.requireNonNull(token),
         switch (Objects.requireNonNull(kind)) {
           case HEARTBEAT -> new LeaseReport.Heartbeat(progress, message, checkpoint);
-          case COMPLETE -> new LeaseReport.Complete(result);
+          case COMPLETE -> new LeaseReport.Complete(excerpt);
           case FAIL ->
               new LeaseReport.Fail(
-                  error, isFinal, retryAfter, result, checkpoint, isShutdown, isRateLimited);
+                  error, isFinal, retryAfter, excerpt, checkpoint, isShutdown, isRateLimited);
           case RELEASE -> new LeaseReport.Release(delay, checkpoint);
-        });
+        },
+        attemptOutput());
   }
 }

@@ -68,6 +68,8 @@ final class LeaseRows {
   static Fields fields(ReportResult result) {
     Fields fields = new Fields();
     return switch (result) {
+      case ReportResult.Truncated _ ->
+          throw new AssertionError("only the service returns " + result);
       case ReportResult.Extended it ->
           fields.add("extended", it.expiresAt()).add("stop", it.stop(), StopReason::text);
       case ReportResult.Accepted it ->

@@ -325,7 +325,8 @@ final class MemoryWriter implements JobStore.Writer {
             attempt.fence(),
             lateness,
             attempt.result(),
-            attempt.waited()));
+            attempt.waited(),
+            attempt.worker()));
   }
 
   @Override

@@ -1,0 +1,37 @@
+package io.scheduleddb.api.service;
+
+import io.scheduleddb.api.delivery.AttemptOutput;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// What is too large to be listed with an execution.
+///
+/// @param input null unless the requested attempt is a worker's
+/// @param attempts the details of the attempts that were leases, by number
+/// @param omitted the attempts whose details weren't read, to limit the size of the response
+/// @param log the log of the attempt in progress, or null
+public record ExecutionDetails(
+    @Nullable Input input,
+    Map<Integer, OfAttempt> attempts,
+    Set<Integer> omitted,
+    @Nullable String log) {
+
+  /// What a handler received, or will receive.
+  ///
+  /// @param queue the qualified name
+  /// @param payload JSON text, or null
+  /// @param after the JSON array that describes the predecessors, or null
+  /// @param jobChanged whether the job was edited after the attempt
+  public record Input(
+      int attempt,
+      String handler,
+      String queue,
+      @Nullable String payload,
+      @Nullable String after,
+      boolean jobChanged) {}
+
+  /// @param handler null for a callback
+  /// @param output its result is set even if that fits into the excerpt
+  public record OfAttempt(@Nullable String handler, AttemptOutput output) {}
+}

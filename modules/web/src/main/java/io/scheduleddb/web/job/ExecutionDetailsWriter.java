@@ -1,0 +1,77 @@
+package io.scheduleddb.web.job;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptOutput;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.LogUrlTemplate;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.service.ExecutionDetails;
+import io.scheduleddb.api.service.ExecutionService;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the members that only a single execution has.
+///
+/// @param logUrl null if none is configured
+public record ExecutionDetailsWriter(
+    ExecutionService.Snapshot snapshot,
+    String webhookId,
+    ExecutionDetails details,
+    @Nullable LogUrlTemplate logUrl) {
+  /// Writes the execution as an unclosed object.
+  public JsonBuffer open(JsonBuffer out) {
+    ExecutionWriter.open(snapshot, webhookId, this::write, out);
+    Execution execution = snapshot.execution();
+    if (execution.outcome() == Outcome.COMPLETED && !execution.attempts().isEmpty()) {
+      ExecutionDetails.OfAttempt last =
+          details.attempts().get(execution.attempts().getLast().number());
+      AttemptOutput.writeResult(last == null ? null : last.output().result(), out);
+    }
+    lines("log", details.log(), out);
+    if (details.input() != null) {
+      write(details.input(), out.name("input"));
+    }
+    return out;
+  }
+
+  private void write(Attempt attempt, JsonBuffer out) {
+    ExecutionDetails.OfAttempt own = details.attempts().get(attempt.number());
+    String handler = own == null ? null : own.handler();
+    if (handler != null) {
+      out.name("handler").text(handler);
+    }
+    if (own != null) {
+      lines("stack_trace", own.output().stackTrace(), out);
+      lines("log", own.output().log(), out);
+      AttemptOutput.writeResult(own.output().result(), out);
+    }
+    if (details.omitted().contains(attempt.number())) {
+      out.name("details_omitted").bool(true);
+    } else if (logUrl != null) {
+      out.name("log_url").text(logUrl.expand(snapshot.id(), webhookId, attempt, handler));
+    }
+  }
+
+  private static void write(ExecutionDetails.Input input, JsonBuffer out) {
+    out.open('{').name("attempt").number(input.attempt()).name("handler").text(input.handler());
+    out.name("queue").text(NamespaceName.local(input.queue()));
+    out.name("payload").raw(Objects.requireNonNullElse(input.payload(), "null"));
+    if (input.after() != null) {
+      out.name("after").raw(input.after());
+    }
+    if (input.jobChanged()) {
+      out.name("job_changed").bool(true);
+    }
+    out.close('}');
+  }
+
+  private static void lines(String name, @Nullable String text, JsonBuffer out) {
+    if (text != null && !text.isEmpty()) {
+      out.name(name).open('[');
+      text.lines().forEach(out::text);
+      out.close(']');
+    }
+  }
+}
