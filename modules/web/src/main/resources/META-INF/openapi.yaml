@@ -3572,6 +3572,7 @@ components:
         format: {type: string, description: 'The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure` also `pagerduty` or `alertmanager`. Default: `cloudevents`'}
         headers: {type: object, additionalProperties: {type: string}, description: 'Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}`'}
         routing_key: {type: string, description: 'The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise'}
+        include_output: {type: boolean, description: 'Only in `on_failure`, with a `url`: quote the end of the failed attempt''s log or command output. Default: false'}
     Envelope:
       type: object
       additionalProperties: true
@@ -3644,6 +3645,9 @@ components:
         attempts: {type: integer, format: int32}
         http_status: {type: integer, format: int32, description: The response status of the last attempt}
         error: {type: string, description: The error message of the last attempt}
+        handler: {type: string}
+        worker: {type: string, description: The worker of the last attempt}
+        output: {type: string, description: 'With `include_output`: the last 10 lines of the last attempt''s log'}
         next_due: {type: string, format: date-time}
         queue: {type: string}
         labels: {type: object, additionalProperties: {type: string}}

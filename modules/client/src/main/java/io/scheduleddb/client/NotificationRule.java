@@ -18,6 +18,7 @@ public final class NotificationRule {
   private @Nullable NotificationFormat format;
   private @Nullable String routingKey;
   private @Nullable Integer after;
+  private @Nullable Boolean includeOutput;
 
   private NotificationRule(String url) {
     this.url = url;
@@ -53,6 +54,15 @@ public final class NotificationRule {
   }
 
   /**
+   * Sets whether a failure notification quotes the end of the attempt's log, which may be
+   * confidential. A {@link JobChange} keeps the previous value unless you set it.
+   */
+  public NotificationRule includeOutput(boolean include) {
+    includeOutput = include;
+    return this;
+  }
+
+  /**
    * Returns the fields of the destination. Fields that aren't set are null, so that a patch removes
    * them.
    */
@@ -73,6 +83,9 @@ public final class NotificationRule {
     Map<String, @Nullable Object> fields = destination();
     if (failures || after != null) {
       fields.put("after", after);
+    }
+    if (includeOutput != null) {
+      fields.put("include_output", includeOutput);
     }
     return fields;
   }

@@ -16,6 +16,8 @@ import io.scheduleddb.api.job.NotificationFormat;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.QueueCommand;
@@ -31,6 +33,7 @@ import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -228,5 +231,34 @@ class AlertNotificationTest {
         ProblemException.class,
         () ->
             simulation.askServices(services -> services.namespaces().put(TEAM, Quota.NONE, plain)));
+  }
+
+  @Test
+  void aRecoveryHasEndedEvenForAnAlertmanagerWhoseClockIsBehind() {
+    var to = new NotificationDestination(URL, NotificationFormat.ALERTMANAGER, List.of(), null);
+    create(everyMinute("a").with(JobSchema.ON_FAILURE, new NotificationRule(1, to)));
+    simulation.advance(Duration.ofSeconds(130));
+    String endsAt =
+        String.valueOf(calls().getLast().target().payload())
+            .replaceFirst(".*endsAt\":\"([^\"]+).*", "$1");
+    assertTrue(Instant.parse(endsAt).isBefore(in(120).minusSeconds(60)), endsAt);
+  }
+
+  @Test
+  void outputIsRefusedWhileANodeOfRelease11Remains() {
+    NotificationRule rule = new NotificationRule(1, new NotificationDestination(URL).withOutput());
+    assertEquals(rule, NotificationRule.parse(rule.text()));
+    simulation.format = LogFormat.VERSION_1_1;
+    assertThrows(
+        ProblemException.class, () -> create(everyMinute("a").with(JobSchema.ON_FAILURE, rule)));
+    JobNotifications rules = new JobNotifications(rule, null);
+    for (Command command :
+        List.of(
+            new NamespaceCommand.PutNamespace(TEAM, Quota.NONE, rules),
+            new NotificationCommand.SetDefaultNotifications(rules),
+            new QueueCommand.PutQueue(
+                new Queue("q", null, 0, 1, false, null, null, rules, null), false))) {
+      assertEquals(LogFormat.VERSION_1_2, LogFormat.of(command));
+    }
   }
 }

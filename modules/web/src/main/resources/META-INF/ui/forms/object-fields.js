@@ -21,6 +21,7 @@ export const noticeMembers = isFailure => [
   ...isFailure ? [
     { name: 'after', type: 'integer', label: 'After consecutive failures', default: '1' },
     { name: 'routing_key', type: 'text', label: 'PagerDuty routing key', placeholder: '{secret:NAME}', mono: true },
+    { name: 'include_output', type: 'boolean', label: 'Include the end of the log' },
   ] : [],
   { name: 'headers', type: 'headers', description: 'Values can contain `{secret:NAME}`' },
 ];

@@ -20,9 +20,10 @@ const SERVICES = {
 };
 
 /** @param {Api.NoticeRule} rule */
-export const describeRule = ({ url, after = 1, format, headers }) => html`
+export const describeRule = ({ url, after = 1, format, headers, include_output: hasOutput }) => html`
   ${format && `${SERVICES[format] || format}: `}${url ? html`<code>${url}</code>` : 'The inherited URL'}${
-  headers && `, with ${Object.keys(headers).join(', ')}`}${after > 1 && `, after ${after} consecutive failures`}`;
+  headers && `, with ${Object.keys(headers).join(', ')}`}${after > 1 && `, after ${after} consecutive failures`}${
+  hasOutput && ', including output'}`;
 
 /**
  * Returns the newest notification jobs that failed.

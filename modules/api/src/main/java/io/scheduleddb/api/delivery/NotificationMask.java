@@ -112,7 +112,8 @@ public final class NotificationMask {
     String routingKey = to.routingKey() == null ? null : Header.MASK;
     return new NotificationRule(
         rule.after(),
-        new NotificationDestination(url(to.url()), to.format(), headers(to.headers()), routingKey));
+        new NotificationDestination(
+            url(to.url()), to.format(), headers(to.headers()), routingKey, to.includeOutput()));
   }
 
   private static Target of(Target.Http target) {

@@ -23,11 +23,18 @@ import org.jspecify.annotations.Nullable;
 /// @param url an `http` or `https` URL, or [NotificationRule#NOBODY]
 /// @param headers additional request headers, sorted by name
 /// @param routingKey the integration key for [NotificationFormat#PAGERDUTY]; otherwise null
+/// @param includeOutput whether a failure notification quotes the log of the last attempt; needs
+///   log format 19
 public record NotificationDestination(
-    String url, NotificationFormat format, List<Header> headers, @Nullable String routingKey) {
+    String url,
+    NotificationFormat format,
+    List<Header> headers,
+    @Nullable String routingKey,
+    boolean includeOutput) {
 
   private static final String FORMAT = "format";
   private static final String ROUTING_KEY = "routing_key";
+  private static final String INCLUDE_OUTPUT = "include_output";
   private static final String HEADER = "header:";
 
   public NotificationDestination {
@@ -36,14 +43,25 @@ public record NotificationDestination(
         (routingKey != null) == (format == NotificationFormat.PAGERDUTY), "routing key", format);
   }
 
+  /// Creates a destination that receives no output.
+  public NotificationDestination(
+      String url, NotificationFormat format, List<Header> headers, @Nullable String routingKey) {
+    this(url, format, headers, routingKey, false);
+  }
+
   /// Creates a plain destination.
   public NotificationDestination(String url) {
     this(url, NotificationFormat.CLOUDEVENTS, List.of(), null);
   }
 
-  /// Returns whether it receives CloudEvents without additional headers.
+  /// Returns a copy whose failure notifications quote the log.
+  public NotificationDestination withOutput() {
+    return new NotificationDestination(url, format, headers, routingKey, true);
+  }
+
+  /// Returns whether it receives CloudEvents without additional headers or output.
   public boolean isPlain() {
-    return format == NotificationFormat.CLOUDEVENTS && headers.isEmpty();
+    return format == NotificationFormat.CLOUDEVENTS && headers.isEmpty() && !includeOutput;
   }
 
   /// Returns whether any of its values refers to a stored secret.
@@ -61,6 +79,9 @@ public record NotificationDestination(
     List<String> options = new ArrayList<>(List.of(FORMAT + "=" + format.text()));
     if (routingKey != null) {
       options.add(ROUTING_KEY + "=" + URLEncoder.encode(routingKey, UTF_8));
+    }
+    if (includeOutput) {
+      options.add(INCLUDE_OUTPUT + "=true");
     }
     for (Header header : headers) {
       String name = URLEncoder.encode(header.name(), UTF_8);
@@ -80,6 +101,7 @@ public record NotificationDestination(
     require(parts.length == 2);
     NotificationFormat format = NotificationFormat.CLOUDEVENTS;
     String routingKey = null;
+    boolean includeOutput = false;
     List<Header> headers = new ArrayList<>();
     for (String option : parts[0].split("&", -1)) {
       int equals = option.indexOf('=');
@@ -89,13 +111,14 @@ public record NotificationDestination(
       switch (name) {
         case FORMAT -> format = NotificationFormat.valueOf(value.toUpperCase(Locale.ROOT));
         case ROUTING_KEY -> routingKey = value;
+        case INCLUDE_OUTPUT -> includeOutput = Boolean.parseBoolean(value);
         default -> {
           require(name.startsWith(HEADER));
           headers.add(new Header(name.substring(HEADER.length()), value));
         }
       }
     }
-    return new NotificationDestination(parts[1], format, headers, routingKey);
+    return new NotificationDestination(parts[1], format, headers, routingKey, includeOutput);
   }
 
   private static void require(boolean wellFormed) {

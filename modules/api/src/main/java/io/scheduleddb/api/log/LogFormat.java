@@ -3,6 +3,7 @@ package io.scheduleddb.api.log;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
@@ -58,7 +59,16 @@ public final class LogFormat {
   }
 
   static int of(JobNotifications notifications) {
-    return notifications.isPlain() ? VERSION_1_0 : VERSION_1_1;
+    return notifications.destinations().stream()
+        .mapToInt(LogFormat::of)
+        .reduce(VERSION_1_0, Math::max);
+  }
+
+  static int of(NotificationDestination destination) {
+    if (destination.includeOutput()) {
+      return VERSION_1_2;
+    }
+    return destination.isPlain() ? VERSION_1_0 : VERSION_1_1;
   }
 
   static int of(JobSpec spec) {
@@ -69,7 +79,7 @@ public final class LogFormat {
             && !hasSecrets(http);
     int target =
         !spec.notifications().isPlain() || spec.retry().on().namesLeaseError()
-            ? VERSION_1_1
+            ? Math.max(VERSION_1_1, of(spec.notifications()))
             : plain ? FIRST : VERSION_1_0;
     int overlap =
         switch (spec.policies().overlap()) {

@@ -38,7 +38,7 @@ public sealed interface NamespaceCommand extends Command {
                 .since(it ->
                     it.quota().maxBytes() == 0 && it.notifications().equals(JobNotifications.NONE)
                         ? VERSION_1_0
-                        : VERSION_1_1)
+                        : Math.max(VERSION_1_1, LogFormat.of(it.notifications())))
                 .auditSubject(it -> it.name().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()

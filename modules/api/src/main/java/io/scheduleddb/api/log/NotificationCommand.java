@@ -100,7 +100,9 @@ public sealed interface NotificationCommand extends Command {
     }
 
     private static int format(SendNotifications send) {
-      int own = send.overflow() || !send.last().destination().isPlain() ? VERSION_1_1 : VERSION_1_0;
+      int own =
+          Math.max(
+              send.overflow() ? VERSION_1_1 : VERSION_1_0, LogFormat.of(send.last().destination()));
       return send.jobs().stream().mapToInt(LogFormat::of).reduce(own, Math::max);
     }
   }

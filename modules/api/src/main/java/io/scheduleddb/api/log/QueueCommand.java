@@ -167,7 +167,7 @@ public sealed interface QueueCommand extends Command {
         return LogFormat.VERSION_1_2;
       }
       if (queue.oauth() != null) {
-        return VERSION_1_1;
+        return Math.max(VERSION_1_1, LogFormat.of(queue.notifications()));
       }
       int secret = queue.signingSecret() == null ? VERSION_0_1 : VERSION_1_0;
       return queue.notifications().equals(JobNotifications.NONE)

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.notification;
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.scheduler.notification.NotificationMessage.Alert;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -11,6 +12,10 @@ import java.util.Locale;
 final class AlertBodies {
   /// PagerDuty's limit for the summary.
   private static final int MAX_SUMMARY_BYTES = 1_024;
+
+  /// How far a recovery is backdated. If an alert's new end is still in Alertmanager's future, it
+  /// keeps the later, old end, so a node whose clock is ahead would never resolve the alert.
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
   private AlertBodies() {}
 
@@ -67,7 +72,9 @@ final class AlertBodies {
             .with("labels", labels)
             .with("annotations", annotations)
             .with("startsAt", alert.isResolved() ? null : message.at())
-            .with("endsAt", alert.isResolved() ? message.at() : alert.expiresAt())
+            .with(
+                "endsAt",
+                alert.isResolved() ? message.at().minus(CLOCK_TOLERANCE) : alert.expiresAt())
             .with("generatorURL", message.link());
     return "[" + body + "]";
   }

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.notification;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -9,6 +10,7 @@ import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -53,6 +55,8 @@ public record NotificationJobFactory(
           20, Duration.ofSeconds(1), 2, Duration.ofMinutes(10), true, Duration.ofHours(2));
 
   private static final int MAX_JOBS_IN_DIGEST = 10;
+  private static final int MAX_OUTPUT_LINES = 10;
+  private static final int MAX_OUTPUT_LINE_BYTES = 300;
 
   /// Returns the job for one notification, or null if the job that the notification is about no
   /// longer exists.
@@ -64,10 +68,30 @@ public record NotificationJobFactory(
     Execution execution = reader.execution(job.number(), notification.place().due());
     NotificationText text = NotificationText.of(notification, job, execution);
     NotificationMessage message =
-        new NotificationMessageFactory(origin).of(notification, job, execution, text.text(), now);
+        new NotificationMessageFactory(origin)
+            .of(notification, job, execution, text.text(), output(notification, execution), now);
     boolean isOwn = owner(notification).equals(job.id().namespace());
     String signingSecret = isOwn ? job.spec().target().proof().secret() : null;
     return job(notification, message, text.title(), signingSecret, now);
+  }
+
+  /// Returns the last lines that a failed attempt logged, if the destination asks for them.
+  private List<String> output(Notification notification, @Nullable Execution execution) {
+    Notification.Place place = notification.place();
+    if (execution == null
+        || execution.attempts().isEmpty()
+        || notification.outcome() == Outcome.COMPLETED
+        || !place.destination().includeOutput()) {
+      return List.of();
+    }
+    ExecutionNote note = ExecutionNote.log(execution.attempts().getLast().number());
+    String log = reader.dependencies().note(place.job(), place.due(), note);
+    List<String> lines =
+        log == null ? List.of() : log.lines().filter(line -> !line.isBlank()).toList();
+    return lines.stream()
+        .skip(Math.max(0, lines.size() - MAX_OUTPUT_LINES))
+        .map(line -> BoundedText.of(line, MAX_OUTPUT_LINE_BYTES))
+        .toList();
   }
 
   /// Returns one job that summarizes all pending notifications of a recipient.

@@ -7,12 +7,15 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.service.NotificationService.TestEvent;
 import io.scheduleddb.api.store.NotificationStore.Waiting;
 import io.scheduleddb.scheduler.notification.NotificationMessage.Alert;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the message for an event, a digest or a test.
@@ -31,11 +34,19 @@ record NotificationMessageFactory(NotificationOrigin origin) {
   /// The latest time that RFC 3339 can express.
   private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
+  /// @param output the last lines of the attempt's log, or none
   NotificationMessage of(
-      Notification notification, Job job, @Nullable Execution execution, String text, Instant now) {
+      Notification notification,
+      Job job,
+      @Nullable Execution execution,
+      String summary,
+      List<String> output,
+      Instant now) {
+    String text =
+        output.isEmpty() ? summary : summary + ". Last output: " + output.getLast().strip();
     NamespaceName namespace = job.id().namespace();
     String event = notification.kind().text();
-    String link = origin.link(namespace, "jobs/" + job.id().name());
+    String link = origin.link(namespace, page(notification, job, execution));
     JsonText details =
         new JsonText()
             .with("text", text)
@@ -51,6 +62,10 @@ record NotificationMessageFactory(NotificationOrigin origin) {
     addExecution(execution, details);
     details
         .with("next_due", job.status() == JobStatus.PAUSED ? null : job.nextDue())
+        .with("output", output.isEmpty() ? null : String.join("\n", output))
+        .with(
+            "handler",
+            job.spec().target() instanceof Target.Worker worker ? worker.handler() : null)
         .with("queue", queue(job.spec().placement()))
         .with("labels", job.spec().labels().isEmpty() ? null : JsonText.of(job.spec().labels()))
         .with("link", link);
@@ -69,6 +84,14 @@ record NotificationMessageFactory(NotificationOrigin origin) {
         alert);
   }
 
+  /// Returns the page of an unsuccessful execution, and otherwise that of the job, because
+  /// successes may be purged early.
+  private static String page(Notification notification, Job job, @Nullable Execution execution) {
+    return execution == null || notification.outcome() == Outcome.COMPLETED
+        ? "jobs/" + job.id().name()
+        : "executions/" + job.id().name() + "/" + JsonText.MILLIS.format(execution.due());
+  }
+
   private static void addExecution(@Nullable Execution execution, JsonText details) {
     if (execution == null) {
       return;
@@ -79,6 +102,7 @@ record NotificationMessageFactory(NotificationOrigin origin) {
       int status = last.result().httpStatus();
       details
           .with("attempts", last.number())
+          .with("worker", last.worker())
           .with("http_status", status == 0 ? null : status)
           .with("error", last.result().errorMessage());
     }

@@ -1,10 +1,13 @@
 package io.scheduleddb.scheduler.notification;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -27,23 +30,26 @@ record NotificationText(String title, String text) {
 
   static NotificationText of(Notification notification, Job job, @Nullable Execution execution) {
     String name = Objects.requireNonNullElse(job.spec().name(), job.id().name());
+    String subject = name + handler(job);
     int failures = notification.failures();
     return switch (notification.kind()) {
       case FAILED ->
           new NotificationText(
-              name + " failed", name + " failed" + inARow(failures) + why(execution));
+              name + " failed", subject + " failed" + inARow(failures) + why(execution));
       case MISSED ->
           new NotificationText(
               name + " was missed",
-              name
+              subject
                   + " was due at "
                   + JsonText.MILLIS.format(notification.place().due())
-                  + " and wasn't called"
+                  + (job.spec().target() instanceof Target.Worker
+                      ? " and didn't run"
+                      : " and wasn't called")
                   + why(execution));
       case PAUSED ->
           new NotificationText(
               name + " is paused",
-              name + " is paused: it failed" + inARow(failures) + why(execution));
+              subject + " is paused: it failed" + inARow(failures) + why(execution));
       case RECOVERED ->
           new NotificationText(
               name + " works again",
@@ -63,6 +69,14 @@ record NotificationText(String title, String text) {
             .formatted(count, JsonText.MILLIS.format(from), String.join(", ", ids)));
   }
 
+  /// Names the handler and the queue of a worker job, whose ID is often a generated one.
+  private static String handler(Job job) {
+    return job.spec().target() instanceof Target.Worker worker
+        ? " (handler %s, queue %s)"
+            .formatted(worker.handler(), NamespaceName.local(job.spec().placement().name()))
+        : "";
+  }
+
   private static String inARow(int failures) {
     return failures > 1 ? " " + failures + " times in a row" : "";
   }
@@ -71,16 +85,18 @@ record NotificationText(String title, String text) {
     if (execution == null) {
       return "";
     }
-    if (execution.reason() != null) {
-      return ": " + execution.reason();
+    String reason = execution.reason();
+    Attempt last = execution.attempts().isEmpty() ? null : execution.attempts().getLast();
+    if (last == null || (reason != null && last.result().errorType() == null)) {
+      return reason == null ? "" : ": " + DurationText.inStored(reason);
     }
-    if (execution.attempts().isEmpty()) {
-      return "";
-    }
-    Attempt last = execution.attempts().getLast();
+    return ": " + DurationText.inStored(error(last) + (reason == null ? "" : "; " + reason));
+  }
+
+  private static String error(Attempt last) {
     String error = last.result().errorMessage();
     int status = last.result().httpStatus();
     String cause = error != null ? error : status != 0 ? "HTTP " + status : "no answer";
-    return ": " + cause + (last.number() > 1 ? ", after " + last.number() + " attempts" : "");
+    return cause + (last.number() > 1 ? ", after " + last.number() + " attempts" : "");
   }
 }

@@ -34,6 +34,8 @@ final class NotificationSettings {
         Setting.ON_FAILURE_ROUTING_KEY.name(),
         () -> NotificationOptionsCheck.routingKey(key, format));
     List<Header> headers = headers(settings, Setting.ON_FAILURE_HEADERS);
+    boolean includeOutput =
+        settings.choice(Setting.ON_FAILURE_INCLUDE_OUTPUT, Truth.FALSE, Truth.class) == Truth.TRUE;
     if (url == null) {
       requireUnset(
           settings,
@@ -41,10 +43,12 @@ final class NotificationSettings {
           Setting.ON_FAILURE_AFTER,
           Setting.ON_FAILURE_FORMAT,
           Setting.ON_FAILURE_HEADERS,
-          Setting.ON_FAILURE_ROUTING_KEY);
+          Setting.ON_FAILURE_ROUTING_KEY,
+          Setting.ON_FAILURE_INCLUDE_OUTPUT);
       return null;
     }
-    return new NotificationRule(after, new NotificationDestination(url, format, headers, key));
+    return new NotificationRule(
+        after, new NotificationDestination(url, format, headers, key, includeOutput));
   }
 
   private static @Nullable NotificationRule onSuccess(SettingSource settings) {

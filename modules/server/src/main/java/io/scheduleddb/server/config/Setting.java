@@ -115,6 +115,8 @@ public enum Setting {
   ON_FAILURE_HEADERS(
       "headers for failure notifications, kept secret: name=value,..., percent-encoded"),
   ON_FAILURE_ROUTING_KEY("for pagerduty: integration key of the service, kept secret"),
+  ON_FAILURE_INCLUDE_OUTPUT(
+      "whether failure notifications quote the end of the attempt's log: true or false; default false"),
   ON_SUCCESS_URL("URL for success notifications, unless a job or queue sets its own; default none"),
   ON_SUCCESS_FORMAT(
       "format of success notifications: cloudevents, slack, teams, discord or google_chat; default cloudevents"),

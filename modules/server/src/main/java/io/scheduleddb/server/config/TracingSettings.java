@@ -45,11 +45,6 @@ final class TracingSettings {
   private static final String SERVICE_NAME = "service.name";
   private static final long TIMEOUT_MILLIS = 10_000;
 
-  private enum Truth {
-    TRUE,
-    FALSE
-  }
-
   private final SettingSource settings;
   private final List<String> warnings = new ArrayList<>();
 

@@ -62,6 +62,7 @@ record DevSettings(Configuration configuration, Instant now) {
           Setting.ON_FAILURE_FORMAT,
           Setting.ON_FAILURE_HEADERS,
           Setting.ON_FAILURE_ROUTING_KEY,
+          Setting.ON_FAILURE_INCLUDE_OUTPUT,
           Setting.ON_SUCCESS_URL,
           Setting.ON_SUCCESS_FORMAT,
           Setting.ON_SUCCESS_HEADERS,

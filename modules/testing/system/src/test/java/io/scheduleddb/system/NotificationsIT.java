@@ -55,13 +55,22 @@ class NotificationsIT {
         });
     Map<String, String> settings =
         Map.of(
-            "SLOT_GAP", "1s",
-            "AUTH", "optional",
-            "ADMIN_KEY_FILE", Files.writeString(folder.resolve("admin.key"), ADMIN).toString(),
-            "EGRESS_DENY", "127.0.0.2",
-            "ON_FAILURE_URL", receiver.url("/hooks/SECRET"),
-            "ON_FAILURE_FORMAT", "slack",
-            "ON_FAILURE_HEADERS", "X-Team=SECRET");
+            "SLOT_GAP",
+            "1s",
+            "AUTH",
+            "optional",
+            "PUBLIC_URL",
+            "https://jobs.test",
+            "ADMIN_KEY_FILE",
+            Files.writeString(folder.resolve("admin.key"), ADMIN).toString(),
+            "EGRESS_DENY",
+            "127.0.0.2",
+            "ON_FAILURE_URL",
+            receiver.url("/hooks/SECRET"),
+            "ON_FAILURE_FORMAT",
+            "slack",
+            "ON_FAILURE_HEADERS",
+            "X-Team=SECRET");
     node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings);
     api = new ApiClient(node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).url());
     Await.LONG.untilValue(
@@ -196,5 +205,54 @@ class NotificationsIT {
           expect(400, "PUT", path, "{'on_failure':" + denied + "}").contains("/on_failure/url"));
     }
     expect(400, "POST", TEST, "{'url':" + denied + "}");
+  }
+
+  @Test
+  void aNotificationLeadsToTheFailureAndHasOutputOnlyOnRequest() throws Exception {
+    Map<String, @Nullable Object> plain = notificationOf("quiet", false);
+    assertEquals("quiet (handler backup, queue ops) failed: exit code 3", plain.get("text"));
+    assertEquals(
+        "https://jobs.test/ui#/executions/quiet/" + plain.get("scheduled_at"), plain.get("link"));
+    assertEquals("db-1", plain.get("worker"));
+    assertFalse(plain.toString().contains("disk full"), plain::toString);
+
+    Map<String, @Nullable Object> verbose = notificationOf("verbose", true);
+    assertEquals(
+        "verbose (handler backup, queue ops) failed: exit code 3. Last output: disk full",
+        verbose.get("text"));
+    assertEquals("row\n".repeat(9) + "disk full", verbose.get("output"));
+    assertTrue(expect(200, "GET", "/jobs/verbose", "").contains("\"include_output\":true"));
+    expect(400, "PUT", "/queues/ops", "{'on_failure':{'after':2,'include_output':true}}");
+  }
+
+  private static Map<String, @Nullable Object> notificationOf(String id, boolean includeOutput)
+      throws Exception {
+    String rule =
+        "{'url':'%s','include_output':%b}".formatted(receiver.url("/chat"), includeOutput);
+    expect(
+        201,
+        "POST",
+        "/jobs",
+        "{'id':'%s','delay':'0s','queue':'ops','handler':'backup','retry':{'max_attempts':1},'on_failure':%s}"
+            .formatted(id, rule));
+    String leases =
+        expect(200, "POST", "/queues/ops/leases", "{'worker':'db-1','handlers':['backup']}");
+    Object token = Json.objects(Json.object(leases), "leases").getFirst().get("token");
+    expect(
+        200,
+        "POST",
+        "/leases/" + token + "/fail",
+        "{'error':'exit code 3','log':'%sdisk full\\n\\n'}".formatted("row\\n".repeat(50)));
+    return Json.object(
+        Await.LONG
+            .untilValue(
+                "the notification arrives",
+                () ->
+                    receiver.received().stream()
+                        .map(call -> call.body())
+                        .filter(body -> body.contains(id))
+                        .findFirst(),
+                it -> it.isPresent())
+            .orElseThrow());
   }
 }

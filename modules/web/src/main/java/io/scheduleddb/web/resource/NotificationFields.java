@@ -22,6 +22,7 @@ public final class NotificationFields {
 
   private final NotificationDestinationFields destination = new NotificationDestinationFields();
   private int after;
+  private boolean includeOutput;
 
   private NotificationFields() {}
 
@@ -34,6 +35,7 @@ public final class NotificationFields {
           field(
               in -> (int) Scalars.integer(in, 1, NotificationRule.MOST_FAILURES),
               (f, v) -> f.after = v));
+      table.put("include_output", field(Scalars::bool, (f, v) -> f.includeOutput = v));
     }
     return new ObjectReader<>(Map.copyOf(table), Set.of());
   }
@@ -47,6 +49,14 @@ public final class NotificationFields {
     NotificationFields fields = new NotificationFields();
     (forFailures ? COUNTING : PLAIN).readInside(in, fields);
     NotificationDestination destination = fields.destination.destination(forFailures);
+    if (fields.includeOutput) {
+      if (destination == null || destination.url().equals(NotificationRule.NOBODY)) {
+        throw new InvalidFieldException(
+            "/url",
+            "must be an http or https URL if include_output is true; an inherited URL keeps its own options");
+      }
+      destination = destination.withOutput();
+    }
     if (destination == null && fields.after == 0) {
       throw new InvalidFieldException("must have a url");
     }
@@ -58,6 +68,9 @@ public final class NotificationFields {
     out.name(name).open('{');
     if (rule.destination() != null) {
       NotificationDestinationFields.write(rule.destination(), out);
+      if (rule.destination().includeOutput()) {
+        out.name("include_output").bool(true);
+      }
     }
     if (forFailures) {
       out.name("after").number(rule.after());
