@@ -185,4 +185,70 @@ class JobInspectionTest extends CommandLineTest {
     assertEquals(1, run("jobs", "delete", "a", "--reason", "obsolete"));
     assertEquals("job/a: not found\n", err());
   }
+
+  @Test
+  void anExecutionShowsItsInputStepsStackTraceAndLogAsLines() {
+    responses.put("GET /jobs/a", JOB);
+    responses.put(
+        "GET /executions?job=a&status=all&limit=1000",
+        "{\"executions\":[{\"scheduled_at\":\"2026-12-24T08:00:00.250Z\"}]}");
+    String path = "GET /jobs/a/executions/2026-12-24T08%3A00%3A00.250Z";
+    responses.put(
+        path,
+        """
+        {"job_id":"a","webhook_id":"a@1","state":"failed","input":{"handler":"sync","payload":{"price":19.90}},
+         "attempts":[{"attempt":1,"worker":"w1","started_at":"2026-12-24T08:01:49Z","queued_ms":108979,
+         "response_time_ms":12,"error_message":"boom","stack_trace":["boom","\\tat A.b"],
+         "log":["\\u001b[2Jdisk full"],"result":[1]}]}
+        """);
+    responses.put(
+        path + "/steps",
+        """
+        {"steps":[{"name":"all","kind":"children","done":true,"total":3,"completed":2,"failed":1,
+         "started_at":"2026-12-24T08:00:01Z","ended_at":"2026-12-24T08:01:06Z"}]}
+        """);
+    assertEquals(0, runInNewYork("jobs", "execution", "a", "2026-12-24", "03:00:00"), this::err);
+    assertEquals(
+        """
+        Job:          a
+        Webhook ID:   a@1
+        State:        failed
+        Handler:      sync
+        Payload:      {"price":19.90}
+
+        STEP   KIND       STARTED               DURATION   STATE
+        all    children   2026-12-24 03:00:01   1m5s       2 completed, 1 failed
+        List the children with: scheduled-db jobs list --parent a@1
+
+        Attempts:
+          Attempt 1 on w1 at 2026-12-24 03:01:49, after 12ms (and 1m48s in the queue): boom
+            Stack trace:
+            | boom
+            |     at A.b
+            Log:
+            |  [2Jdisk full
+            Result: [1]
+        """,
+        out());
+  }
+
+  @Test
+  void aRedeliveryNeverGuessesACompletedOrAmbiguousExecution() {
+    String path = "/jobs/a/executions/2026-12-24T08%3A00%3A00Z";
+    responses.put("GET /jobs/a", JOB);
+    responses.put("GET /jobs/a/status", "{\"scheduled_at\":\"2026-12-24T08:00:00Z\"}");
+    responses.put("GET /executions?job=a&status=open&limit=1", "{}");
+    responses.put(
+        "GET /executions?job=a&status=all&limit=1000",
+        "{\"executions\":[" + EXECUTION + ",{\"scheduled_at\":\"2026-12-24T02:00:00Z\"}]}");
+    responses.put("GET " + path, "{\"outcome\":\"completed\"}");
+    responses.put("POST " + path + "/redeliver", "{}");
+    assertEquals(64, runInNewYork("jobs", "redeliver", "a"), this::err);
+    assertEquals(64, runInNewYork("jobs", "redeliver", "a", "2026-12-24 03:00"), this::err);
+    assertTrue(err().contains("matches several executions"), this::err);
+
+    responses.put("GET " + path, EXECUTION);
+    assertEquals(0, runInNewYork("jobs", "redeliver", "a", "--failed-children"), this::err);
+    assertEquals("POST " + path + "/redeliver {\"failed_children\":true}", requests.getLast());
+  }
 }

@@ -1,12 +1,17 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Describes the result of an attempt, including what the receiver responded.
 final class AttemptText {
@@ -14,8 +19,11 @@ final class AttemptText {
 
   /// Returns one line for a table that shows the HTTP status in another column.
   static String summary(JsonObject attempt) {
-    String error = JsonFields.text(attempt, "error_message");
-    String response = response(attempt).strip().replaceAll("\\s+", " ");
+    String error = DurationText.inStored(JsonFields.text(attempt, "error_message"));
+    String text = response(attempt).strip();
+    // A command prints its error last, and a table has room for only the start of a cell.
+    int start = attempt.containsKey("http_status") ? 0 : text.lastIndexOf('\n') + 1;
+    String response = text.substring(start).strip().replaceAll("\\s+", " ");
     if (response.isEmpty()) {
       return error;
     }
@@ -46,15 +54,55 @@ final class AttemptText {
         .toList();
   }
 
-  /// Prints a failed attempt with all of the response that the server stored.
+  /// Returns one line with an attempt's times and its error.
+  static String heading(JsonObject attempt, Terminal terminal) {
+    String worker = JsonFields.text(attempt, "worker");
+    long queued = JsonFields.number(attempt, "queued_ms");
+    return "  Attempt %d%s at %s, after %s%s: %s"
+        .formatted(
+            JsonFields.number(attempt, "attempt"),
+            worker.isEmpty() ? "" : " on " + worker,
+            TimeText.local(JsonFields.instant(attempt, "started_at"), terminal.zone()),
+            TimeText.milliseconds(JsonFields.number(attempt, "response_time_ms")),
+            queued == 0 ? "" : " (and " + TimeText.milliseconds(queued) + " in the queue)",
+            DurationText.inStored(
+                attempt.getString("error_message", attempt.getString("error_type", "completed"))));
+  }
+
+  /// Prints an attempt with everything that the server has returned about it.
   static void print(JsonObject attempt, Terminal terminal) {
-    terminal.show(
-        "  Attempt %d at %s, after %s: %s"
-            .formatted(
-                JsonFields.number(attempt, "attempt"),
-                TimeText.local(JsonFields.instant(attempt, "started_at"), terminal.zone()),
-                TimeText.milliseconds(JsonFields.number(attempt, "response_time_ms")),
-                JsonFields.text(attempt, "error_message")));
-    response(attempt).stripTrailing().lines().forEach(line -> terminal.show("    | " + line));
+    terminal.show(heading(attempt, terminal));
+    section("Stack trace", attempt.get("stack_trace"), terminal);
+    section("Log", attempt.get("log"), terminal);
+    JsonObject result = JsonFields.object(attempt, "result");
+    if (JsonFields.isTrue(attempt, "result_truncated")) {
+      terminal.show("    Result: too large to be kept");
+    } else if (result.size() == 2
+        && result.containsKey("exit_code")
+        && result.containsKey("output")) {
+      // The log of a command has more of the same output.
+      if (!attempt.containsKey("log")) {
+        quote(JsonFields.text(result, "output").lines(), terminal);
+      }
+    } else if (attempt.containsKey("result")) {
+      terminal.show("    Result: " + attempt.get("result"));
+    } else {
+      quote(response(attempt).stripTrailing().lines(), terminal);
+    }
+    if (attempt.containsKey("log_url")) {
+      terminal.show("    Full log: " + JsonFields.text(attempt, "log_url"));
+    }
+  }
+
+  /// Prints an array of lines under a title, if there are any.
+  static void section(String title, @Nullable JsonValue value, Terminal terminal) {
+    if (value instanceof JsonArray lines && !lines.isEmpty()) {
+      terminal.show("    " + title + ":");
+      quote(lines.stream().map(JsonFields::text), terminal);
+    }
+  }
+
+  private static void quote(Stream<String> lines, Terminal terminal) {
+    lines.forEach(line -> terminal.show("    | " + line.replace("\t", "    ")));
   }
 }

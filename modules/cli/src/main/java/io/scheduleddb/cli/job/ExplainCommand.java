@@ -49,7 +49,7 @@ final class ExplainCommand {
   }
 
   /// Returns the scheduled time of an open execution, or else of the last or the first one.
-  private static String defaultTime(String id, Invocation invocation) {
+  static String defaultTime(String id, Invocation invocation) {
     JsonObject status = invocation.server().get(RequestUrl.of("jobs", id, "status")).body();
     RequestUrl open = RequestUrl.of("executions").with("job", id).with("status", "open");
     List<JsonObject> executions =

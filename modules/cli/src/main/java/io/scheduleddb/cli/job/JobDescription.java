@@ -53,8 +53,21 @@ final class JobDescription {
   void printInFull(JsonObject job) {
     summary(job);
     settings(job);
-    for (JsonObject execution : history(JsonFields.text(job, "id"))) {
-      failedAttempts(execution);
+    String id = JsonFields.text(job, "id");
+    // Only the newest failure is shown with its stack trace and log, which lists don't have.
+    boolean needsDetails = hasLeases(job);
+    for (JsonObject execution : history(id)) {
+      List<JsonObject> failed = new ArrayList<>(AttemptText.failed(execution));
+      if (needsDetails && !failed.isEmpty()) {
+        needsDetails = false;
+        RequestUrl url =
+            new ExecutionArgument(id, JsonFields.text(execution, "scheduled_at")).url();
+        List<JsonObject> detailed = AttemptText.failed(invocation.server().get(url).body());
+        if (detailed.size() >= failed.size()) {
+          failed.set(failed.size() - 1, detailed.get(failed.size() - 1));
+        }
+      }
+      failedAttempts(execution, failed);
     }
   }
 
@@ -79,8 +92,12 @@ final class JobDescription {
     next(id);
   }
 
+  private static boolean hasLeases(JsonObject job) {
+    return job.containsKey("handler") || JsonFields.text(job, "completion").equals("callback");
+  }
+
   private void leases(JsonObject job) {
-    if (job.containsKey("handler") || JsonFields.text(job, "completion").equals("callback")) {
+    if (hasLeases(job)) {
       RequestUrl url = RequestUrl.of("leases").with("job", JsonFields.text(job, "id"));
       invocation
           .server()
@@ -121,8 +138,7 @@ final class JobDescription {
     return header.isConfidential() ? Target.Header.MASK : value;
   }
 
-  private void failedAttempts(JsonObject execution) {
-    List<JsonObject> failed = AttemptText.failed(execution);
+  private void failedAttempts(JsonObject execution, List<JsonObject> failed) {
     if (failed.isEmpty()) {
       return;
     }

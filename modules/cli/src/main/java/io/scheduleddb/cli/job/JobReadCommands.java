@@ -52,6 +52,8 @@ public final class JobReadCommands {
             .option("--limit", "N", "maximum number of results (default: 20)")
             .printing()
             .runsAgainstServer(JobReadCommands::history),
+        ExecutionCommands.show(),
+        ExecutionCommands.redeliver(),
         JobProgress.command());
   }
 

@@ -1,0 +1,85 @@
+package io.scheduleddb.cli.job;
+
+import io.scheduleddb.cli.invocation.CommandBuilder;
+import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.ResultPrinter;
+import jakarta.json.JsonObject;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `jobs execution` and `jobs redeliver`, which inspect and repair one execution.
+final class ExecutionCommands {
+  private static final List<String> REDELIVERY_FLAGS =
+      List.of("--resume", "--restart", "--failed-children", "--include-dependents");
+
+  private ExecutionCommands() {}
+
+  static CommandSpec show() {
+    return CommandBuilder.named(
+            "execution", "Show an execution's input, steps, attempts, stack trace and log.")
+        .arguments("ID [TIME]", ExecutionArgument.HELP, 1, 4)
+        .option("--attempt", "N", "the attempt to show in full (default: the last)")
+        .printing()
+        .examples(
+            "scheduled-db jobs execution invoice-42",
+            "scheduled-db jobs execution nightly-report '2026-12-24 02:00' --attempt 1")
+        .runsAgainstServer(ExecutionCommands::print);
+  }
+
+  static CommandSpec redeliver() {
+    return CommandBuilder.named("redeliver", "Run an execution again, with the same webhook-id.")
+        .arguments("ID [TIME]", ExecutionArgument.HELP, 1, 4)
+        .flag("--resume", "continue from the last checkpoint instead of starting over")
+        .flag("--restart", "discard the stored steps")
+        .flag("--failed-children", "redeliver the unsuccessful children, and resume after them")
+        .flag("--include-dependents", "also repeat the jobs that depend on it")
+        .examples("scheduled-db jobs redeliver nightly-sync --failed-children")
+        .runsAgainstServer(ExecutionCommands::send);
+  }
+
+  private static int print(Invocation invocation) {
+    ExecutionArgument target = ExecutionArgument.of(invocation);
+    long attempt = invocation.number("--attempt", 0);
+    JsonObject execution =
+        invocation
+            .server()
+            .get(target.url().with("attempt", invocation.option("--attempt")))
+            .body();
+    // Only worker jobs have an input, and only on servers that also have steps.
+    if (execution.containsKey("input")) {
+      var merged = JsonDocuments.JSON.createObjectBuilder(execution);
+      invocation.server().get(target.url("steps")).body().forEach(merged::add);
+      execution = merged.build();
+    }
+    if (invocation.format().isTable()) {
+      new ExecutionDescription(invocation.terminal()).print(execution, attempt);
+    } else {
+      ResultPrinter.document(invocation.format(), execution, invocation.terminal().out());
+    }
+    return 0;
+  }
+
+  private static int send(Invocation invocation) {
+    ExecutionArgument target = ExecutionArgument.of(invocation);
+    if (invocation.arguments().size() == 1) {
+      // The schedule may have moved on since the user saw the failure.
+      String outcome = JsonFields.text(invocation.server().get(target.url()).body(), "outcome");
+      if (outcome.equals("completed") || outcome.equals("skipped")) {
+        throw CliException.usage(
+            "the last execution of \"%s\" is %s; to run it anyway, specify its time, %s"
+                .formatted(target.job(), outcome, target.time()));
+      }
+    }
+    var options = JsonDocuments.JSON.createObjectBuilder();
+    REDELIVERY_FLAGS.stream()
+        .filter(invocation::has)
+        .forEach(flag -> options.add(flag.substring(2).replace('-', '_'), true));
+    invocation.server().send("POST", target.url("redeliver"), options.build());
+    invocation
+        .terminal()
+        .show("job/%s: execution %s redelivered".formatted(target.job(), target.time()));
+    return 0;
+  }
+}
