@@ -48,6 +48,26 @@ export class Executions extends Resource {
   async redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed> {
     return this.act(`${routeOf(id)}/redeliver`, body, once(options, this.transport.timeoutMs));
   }
+
+  /** Groups executions by their error. If the result has a `next_cursor`, continue with it and add up the groups. */
+  async errors(filter?: Api.ListErrorGroupsQuery, options?: RequestOptions): Promise<Api.ErrorGroups> {
+    return this.transport.send('GET', '/executions/errors', { ...options, query: filter });
+  }
+
+  /** Redelivers up to 1,000 finished executions, except those of one-time jobs that have completed since. */
+  async redeliverAll(
+    filter: Api.RedeliverAllExecutionsQuery,
+    body?: Api.BulkRedeliveryRequest,
+    options?: RequestOptions,
+  ): Promise<Api.Redelivered> {
+    return this.transport.send('POST', '/executions/redeliver', { ...options, query: filter, body, repeatable: true });
+  }
+
+  /** Starts the pending retries of up to 1,000 executions now. */
+  async retryAll(filter: Api.RetryAllExecutionsQuery, options?: RequestOptions): Promise<Api.RetriedExecutions> {
+    const repeatable = filter.dry_run === true;
+    return this.transport.send('POST', '/executions/retry', { ...options, query: filter, repeatable });
+  }
 }
 
 function routeOf({ job_id, scheduled_at }: ExecutionId): string {

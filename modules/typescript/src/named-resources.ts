@@ -44,4 +44,22 @@ export class Queues extends NamedResources<Api.QueueRequest, Api.QueueSettings, 
   async resume(name: string, options?: RequestOptions): Promise<Api.QueueSettings> {
     return this.act(path`/queues/${name}/resume`, undefined, options);
   }
+
+  /** Cancels all waiting executions, and returns their number. Recurring jobs keep their schedules. */
+  async empty(
+    name: string,
+    filter?: Api.EmptyQueueQuery,
+    body?: Api.ReasonRequest,
+    options?: RequestOptions,
+  ): Promise<number> {
+    let cancelled = 0;
+    let cursor = filter?.cursor;
+    do {
+      const request = { ...options, query: { ...filter, cursor }, body, repeatable: true };
+      const step = await this.transport.send<Api.EmptiedQueue>('POST', path`/queues/${name}/empty`, request);
+      cancelled += step.cancelled;
+      cursor = step.next_cursor;
+    } while (cursor);
+    return cancelled;
+  }
 }

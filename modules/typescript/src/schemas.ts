@@ -53,6 +53,11 @@ export interface Notification {
   http_status?: number;
   /** The error message of the last attempt */
   error?: string;
+  handler?: string;
+  /** The worker of the last attempt */
+  worker?: string;
+  /** With `include_output`: the last 10 lines of the last attempt's log */
+  output?: string;
   next_due?: string;
   queue?: string;
   labels?: Record<string, string>;
@@ -94,7 +99,7 @@ export interface LeaseReport {
   message?: string;
   /** Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint */
   checkpoint?: unknown;
-  /** Any JSON value. Its first 1,024 bytes are kept in the history */
+  /** Any JSON value. It is kept if it has at most 65,536 bytes */
   result?: unknown;
   /** Its first 1,024 bytes are kept in the history */
   error?: string;
@@ -111,6 +116,15 @@ export interface LeaseReport {
   retry_after?: string;
   /** How long to wait before the execution is leased again, at most 30 days. The default is 0 */
   delay?: string;
+  /**
+   * The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has
+   * `max_log_bytes`
+   */
+  log?: string;
+  /** Send it only if the lease has `max_log_bytes` */
+  stack_trace?: string;
+  /** Replaces a `result` that is too large to send */
+  result_truncated?: boolean;
 }
 
 export interface LeaseReportResults {
@@ -487,6 +501,8 @@ export interface JobPage {
   /** With `count`: the number of matching jobs, ignoring `due_from` and `due_to`. 10000 means 10000 or more */
   matches?: number;
   next_cursor?: string;
+  /** Present and false if counting ran out of time, so that more jobs may match */
+  matches_complete?: boolean;
 }
 
 export interface BulkRequest {
@@ -509,6 +525,8 @@ export interface BulkResult {
   job_ids?: string[];
   /** Present if more jobs match. Repeat the request with it as `cursor` */
   next_cursor?: string;
+  /** In a dry run: how many of the jobs in `done` aren't one-time jobs */
+  recurring?: number;
 }
 
 export interface ReasonRequest {
@@ -697,6 +715,10 @@ export interface Queue {
   leased?: number;
   /** Up to 100 workers that hold a lease or have polled any node in the last minute. Omitted if there is none */
   workers?: QueueWorker[];
+  /** With `explain`: up to 100 handlers that have waiting executions */
+  handlers?: WaitingHandler[];
+  /** With `explain`: why executions wait */
+  obstacles?: QueueObstacle[];
 }
 
 export interface QueueRequest {
@@ -840,6 +862,13 @@ export interface ExecutionDetails {
   /** The number of an open execution's last possible attempt */
   attempts_limit?: number;
   request?: AttemptRequest;
+  input?: AttemptInput;
+  /** The last lines that the attempt in progress has reported */
+  log?: string[];
+  /** The result that a worker or callback has completed it with */
+  result?: unknown;
+  /** Present instead of a `result` that was not kept */
+  result_truncated?: boolean;
 }
 
 export interface JobGraph {
@@ -856,12 +885,66 @@ export interface LeasePage {
   next_cursor?: string;
 }
 
+export interface ErrorGroups {
+  /** Up to 200, largest first */
+  groups: ErrorGroup[];
+  /** The number of executions in further groups */
+  other: number;
+  next_cursor?: string;
+}
+
+export interface BulkRedeliveryRequest {
+  reason?: string;
+  /** Continue from the last checkpoint, if there is one, instead of starting over */
+  resume?: boolean;
+}
+
+export interface Redelivered {
+  /** The number of executions accepted for redelivery */
+  taken: number;
+  /** The number of executions skipped because their state or their job's state has changed */
+  left: number;
+  /** Present and true if nothing was redelivered because the request was a dry run */
+  dry_run?: boolean;
+  /** The `cursor` for the next request. Absent at the end of the list */
+  next_cursor?: string;
+  /**
+   * How many of the skipped executions belong to one-time jobs that have completed since, or are running again. Omitted
+   * if there are none
+   */
+  completed_since?: number;
+}
+
+export interface RetriedExecutions {
+  /** The number of executions whose retry was started */
+  taken: number;
+  /** The number of executions whose job refused the retry */
+  left: number;
+  dry_run?: boolean;
+  /** The `cursor` for the next request. Absent at the end */
+  next_cursor?: string;
+}
+
+export interface EmptiedQueue {
+  cancelled: number;
+  /** How many of the cancelled executions belong to jobs that keep their schedule */
+  recurring: number;
+  /** The number of executions that stopped waiting during the request */
+  left: number;
+  dry_run?: boolean;
+  /** The `cursor` for the next request. Absent at the end */
+  next_cursor?: string;
+}
+
 /** `pending`, `in_progress`, `completed`, `failed`, `cancelled`, `timeout` or `paused` */
 export type Status = 'pending' | 'in_progress' | 'completed' | 'failed' | 'cancelled' | 'timeout' | 'paused' | (string & {});
 
 export type ExecutionStatus = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | 'running' | 'retrying' | 'waiting' | 'open' | 'all';
 
 export type JobId = string;
+
+/** `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown` */
+export type Outcome = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | (string & {});
 
 /** How a predecessor of a dependent job ended */
 export interface Predecessor {
@@ -871,7 +954,7 @@ export interface Predecessor {
    * The stored response body or result of its last attempt: a JSON value if it is valid JSON, and otherwise a string
    */
   result?: unknown;
-  /** Present instead of `result` once the results exceed 256 KiB in total */
+  /** Present instead of `result` once the results exceed their total limit */
   result_omitted?: boolean;
   /**
    * Why it failed or, with `after_outcome: upstream_failed`, why a job before it did. Omitted once the errors exceed 64
@@ -880,10 +963,9 @@ export interface Predecessor {
   error?: string;
   /** The job that `error` belongs to, if that is further upstream */
   failed_job_id?: string;
+  /** True if the result was too large. For a response body, `result` then has its start as a string */
+  result_truncated?: boolean;
 }
-
-/** `completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown` */
-export type Outcome = 'completed' | 'failed' | 'timeout' | 'cancelled' | 'skipped' | 'missed' | 'unknown' | (string & {});
 
 export interface GrantedLease {
   /** The only credential for reports on this lease */
@@ -912,6 +994,8 @@ export interface GrantedLease {
   after?: Predecessor[];
   /** The W3C trace context of the attempt, if it is traced */
   traceparent?: string;
+  /** How much of `log` and `stack_trace` a failure keeps. Omitted while a node rejects those fields */
+  max_log_bytes?: number;
 }
 
 export interface LeaseReportResult {
@@ -926,7 +1010,7 @@ export interface LeaseReportResult {
   outcome?: Outcome;
   /** When a failed execution is retried */
   next_attempt_at?: string;
-  /** True if only the start of `result` was kept */
+  /** True if `result` was too large, or storage was short. Only its excerpt was kept */
   result_truncated?: boolean;
   problem?: Problem;
 }
@@ -1038,6 +1122,8 @@ export interface NoticeRule {
    * The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise
    */
   routing_key?: string;
+  /** Only in `on_failure`, with a `url`: quote the end of the failed attempt's log or command output. Default: false */
+  include_output?: boolean;
 }
 
 export interface RetryPolicy {
@@ -1136,6 +1222,11 @@ export interface SettledExecution {
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;
+  job_name?: string;
+  queue?: string;
+  handler?: string;
+  /** The first 120 characters of the JSON payload of the trigger, or else of the job */
+  payload_preview?: string;
 }
 
 /** A JSON Web Key (RFC 7517) */
@@ -1174,6 +1265,23 @@ export interface QueueWorker {
   leased: number;
   /** The time of its latest poll, lease or heartbeat */
   last_seen: string;
+}
+
+export interface WaitingHandler {
+  handler: string;
+  /** A lower bound if the backlog is large */
+  waiting: number;
+  /** The number of workers that offer the handler */
+  workers: number;
+}
+
+export interface QueueObstacle {
+  /** `no_worker`, `paused`, `deliveries_paused`, `held`, `concurrency`, `rate`, `keys`, `quota` or `workers_busy` */
+  code: string;
+  text: string;
+  handler?: string;
+  /** The number of executions, unless the obstacle concerns the whole queue */
+  waiting?: number;
 }
 
 export interface ExcludedHours {
@@ -1220,6 +1328,22 @@ export interface Attempt {
    */
   error_type?: 'timeout' | 'connection_error' | 'dns_error' | 'tls_error' | 'http_error' | 'blocked' | 'cancelled' | 'unknown' | 'lease_expired' | 'work_failed' | (string & {});
   error_message?: string;
+  /** The name of the worker that held the lease */
+  worker?: string;
+  /** This and the following fields appear only in the response for a single execution */
+  handler?: string;
+  /** The lines of the reported stack trace */
+  stack_trace?: string[];
+  /** The last lines of the reported log */
+  log?: string[];
+  /** The reported result */
+  result?: unknown;
+  /** Present instead of a `result` that was not kept */
+  result_truncated?: boolean;
+  /** The link that `LOG_URL_TEMPLATE` defines */
+  log_url?: string;
+  /** True if the details are available only with `?attempt=` */
+  details_omitted?: boolean;
 }
 
 /**
@@ -1241,6 +1365,17 @@ export interface AttemptRequest {
   job_changed?: boolean;
   /** Present if the job may have had another request at the time, which is no longer known */
   may_differ?: boolean;
+}
+
+export interface AttemptInput {
+  attempt: number;
+  handler: string;
+  queue: string;
+  /** The payload that the handler received */
+  payload?: unknown;
+  after?: Predecessor[];
+  /** True if the job was edited after the attempt */
+  job_changed?: boolean;
 }
 
 export interface GraphJob {
@@ -1285,9 +1420,38 @@ export interface Lease {
   stop?: 'cancelled' | 'replaced' | (string & {});
 }
 
+export interface ErrorGroup {
+  /** The value for the parameter `error_group` */
+  id: string;
+  /** The message, with `*` for IDs and numbers */
+  pattern: string;
+  error_type?: string;
+  http_status?: number;
+  count: number;
+  /** How many of the executions wait for a retry */
+  retrying: number;
+  /** How many of the executions have an outcome */
+  finished: number;
+  first_at: string;
+  last_at: string;
+  /** Up to five of the handlers */
+  handlers: string[];
+  /** Up to five of the queues */
+  queues: string[];
+  example: ErrorExample;
+}
+
 export interface RequestHeader {
   name: string;
   value: string;
+}
+
+export interface ErrorExample {
+  job_id: string;
+  /** Omitted in the default namespace */
+  namespace?: string;
+  scheduled_at: string;
+  message: string;
 }
 
 export interface ListJobsQuery {
@@ -1319,6 +1483,12 @@ export interface ListJobsQuery {
   /** Only jobs whose next scheduled time is before this time */
   due_to?: string | Date;
   limit?: number;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  payload?: string;
+  /** Text that the ID, name, URL, handler or JSON payload must contain, ignoring case. Requires the scope `read` */
+  contains?: string;
 }
 
 export interface ChangeJobsQuery {
@@ -1336,6 +1506,12 @@ export interface ChangeJobsQuery {
   cursor?: string;
   /** The maximum number of jobs to change */
   limit?: number;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  payload?: string;
+  /** Text that the ID, name, URL, handler or JSON payload must contain, ignoring case. Requires the scope `read` */
+  contains?: string;
 }
 
 export interface ListNextQuery {
@@ -1375,6 +1551,119 @@ export interface ListAllExecutionsQuery {
   /** Only executions recorded before this time */
   to?: string | Date;
   limit?: number;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  payload?: string;
+  /** Only executions in the error group with this `id` */
+  error_group?: string;
+}
+
+export interface ListErrorGroupsQuery {
+  /** Default: `failed,timeout,retrying` */
+  status?: ExecutionStatus[];
+  /** Only executions of the job with this ID */
+  job?: JobId;
+  /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
+  label?: string[];
+  /** Only executions of the jobs that are now in this queue */
+  queue?: string;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  payload?: string;
+  /**
+   * Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with
+   * commas
+   */
+  error_type?: string[];
+  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  error?: string;
+  /** Only executions in the error group with this `id` */
+  error_group?: string;
+  /** Only executions recorded at or after this time */
+  from?: string | Date;
+  /** Only executions recorded before this time */
+  to?: string | Date;
+}
+
+export interface RedeliverAllExecutionsQuery {
+  /**
+   * Count the executions that would be redelivered now, without redelivering any. The count ignores the limit of 10,000
+   * pending redeliveries per job
+   */
+  dry_run?: boolean;
+  /**
+   * Only executions with one of these outcomes. Repeat the parameter, or separate values with commas. Default:
+   * `failed,timeout`
+   */
+  status?: Outcome[];
+  /** Only executions of the job with this ID */
+  job?: JobId;
+  /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
+  label?: string[];
+  /** Only executions of the jobs that are now in this queue */
+  queue?: string;
+  /**
+   * Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with
+   * commas
+   */
+  error_type?: string[];
+  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  error?: string;
+  /** Only executions recorded at or after this time */
+  from?: string | Date;
+  /** Only executions recorded before this time */
+  to?: string | Date;
+  /** The `next_cursor` of the previous page */
+  cursor?: string;
+  limit?: number;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  payload?: string;
+  /** Only executions in the error group with this `id` */
+  error_group?: string;
+}
+
+export interface RetryAllExecutionsQuery {
+  /** Only count the executions */
+  dry_run?: boolean;
+  /** Only executions of the job with this ID */
+  job?: JobId;
+  /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
+  label?: string[];
+  /** Only executions of the jobs that are now in this queue */
+  queue?: string;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  payload?: string;
+  /**
+   * Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with
+   * commas
+   */
+  error_type?: string[];
+  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  error?: string;
+  /** Only executions in the error group with this `id` */
+  error_group?: string;
+  /** Only executions recorded at or after this time */
+  from?: string | Date;
+  /** Only executions recorded before this time */
+  to?: string | Date;
+  /** The `next_cursor` of the previous page */
+  cursor?: string;
+  limit?: number;
+}
+
+export interface EmptyQueueQuery {
+  /** Only count the executions */
+  dry_run?: boolean;
+  /** Only jobs with this handler */
+  handler?: string;
+  /** The `next_cursor` of the previous page */
+  cursor?: string;
 }
 
 export interface ListLeasesQuery {

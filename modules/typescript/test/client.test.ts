@@ -30,6 +30,13 @@ describe('ScheduledDb', () => {
     await db.queues.put('mail', {});
     assert.equal((await db.queues.pause('mail', { reason: 'test' })).paused, true);
     assert.equal((await db.queues.resume('mail')).paused, false);
+    const unwanted = await db.jobs.create({ delay: '0s', queue: 'mail', handler: 'send' });
+    assert.equal(await db.queues.empty('mail', { dry_run: true }), 1);
+    assert.equal(await db.queues.empty('mail', { handler: 'send' }, { reason: 'batch 7' }), 1);
+    assert.equal((await db.executions.errors({ status: ['cancelled'] })).groups[0]?.pattern, 'batch *');
+    assert.equal((await db.executions.redeliverAll({ status: ['cancelled'], handler: 'send' })).left, 1);
+    assert.equal((await db.executions.retryAll({ handler: 'send' })).taken, 0);
+    await db.jobs.delete(unwanted.id);
 
     const hourly = { cron_expression: '0 * * * *', webhook_url: hook.url };
     assert.equal((await db.jobs.preview(hourly)).next[0], '2030-01-01T01:00:00.000Z');

@@ -346,6 +346,24 @@ spec:
             description: '{{ $value | humanize }} leases have expired in the last 10 minutes.'
             runbook: docs/alerts.md#scheduleddbleasesexpire
 
+        - alert: ScheduledDbHandlerFails
+          expr: |
+            (
+              quantile by (namespace, job, queue, handler) (
+                0.5, increase(scheduled_db_handler_failures_total{handler!=""}[10m])
+              ) >= 5
+            )
+            /
+            quantile by (namespace, job, queue, handler) (0.5, increase(scheduled_db_handler_duration_seconds_count[10m]))
+            > 0.25
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: Handler {{ $labels.handler }} in queue {{ $labels.queue }} of {{ $labels.job }} keeps failing
+            description: '{{ $value | humanizePercentage }} of its attempts have failed in the last 10 minutes.'
+            runbook: docs/alerts.md#scheduleddbhandlerfails
+
         - alert: ScheduledDbMissed
           expr: |
             quantile by (namespace, job) (0.5, increase(scheduled_db_occurrences_total{outcome="missed"}[1h])) > 0

@@ -6,7 +6,8 @@ export const SDK_OPERATIONS = `
   createJob createJobs listJobs changeJobs getJob replaceJob patchJob deleteJob cancelJob pauseJob resumeJob triggerJob
   retryJob backfillJob listNext explainJob listExecutions listAllExecutions redeliverExecution listSigningKeys
   listQueues getQueue putQueue deleteQueue pauseQueue resumeQueue listCalendars getCalendar putCalendar deleteCalendar
-  listSecrets getSecret putSecret deleteSecret getExecution cancelExecution getJobGraph listLeases`
+  listSecrets getSecret putSecret deleteSecret getExecution cancelExecution getJobGraph listLeases
+  listErrorGroups redeliverAllExecutions retryAllExecutions emptyQueue`
   .trim()
   .split(/\s+/);
 
@@ -17,6 +18,10 @@ const QUERIES = [
   'explainJob',
   'listExecutions',
   'listAllExecutions',
+  'listErrorGroups',
+  'redeliverAllExecutions',
+  'retryAllExecutions',
+  'emptyQueue',
   'listLeases',
   'getJobGraph',
 ];

@@ -222,6 +222,23 @@ tests:
         eval_time: 50m
         exp_samples:
           - {labels: '{alertname="ScheduledDbLeasesExpire"}', value: 1}
+  - name: one handler keeps failing, one mostly succeeds, and one rarely runs
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_handler_failures_total{namespace="p",job="scheduled-db",node="n1",queue="q",handler="broken"}', values: '0+1x120'}
+      - {series: 'scheduled_db_handler_duration_seconds_count{namespace="p",job="scheduled-db",node="n1",queue="q",handler="broken"}', values: '0+2x120'}
+      - {series: 'scheduled_db_handler_failures_total{namespace="p",job="scheduled-db",node="n1",queue="q",handler="busy"}', values: '0+1x120'}
+      - {series: 'scheduled_db_handler_duration_seconds_count{namespace="p",job="scheduled-db",node="n1",queue="q",handler="busy"}', values: '0+100x120'}
+      - {series: 'scheduled_db_handler_failures_total{namespace="p",job="scheduled-db",node="n1",queue="q",handler="rare"}', values: '0+0.05x120'}
+      - {series: 'scheduled_db_handler_duration_seconds_count{namespace="p",job="scheduled-db",node="n1",queue="q",handler="rare"}', values: '0+0.05x120'}
+    promql_expr_test:
+      - expr: count by (alertname, handler) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname, handler) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbHandlerFails",handler="broken"}', value: 1}
   - name: as many calls are under way as may be
     interval: 15s
     input_series:

@@ -171,6 +171,7 @@ paths:
       tags: [jobs]
       operationId: listJobs
       summary: List jobs
+      description: With `handler`, `payload` or `contains`, a page can be short or empty. The list ends when there is no `next_cursor`.
       parameters:
         - name: status
           in: query
@@ -208,6 +209,9 @@ paths:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/contains'}
       responses:
         '200':
           description: One page of results
@@ -361,6 +365,9 @@ paths:
         - {name: after, in: query, schema: {type: string}}
         - {$ref: '#/components/parameters/cursor'}
         - {name: limit, in: query, description: The maximum number of jobs to change, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/contains'}
       requestBody:
         required: true
         content:
@@ -881,6 +888,9 @@ paths:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/ofErrorGroup'}
       responses:
         '200':
           description: One page of results
@@ -902,10 +912,12 @@ paths:
       summary: Count the calls and outcomes of a namespace over time
       description: |
         The counts are replicated and kept for 31 days, regardless of the history's retention. A key that is restricted
-        to some jobs gets 403.
+        to queues must set `queue` or `handler`, and one that is restricted by labels gets 403.
       parameters:
         - {$ref: '#/components/parameters/range'}
         - {$ref: '#/components/parameters/consistency'}
+        - {$ref: '#/components/parameters/countedQueue'}
+        - {$ref: '#/components/parameters/handler'}
       responses:
         '200':
           description: The statistics
@@ -916,6 +928,107 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/stats/handlers:
+    get:
+      tags: [executions]
+      operationId: getHandlerStatistics
+      summary: Count the attempts and outcomes of each queue and handler
+      description: |
+        A key that is restricted to queues gets only those, and one that is restricted by labels gets 403.
+      parameters:
+        - {$ref: '#/components/parameters/range'}
+        - {$ref: '#/components/parameters/countedQueue'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The counts
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HandlerStatistics'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/errors:
+    get:
+      tags: [executions]
+      operationId: listErrorGroups
+      summary: Group executions by their error
+      description: |
+        Takes the filters of `GET /executions`, and ignores IDs and numbers in messages. If the response has a
+        `next_cursor`, it covers only some executions: continue with it, and add up the groups that have the same `id`.
+      parameters:
+        - name: status
+          in: query
+          description: 'Default: `failed,timeout,retrying`'
+          schema: {type: array, items: {$ref: '#/components/schemas/ExecutionStatus'}}
+        - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/ofLabel'}
+        - {$ref: '#/components/parameters/ofQueue'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/ofErrorType'}
+        - {$ref: '#/components/parameters/ofError'}
+        - {$ref: '#/components/parameters/ofErrorGroup'}
+        - {$ref: '#/components/parameters/recordedFrom'}
+        - {$ref: '#/components/parameters/recordedTo'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The counts
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ErrorGroups'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/retry:
+    post:
+      tags: [executions]
+      operationId: retryAllExecutions
+      summary: Start one page of pending retries now
+      description: |
+        Takes the filters of `GET /executions` for retrying executions, and starts all pending retries of their jobs.
+        The node logs a `bulk-action` event.
+      parameters:
+        - {name: dry_run, in: query, description: Only count the executions, schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/ofLabel'}
+        - {$ref: '#/components/parameters/ofQueue'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/ofErrorType'}
+        - {$ref: '#/components/parameters/ofError'}
+        - {$ref: '#/components/parameters/ofErrorGroup'}
+        - {$ref: '#/components/parameters/recordedFrom'}
+        - {$ref: '#/components/parameters/recordedTo'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {name: limit, in: query, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
+      responses:
+        '200':
+          description: The counts
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RetriedExecutions'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /executions/timeline:
     get:
@@ -947,7 +1060,8 @@ paths:
       description: |
         Takes the filters of `GET /executions` for finished executions, and redelivers each independently. Continuing with
         `next_cursor` skips executions that have failed again in the meantime. Repeating a request is safe, because open
-        executions aren't redelivered twice. The node logs a `bulk-action` event.
+        executions aren't redelivered twice. One-time jobs that have completed since, or are running again, are left out.
+        The node logs a `bulk-action` event.
       parameters:
         - name: dry_run
           in: query
@@ -967,6 +1081,9 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/ofErrorGroup'}
       requestBody:
         required: false
         content:
@@ -1289,6 +1406,7 @@ paths:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
+        - {$ref: '#/components/parameters/explain'}
       responses:
         '200':
           description: One page of results
@@ -1312,6 +1430,7 @@ paths:
       description: Any valid name refers to a queue. A queue without settings has no limits.
       parameters:
         - {$ref: '#/components/parameters/consistency'}
+        - {$ref: '#/components/parameters/explain'}
       responses:
         '200':
           description: The queue
@@ -1320,6 +1439,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Queue'}
+        '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
@@ -1401,6 +1521,37 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /queues/{name}/empty:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      tags: [queues]
+      operationId: emptyQueue
+      summary: Cancel the waiting executions of a queue
+      description: |
+        Recurring jobs keep their schedules. Executions that are running, in backoff or not yet due aren't affected.
+        Repeat the request with `next_cursor` until there is none. The node logs a `bulk-action` event.
+      parameters:
+        - {name: dry_run, in: query, description: Only count the executions, schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/cursor'}
+      requestBody: {$ref: '#/components/requestBodies/Reason'}
+      responses:
+        '200':
+          description: The counts
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EmptiedQueue'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /queues/{name}/leases:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -2518,6 +2669,36 @@ components:
       in: query
       description: Only executions of the jobs that are now in this queue
       schema: {type: string}
+    handler:
+      name: handler
+      in: query
+      description: Only jobs with this handler
+      schema: {type: string}
+    payload:
+      name: payload
+      in: query
+      description: Text that the JSON payload must contain, ignoring case. Requires the scope `read`
+      schema: {type: string, minLength: 1, maxLength: 500}
+    contains:
+      name: contains
+      in: query
+      description: Text that the ID, name, URL, handler or JSON payload must contain, ignoring case. Requires the scope `read`
+      schema: {type: string, minLength: 1, maxLength: 500}
+    ofErrorGroup:
+      name: error_group
+      in: query
+      description: Only executions in the error group with this `id`
+      schema: {type: string}
+    countedQueue:
+      name: queue
+      in: query
+      description: Only attempts and outcomes in this queue
+      schema: {type: string}
+    explain:
+      name: explain
+      in: query
+      description: Add `handlers` and `obstacles`, which tell why executions wait
+      schema: {type: boolean, default: false}
     ofErrorType:
       name: error_type
       in: query
@@ -3237,6 +3418,7 @@ components:
         total: {type: integer, format: int64, description: The total number of jobs. Present only if there is no filter other than `status`}
         matches: {type: integer, format: int64, description: 'With `count`: the number of matching jobs, ignoring `due_from` and `due_to`. 10000 means 10000 or more'}
         next_cursor: {type: string}
+        matches_complete: {type: boolean, description: 'Present and false if counting ran out of time, so that more jobs may match'}
     Cancelled:
       type: object
       additionalProperties: true
@@ -3309,6 +3491,10 @@ components:
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
         waiting_for: {type: string, description: '`queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
+        job_name: {type: string}
+        queue: {type: string}
+        handler: {type: string}
+        payload_preview: {type: string, description: 'The first 120 characters of the JSON payload of the trigger, or else of the job'}
     ExecutionStatus:
       type: string
       enum: [completed, failed, timeout, cancelled, skipped, missed, unknown, running, retrying, waiting, open, all]
@@ -3412,6 +3598,74 @@ components:
         response_time_max_ms: {type: integer, format: int64}
         lateness_p50_ms: {type: integer, format: int64}
         lateness_p99_ms: {type: integer, format: int64}
+        queue_wait_mean_ms: {type: integer, format: int64, description: 'The time that attempts waited in their queue. Omitted in a job''s statistics'}
+        queue_wait_p50_ms: {type: integer, format: int64}
+        queue_wait_p99_ms: {type: integer, format: int64}
+        queue_wait_max_ms: {type: integer, format: int64}
+    HandlerStatistics:
+      type: object
+      additionalProperties: true
+      required: [from, to, complete, handlers]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        complete: {type: boolean, description: 'False if there are too many handlers to count or list them all'}
+        handlers: {type: array, items: {$ref: '#/components/schemas/HandlerTotals'}, description: 'Up to 200, busiest first'}
+    HandlerTotals:
+      type: object
+      additionalProperties: true
+      required: [queue, calls, failed_calls, outcomes]
+      properties:
+        queue: {type: string}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        handler: {type: string, description: 'Omitted for the jobs of the queue that have no handler'}
+        calls: {type: integer, format: int64}
+        failed_calls: {type: integer, format: int64}
+        outcomes: {type: object, additionalProperties: {type: integer, format: int64}, description: The number of executions that ended with each outcome}
+        response_time_mean_ms: {type: integer, format: int64}
+        response_time_p50_ms: {type: integer, format: int64}
+        response_time_p99_ms: {type: integer, format: int64}
+        response_time_max_ms: {type: integer, format: int64}
+        lateness_p50_ms: {type: integer, format: int64}
+        lateness_p99_ms: {type: integer, format: int64}
+        queue_wait_mean_ms: {type: integer, format: int64, description: 'The time that attempts waited in their queue'}
+        queue_wait_p50_ms: {type: integer, format: int64}
+        queue_wait_p99_ms: {type: integer, format: int64}
+        queue_wait_max_ms: {type: integer, format: int64}
+    ErrorGroups:
+      type: object
+      additionalProperties: true
+      required: [groups, other]
+      properties:
+        groups: {type: array, items: {$ref: '#/components/schemas/ErrorGroup'}, description: 'Up to 200, largest first'}
+        other: {type: integer, format: int64, description: 'The number of executions in further groups'}
+        next_cursor: {type: string}
+    ErrorGroup:
+      type: object
+      additionalProperties: true
+      required: [id, pattern, count, retrying, finished, first_at, last_at, handlers, queues, example]
+      properties:
+        id: {type: string, description: 'The value for the parameter `error_group`'}
+        pattern: {type: string, description: 'The message, with `*` for IDs and numbers'}
+        error_type: {type: string}
+        http_status: {type: integer, format: int64}
+        count: {type: integer, format: int64}
+        retrying: {type: integer, format: int64, description: 'How many of the executions wait for a retry'}
+        finished: {type: integer, format: int64, description: 'How many of the executions have an outcome'}
+        first_at: {type: string, format: date-time}
+        last_at: {type: string, format: date-time}
+        handlers: {type: array, items: {type: string}, description: 'Up to five of the handlers'}
+        queues: {type: array, items: {type: string}, description: 'Up to five of the queues'}
+        example: {$ref: '#/components/schemas/ErrorExample'}
+    ErrorExample:
+      type: object
+      additionalProperties: true
+      required: [job_id, scheduled_at, message]
+      properties:
+        job_id: {type: string}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        scheduled_at: {type: string, format: date-time}
+        message: {type: string}
     JobSchema:
       type: object
       additionalProperties: true
@@ -3455,6 +3709,16 @@ components:
         left: {type: integer, format: int64, description: The number of executions skipped because their state or their job's state has changed}
         dry_run: {type: boolean, description: Present and true if nothing was redelivered because the request was a dry run}
         next_cursor: {type: string, description: The `cursor` for the next request. Absent at the end of the list}
+        completed_since: {type: integer, format: int64, description: 'How many of the skipped executions belong to one-time jobs that have completed since, or are running again. Omitted if there are none'}
+    RetriedExecutions:
+      type: object
+      additionalProperties: true
+      required: [taken, left]
+      properties:
+        taken: {type: integer, format: int64, description: 'The number of executions whose retry was started'}
+        left: {type: integer, format: int64, description: 'The number of executions whose job refused the retry'}
+        dry_run: {type: boolean}
+        next_cursor: {type: string, description: 'The `cursor` for the next request. Absent at the end'}
     Backfilled:
       type: object
       additionalProperties: true
@@ -3765,6 +4029,35 @@ components:
           type: array
           description: Up to 100 workers that hold a lease or have polled any node in the last minute. Omitted if there is none
           items: {$ref: '#/components/schemas/QueueWorker'}
+        handlers: {type: array, items: {$ref: '#/components/schemas/WaitingHandler'}, description: 'With `explain`: up to 100 handlers that have waiting executions'}
+        obstacles: {type: array, items: {$ref: '#/components/schemas/QueueObstacle'}, description: 'With `explain`: why executions wait'}
+    WaitingHandler:
+      type: object
+      additionalProperties: true
+      required: [handler, waiting, workers]
+      properties:
+        handler: {type: string}
+        waiting: {type: integer, format: int64, description: 'A lower bound if the backlog is large'}
+        workers: {type: integer, format: int64, description: 'The number of workers that offer the handler'}
+    QueueObstacle:
+      type: object
+      additionalProperties: true
+      required: [code, text]
+      properties:
+        code: {type: string, description: '`no_worker`, `paused`, `deliveries_paused`, `held`, `concurrency`, `rate`, `keys`, `quota` or `workers_busy`'}
+        text: {type: string}
+        handler: {type: string}
+        waiting: {type: integer, format: int64, description: 'The number of executions, unless the obstacle concerns the whole queue'}
+    EmptiedQueue:
+      type: object
+      additionalProperties: true
+      required: [cancelled, recurring, left]
+      properties:
+        cancelled: {type: integer, format: int64}
+        recurring: {type: integer, format: int64, description: 'How many of the cancelled executions belong to jobs that keep their schedule'}
+        left: {type: integer, format: int64, description: 'The number of executions that stopped waiting during the request'}
+        dry_run: {type: boolean}
+        next_cursor: {type: string, description: 'The `cursor` for the next request. Absent at the end'}
     PollRequest:
       type: object
       additionalProperties: false
@@ -4074,6 +4367,7 @@ components:
         dry_run: {type: boolean, description: Present and true if no job was changed because the request was a dry run}
         job_ids: {type: array, items: {type: string}, description: 'In a dry run: the first 20 jobs that the action would apply to'}
         next_cursor: {type: string, description: Present if more jobs match. Repeat the request with it as `cursor`}
+        recurring: {type: integer, format: int64, description: 'In a dry run: how many of the jobs in `done` aren''t one-time jobs'}
     SigningKey:
       type: object
       additionalProperties: true

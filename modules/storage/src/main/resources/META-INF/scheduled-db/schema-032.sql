@@ -89,3 +89,16 @@ CREATE TABLE quota_wait (
   checksum   INTEGER,
   PRIMARY KEY (namespace, number)
 ) STRICT, WITHOUT ROWID;
+
+-- Like rollup, for each queue and handler. The handler is empty for jobs without one.
+CREATE TABLE handler_rollup (
+  namespace INTEGER NOT NULL,
+  span_ms   INTEGER NOT NULL,
+  start     INTEGER NOT NULL,
+  queue     TEXT NOT NULL,
+  handler   TEXT NOT NULL,
+  body      BLOB NOT NULL,
+  checksum  INTEGER,
+  PRIMARY KEY (namespace, span_ms, start, queue, handler)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX handler_rollup_by_age ON handler_rollup (span_ms, start);

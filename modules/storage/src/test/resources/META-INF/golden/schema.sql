@@ -132,6 +132,16 @@ CREATE TABLE graph_node (
   version  INTEGER NOT NULL,
   checksum INTEGER
 ) STRICT;
+CREATE TABLE handler_rollup (
+  namespace INTEGER NOT NULL,
+  span_ms   INTEGER NOT NULL,
+  start     INTEGER NOT NULL,
+  queue     TEXT NOT NULL,
+  handler   TEXT NOT NULL,
+  body      BLOB NOT NULL,
+  checksum  INTEGER,
+  PRIMARY KEY (namespace, span_ms, start, queue, handler)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE idempotency_key (
   key         TEXT PRIMARY KEY,
   job         INTEGER NOT NULL,
@@ -411,6 +421,7 @@ CREATE INDEX dependency_open ON dependency (job) WHERE closed = 0;
 CREATE INDEX dependent_run_by_graph ON dependent_run (graph, due, state, depth, job) WHERE state < 2;
 CREATE INDEX dependent_run_open ON dependent_run (job, due) WHERE state < 2;
 CREATE INDEX execution_input_checkpoint ON execution_input (job) WHERE name = '!checkpoint';
+CREATE INDEX handler_rollup_by_age ON handler_rollup (span_ms, start);
 CREATE INDEX idempotency_key_by_age ON idempotency_key (used_at);
 CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT NULL;
 CREATE INDEX job_by_state ON job (status, recurring);

@@ -34,12 +34,13 @@ class CommandLineClientTest extends CommandLineTest {
     responses.put(
         "GET /jobs?label=team%3Aa&limit=500",
         "{\"jobs\":[{\"id\":\"a\",\"status\":\"pending\",\"interval\":\"PT15M\","
+            + "\"handler\":\"mail\",\"payload\":[7],"
             + "\"name\":\"W\\u001b[31meird\\n\"}]}");
     assertEquals(0, run("jobs", "list", "-l", "team=a"));
     assertEquals(
         """
-        ID   STATUS    SCHEDULE    NEXT   NAME
-        a    pending   every 15m   -      W [31meird\s
+        ID   STATUS    SCHEDULE    NEXT   NAME          WORK
+        a    pending   every 15m   -      W [31meird    mail [7]
         """,
         out());
     assertEquals(0, run("jobs", "list", "-l", "team=a", "-o", "name"));

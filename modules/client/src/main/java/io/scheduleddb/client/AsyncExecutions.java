@@ -113,4 +113,22 @@ public final class AsyncExecutions {
         request.with(options).parameter("dry_run", true).repeatable(),
         response -> new BulkResult(response.json(), "taken", "left"));
   }
+
+  /** Runs {@link Executions#retryAll} asynchronously. */
+  public CompletableFuture<BulkResult> retryAll(ExecutionFilter filter, RequestOption... options) {
+    return retry(ApiRequest.post("/executions/retry").with(options), filter);
+  }
+
+  /** Runs {@link Executions#previewRetryAll} asynchronously. */
+  public CompletableFuture<BulkResult> previewRetryAll(
+      ExecutionFilter filter, RequestOption... options) {
+    return retry(
+        ApiRequest.post("/executions/retry").with(options).parameter("dry_run", true).repeatable(),
+        filter);
+  }
+
+  private CompletableFuture<BulkResult> retry(ApiRequest request, ExecutionFilter filter) {
+    filter.apply(request);
+    return requests.sendLong(request, response -> new BulkResult(response.json(), "taken", "left"));
+  }
 }

@@ -54,6 +54,23 @@ public final class AsyncQueues {
     return requests.delete(ApiRequest.delete(QUEUES, name).with(options));
   }
 
+  /**
+   * Runs one step of {@link Queues#empty} or, with {@code dryRun}, of {@link Queues#previewEmpty}.
+   *
+   * @param cursor the previous step's {@link BulkResult#nextCursor()}, or null for the first step
+   */
+  public CompletableFuture<BulkResult> emptyStep(
+      String name, boolean dryRun, @Nullable String cursor, RequestOption... options) {
+    ApiRequest request =
+        ApiRequest.post(QUEUES, name, "empty")
+            .with(options)
+            .parameter("dry_run", dryRun)
+            .repeatable();
+    return requests.sendLong(
+        cursor == null ? request : request.parameter("cursor", cursor),
+        response -> new BulkResult(response.json(), "cancelled", "left"));
+  }
+
   private static Queue queue(ApiResponse response) {
     return new Queue(response.json());
   }

@@ -42,6 +42,31 @@ public final class ExecutionFilter {
     return parameter("to", to);
   }
 
+  /** Matches executions of jobs in this queue. */
+  public ExecutionFilter queue(String name) {
+    return parameter("queue", name);
+  }
+
+  /** Matches executions of jobs with this handler. */
+  public ExecutionFilter handler(String name) {
+    return parameter("handler", name);
+  }
+
+  /** Matches executions whose JSON payload contains this text, ignoring case. */
+  public ExecutionFilter payloadContains(String text) {
+    return parameter("payload", text);
+  }
+
+  /** Matches executions whose last error or reason contains this text, ignoring case. */
+  public ExecutionFilter errorContains(String text) {
+    return parameter("error", text);
+  }
+
+  /** Matches the executions of a group that {@code GET /executions/errors} lists. */
+  public ExecutionFilter errorGroup(String id) {
+    return parameter("error_group", id);
+  }
+
   /** Adds any other parameter of {@code GET /executions}. */
   public ExecutionFilter parameter(String name, Object value) {
     parameters.add(name, value);

@@ -68,8 +68,8 @@ public final class Executions {
   }
 
   /**
-   * Redelivers up to 1,000 executions that match a filter. If more match, continue with {@link
-   * BulkResult#nextCursor()}.
+   * Redelivers up to 1,000 executions that match a filter, except those of one-time jobs that have
+   * completed since. If more match, continue with {@link BulkResult#nextCursor()}.
    */
   public BulkResult redeliverAll(ExecutionFilter filter, RequestOption... options) {
     return Requests.await(async.redeliverAll(filter, options));
@@ -81,5 +81,18 @@ public final class Executions {
    */
   public BulkResult previewRedeliverAll(ExecutionFilter filter, RequestOption... options) {
     return Requests.await(async.previewRedeliverAll(filter, options));
+  }
+
+  /**
+   * Starts the pending retries of up to 1,000 executions now. The filter must have no outcome. If
+   * more match, continue with {@link BulkResult#nextCursor()}.
+   */
+  public BulkResult retryAll(ExecutionFilter filter, RequestOption... options) {
+    return Requests.await(async.retryAll(filter, options));
+  }
+
+  /** Returns the result that {@link #retryAll} would have now, without retrying anything. */
+  public BulkResult previewRetryAll(ExecutionFilter filter, RequestOption... options) {
+    return Requests.await(async.previewRetryAll(filter, options));
   }
 }

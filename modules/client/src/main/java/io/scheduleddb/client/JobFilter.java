@@ -75,6 +75,21 @@ public final class JobFilter {
     return parameter("due_to", to);
   }
 
+  /** Matches jobs with this handler. */
+  public JobFilter handler(String name) {
+    return parameter("handler", name);
+  }
+
+  /** Matches jobs whose JSON payload contains this text, ignoring case. */
+  public JobFilter payloadContains(String text) {
+    return parameter("payload", text);
+  }
+
+  /** Like {@link #text}, but also searches the handler and the JSON payload. */
+  public JobFilter contains(String text) {
+    return parameter("contains", text);
+  }
+
   /** Adds any other parameter of {@code GET /jobs}, such as {@code sort}. */
   public JobFilter parameter(String name, Object value) {
     parameters.add(name, value);

@@ -48,4 +48,30 @@ public final class Queues {
   public boolean delete(String name, RequestOption... options) {
     return Requests.await(async.delete(name, options));
   }
+
+  /**
+   * Cancels the executions that wait in a queue. Recurring jobs keep their schedules, and
+   * executions that are running, in backoff or not yet due are not affected.
+   *
+   * @return the number of cancelled executions
+   */
+  public long empty(String name, RequestOption... options) {
+    return emptyInSteps(name, false, options);
+  }
+
+  /** Returns the number of executions that {@link #empty} would cancel now. */
+  public long previewEmpty(String name, RequestOption... options) {
+    return emptyInSteps(name, true, options);
+  }
+
+  private long emptyInSteps(String name, boolean dryRun, RequestOption... options) {
+    long cancelled = 0;
+    String cursor = null;
+    do {
+      BulkResult step = Requests.await(async.emptyStep(name, dryRun, cursor, options));
+      cancelled += step.done();
+      cursor = step.nextCursor().orElse(null);
+    } while (cursor != null);
+    return cancelled;
+  }
 }

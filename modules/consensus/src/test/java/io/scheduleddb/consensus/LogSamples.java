@@ -354,6 +354,10 @@ public final class LogSamples {
     all.put(
         "cancel-occurrence",
         new ManualRunCommand.CancelExecution(new JobId("report"), TIME, "obsolete", List.of(TIME)));
+    all.put(
+        "cancel-waiting-execution",
+        new ManualRunCommand.CancelExecution(
+            new JobId("report"), TIME, "obsolete", List.of(), "mail"));
     all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
     LeaseSamples.addTo(all, ENTRY, TIME);
     all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());

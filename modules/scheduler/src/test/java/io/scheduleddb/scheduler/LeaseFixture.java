@@ -7,7 +7,6 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
-// three
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -17,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Acts as the workers of a [Simulation]. Jobs use the queue `work` and the handler `run`, have
-/// attempts ten seconds apart, and leases of at most an hour with a heartbeat every minute.
+/// three attempts ten seconds apart, and leases of at most an hour with a heartbeat every minute.
 record LeaseFixture(Simulation simulation) {
   static final LeaseTerms TERMS = new LeaseTerms(Duration.ofHours(1), Duration.ofMinutes(1));
   static final QueuePlacement WORK =

@@ -4,15 +4,19 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.api.store.QueueBacklog;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.storage.table.ExecutionRows;
+import io.scheduleddb.storage.table.HandlerRollupTable;
 import io.scheduleddb.storage.table.JobStatisticsQuery;
 import io.scheduleddb.storage.table.NamespaceSlots;
 import io.scheduleddb.storage.table.OpenExecutionSearch;
 import io.scheduleddb.storage.table.PastSpecTable;
+import io.scheduleddb.storage.table.QueueBacklogQuery;
 import io.scheduleddb.storage.table.RollupTable;
 import java.time.Instant;
 import java.util.List;
@@ -72,5 +76,24 @@ record ExecutionReader(SqliteJobStore store)
   public List<JobStore.SlotLoad> slots(NamespaceName namespace, long from, long to, int limit) {
     return store.search(
         namespace, session -> NamespaceSlots.loads(session, namespace, from, to, limit));
+  }
+
+  @Override
+  public QueueBacklog.Batch backlog(QueueBacklog.Selection selection, Instant now, int limit) {
+    return store.search(
+        NamespaceName.of(selection.queue()),
+        session -> QueueBacklogQuery.batch(session, selection, now, limit));
+  }
+
+  @Override
+  public void addHandlers(HandlerStatistics statistics) {
+
+    var _ =
+        store.search(
+            statistics.filter().namespace(),
+            session -> {
+              HandlerRollupTable.addTo(statistics, session);
+              return statistics;
+            });
   }
 }

@@ -1,12 +1,15 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.LeaseTable;
+import io.scheduleddb.storage.table.QueueBacklogQuery;
 import io.scheduleddb.storage.table.QueueTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
 import io.scheduleddb.storage.table.TurnTable;
@@ -116,5 +119,11 @@ final class QueueReader implements QueueStore.Reader {
           .map(name -> Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name)))
           .toList();
     });
+  }
+
+  @Override
+  public QueueDemand demand(String queue) {
+    return store.search(
+        NamespaceName.of(queue), session -> QueueBacklogQuery.demand(session, queue));
   }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -17,6 +18,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
@@ -38,12 +40,14 @@ import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
 import io.scheduleddb.storage.table.RecordUsageTable;
+import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.SlotTable;
 import io.scheduleddb.storage.table.UniqueKeyTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -156,9 +160,21 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public PartialPage<Job, Long> jobs(JobFilter filter, long after, int limit, long maxBytes) {
+    return scan(filter, after, limit, maxBytes, () -> true).found();
+  }
+
+  @Override
+  public JobScan scan(
+      JobFilter filter, long after, int limit, long maxBytes, BooleanSupplier hasTime) {
     JobSearch.Progress page = JobSearch.Progress.ofPage(after, limit, maxBytes);
-    search(filter, page);
-    return page.jobs();
+    boolean done =
+        search(filter, page, filter.content().equals(ContentFilter.ANY) ? () -> true : hasTime);
+    return new JobScan(page.jobs(), done ? null : page.after());
+  }
+
+  @Override
+  public boolean hasCompletedSince(long job, Instant due) {
+    return ask(session -> RedeliveryTable.hasCompletedSince(session, job, due));
   }
 
   @Override
@@ -259,19 +275,21 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public int count(JobFilter filter, int most) {
     JobSearch.Progress count = JobSearch.Progress.ofCount(most);
-    search(filter, count);
+    search(filter, count, () -> true);
     return count.count();
   }
 
-  /// Runs a search to completion, returning the session to the pool after each step.
-  private void search(JobFilter filter, JobSearch.Progress progress) {
-    boolean done = false;
-    while (!done) {
+  /// Runs a search, returning the session to the pool after each step. Returns whether it is
+  /// complete.
+  private boolean search(JobFilter filter, JobSearch.Progress progress, BooleanSupplier hasTime) {
+    boolean done;
+    do {
       done =
           store.search(
               filter.namespace(),
               session -> new JobSearch(session, new JobTable(session)).step(filter, progress));
-    }
+    } while (!done && hasTime.getAsBoolean());
+    return done;
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobNotifications;
@@ -167,6 +168,9 @@ class CopyTest {
       writer.secrets().put(new Secret("s", List.of(new Secret.Sealed("x", null)), at(1), at(2)));
       writer.queues().put(Queue.unlimited("mail"));
       writer.statistics().count(number, at(60), Outcome.FAILED);
+      writer
+          .statistics()
+          .countForHandler(number, new HandlerKey("mail", "send"), at(60), Outcome.FAILED);
       writer.pastSpecs().startAt(1);
       writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
       writer.queues().hold("mail", at(9));

@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.AuditEndpoints;
 import io.scheduleddb.web.endpoint.BackfillEndpoints;
+import io.scheduleddb.web.endpoint.BacklogEndpoints;
 import io.scheduleddb.web.endpoint.BackupEndpoints;
 import io.scheduleddb.web.endpoint.BatchEndpoints;
 import io.scheduleddb.web.endpoint.BulkEndpoints;
@@ -10,6 +11,7 @@ import io.scheduleddb.web.endpoint.CalendarEndpoints;
 import io.scheduleddb.web.endpoint.ClusterEndpoints;
 import io.scheduleddb.web.endpoint.DashboardEndpoints;
 import io.scheduleddb.web.endpoint.DeliveryEndpoints;
+import io.scheduleddb.web.endpoint.ErrorGroupEndpoints;
 import io.scheduleddb.web.endpoint.ExecutionEndpoints;
 import io.scheduleddb.web.endpoint.ExecutionListEndpoints;
 import io.scheduleddb.web.endpoint.GraphEndpoints;
@@ -91,7 +93,14 @@ final class Endpoints {
         Endpoint.get("/jobs/{id}/stats", StatisticsEndpoints.QUERY, StatisticsEndpoints::job),
         Endpoint.get("/executions", ExecutionListEndpoints.QUERY, ExecutionListEndpoints::list),
         Endpoint.get(
-            "/executions/stats", StatisticsEndpoints.QUERY, StatisticsEndpoints::namespace),
+            "/executions/stats", StatisticsEndpoints.FILTER, StatisticsEndpoints::namespace),
+        Endpoint.get(
+            "/executions/stats/handlers",
+            StatisticsEndpoints.FILTER,
+            StatisticsEndpoints::handlers),
+        Endpoint.get("/executions/errors", ErrorGroupEndpoints.QUERY, ErrorGroupEndpoints::list),
+        Endpoint.post("/executions/retry", BacklogEndpoints.RETRY_QUERY, BacklogEndpoints::retry)
+            .needing(Permission.TRIGGER),
         Endpoint.get(
             "/executions/timeline",
             Set.of("from", "to", "parts", QueryParameters.CONSISTENCY),
@@ -126,13 +135,20 @@ final class Endpoints {
             CalendarEndpoints::days),
         Endpoint.delete("/calendars/{name}", CalendarEndpoints::delete),
         Endpoint.get("/calendars", paged, CalendarEndpoints::list),
-        Endpoint.get("/queues", paged, exchange -> QueueEndpoints.list(exchange, workers)),
         Endpoint.get(
-            "/queues/{name}", consistency, exchange -> QueueEndpoints.queue(exchange, workers)),
+            "/queues",
+            QueueEndpoints.LIST_QUERY,
+            exchange -> QueueEndpoints.list(exchange, workers)),
+        Endpoint.get(
+            "/queues/{name}",
+            QueueEndpoints.QUERY,
+            exchange -> QueueEndpoints.queue(exchange, workers)),
         Endpoint.put("/queues/{name}", Set.of("dry_run"), QueueEndpoints::put),
         Endpoint.delete("/queues/{name}", QueueEndpoints::delete),
         Endpoint.post("/queues/{name}/pause", Set.of(), QueueEndpoints::pause),
         Endpoint.post("/queues/{name}/resume", Set.of(), QueueEndpoints::resume),
+        Endpoint.post(
+            "/queues/{name}/empty", BacklogEndpoints.EMPTY_QUERY, BacklogEndpoints::empty),
         Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll).needing(Permission.WORK),
         Endpoint.get("/leases", LeaseEndpoints.QUERY, LeaseEndpoints::list),
         Endpoint.post("/leases/batch", Set.of(), LeaseReportEndpoints::batch)

@@ -44,7 +44,7 @@ final class BulkEndpointsTest {
     create("b", "mail");
     create("c", "print");
     assertEquals(
-        "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true,\"job_ids\":[\"a\",\"b\"]}",
+        "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true,\"job_ids\":[\"a\",\"b\"],\"recurring\":0}",
         server.post("/jobs/bulk?label=kind:mail&dry_run", "{\"action\":\"delete\"}").body());
     assertEquals(200, server.get("/jobs/a").statusCode());
     assertEquals(400, server.post("/jobs/bulk?dry_run", "{\"action\":\"delete\"}").statusCode());
@@ -69,7 +69,7 @@ final class BulkEndpointsTest {
     var response = server.post("/executions/redeliver?dry_run", "{}");
     assertEquals(200, response.statusCode());
     assertTrue(response.body().startsWith("{\"taken\":1,\"left\":0,"), response.body());
-    assertEquals(1000, server.spy.last("settled").arguments().get(2));
+    assertEquals(1000, server.spy.last("preview").arguments().get(2));
     assertEquals(1, server.scheduler.receiver.calls.size());
   }
 

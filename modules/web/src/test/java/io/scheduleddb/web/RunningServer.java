@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
@@ -73,6 +74,11 @@ public final class RunningServer implements AutoCloseable {
               @Override
               public void leaseEnded(Attempt attempt) {
                 rest.telemetry().deliveries().leaseEnded(attempt);
+              }
+
+              @Override
+              public void handled(HandlerKey handler, Attempt attempt) {
+                rest.telemetry().deliveries().handled(handler, attempt);
               }
             });
   }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param types the last attempt must have one of these error types; empty for any
 /// @param text text that the last attempt's error message or the execution's reason must contain,
 ///   ignoring case; null for any
-public record ErrorFilter(Set<ErrorType> types, @Nullable String text) {
+/// @param group an [ErrorGroup#id]; null for any
+public record ErrorFilter(Set<ErrorType> types, @Nullable String text, @Nullable String group) {
   /// Matches every execution.
   public static final ErrorFilter ANY = new ErrorFilter(Set.of(), null);
 
@@ -19,11 +20,16 @@ public record ErrorFilter(Set<ErrorType> types, @Nullable String text) {
     text = text == null ? null : text.toLowerCase(Locale.ROOT);
   }
 
-  /// Returns whether an execution matches, given the error of its last attempt and its reason.
-  public boolean matches(
-      @Nullable ErrorType type, @Nullable String message, @Nullable String reason) {
-    return (types.isEmpty() || (type != null && types.contains(type)))
-        && (text == null || contains(message, text) || contains(reason, text));
+  /// Creates a filter for any group.
+  public ErrorFilter(Set<ErrorType> types, @Nullable String text) {
+    this(types, text, null);
+  }
+
+  /// Returns whether an execution with this error and reason matches.
+  public boolean matches(LastError error, @Nullable String reason) {
+    return (types.isEmpty() || (error.type() != null && types.contains(error.type())))
+        && (text == null || contains(error.message(), text) || contains(reason, text))
+        && (group == null || group.equals(error.group().id()));
   }
 
   private static boolean contains(@Nullable String value, String text) {

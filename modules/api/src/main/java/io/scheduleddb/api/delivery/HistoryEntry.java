@@ -3,6 +3,7 @@ package io.scheduleddb.api.delivery;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.PartialPage;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A finished execution in a list that spans the historys of many jobs.
+/// A finished execution in a list that spans the histories of many jobs.
 ///
 /// @param job the job's number
 /// @param id the job's ID
@@ -43,7 +44,8 @@ public record HistoryEntry(long job, JobId id, Execution execution) {
       @Nullable Instant from,
       @Nullable Instant to,
       @Nullable NamespaceName namespace,
-      ErrorFilter errors) {
+      ErrorFilter errors,
+      ContentFilter content) {
     public Filter {
       outcomes = Set.copyOf(outcomes);
       jobs = Set.copyOf(jobs);
@@ -74,9 +76,23 @@ public record HistoryEntry(long job, JobId id, Execution execution) {
           ErrorFilter.ANY);
     }
 
+    /// Creates a filter for any handler and payload.
+    public Filter(
+        Set<Outcome> outcomes,
+        Set<JobId> jobs,
+        Map<String, String> labels,
+        Set<String> queues,
+        @Nullable Instant from,
+        @Nullable Instant to,
+        @Nullable NamespaceName namespace,
+        ErrorFilter errors) {
+      this(outcomes, jobs, labels, queues, from, to, namespace, errors, ContentFilter.ANY);
+    }
+
     /// Returns a copy with different labels and queues.
     public Filter in(Map<String, String> otherLabels, Set<String> otherQueues) {
-      return new Filter(outcomes, jobs, otherLabels, otherQueues, from, to, namespace, errors);
+      return new Filter(
+          outcomes, jobs, otherLabels, otherQueues, from, to, namespace, errors, content);
     }
   }
 

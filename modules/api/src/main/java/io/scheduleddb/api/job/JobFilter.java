@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the jobs that meet all of the conditions, and defines their order.
@@ -30,7 +29,8 @@ public record JobFilter(
     boolean newestFirst,
     @Nullable NamespaceName namespace,
     @Nullable Boolean retrying,
-    @Nullable JobId after) {
+    @Nullable JobId after,
+    ContentFilter content) {
 
   /// Matches every job.
   public static final JobFilter ALL = new JobFilter(Set.of(), null, Map.of());
@@ -39,6 +39,32 @@ public record JobFilter(
   public JobFilter(
       Set<JobStatus> statuses, @Nullable Boolean recurring, Map<String, String> labels) {
     this(statuses, recurring, labels, Set.of(), null, Set.of(), false, null, null, null);
+  }
+
+  /// Creates a filter for jobs with any handler and payload.
+  public JobFilter(
+      Set<JobStatus> statuses,
+      @Nullable Boolean recurring,
+      Map<String, String> labels,
+      Set<String> queues,
+      @Nullable String text,
+      Set<Outcome> lastOutcomes,
+      boolean newestFirst,
+      @Nullable NamespaceName namespace,
+      @Nullable Boolean retrying,
+      @Nullable JobId after) {
+    this(
+        statuses,
+        recurring,
+        labels,
+        queues,
+        text,
+        lastOutcomes,
+        newestFirst,
+        namespace,
+        retrying,
+        after,
+        ContentFilter.ANY);
   }
 
   /// Returns a copy with different labels and queues.
@@ -53,7 +79,8 @@ public record JobFilter(
         newestFirst,
         namespace,
         retrying,
-        after);
+        after,
+        content);
   }
 
   /// Returns whether a job meets every condition.
@@ -78,14 +105,8 @@ public record JobFilter(
                 && spec.schedule().predecessors().contains(after.name())))
         && (lastOutcomes.isEmpty()
             || (job.lastOutcome() != null && lastOutcomes.contains(job.lastOutcome())))
-        && (text == null || hasText(spec, text.toLowerCase(Locale.ROOT)));
-  }
-
-  private static boolean hasText(JobSpec spec, String text) {
-    // Don't search a notification's URL: repeated searches would reveal it one character at a time.
-    String url = spec.id().isNotification() ? null : spec.target().url();
-    return Stream.of(spec.id().name(), spec.metadata().name(), url)
-        .anyMatch(each -> each != null && each.toLowerCase(Locale.ROOT).contains(text));
+        && (text == null || ContentFilter.Fields.of(spec).hasInNames(text.toLowerCase(Locale.ROOT)))
+        && content.matches(ContentFilter.Fields.of(spec));
   }
 
   public JobFilter {

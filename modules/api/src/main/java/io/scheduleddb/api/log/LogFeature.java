@@ -76,6 +76,10 @@ public enum LogFeature {
   GRAPH_RUNS(VERSION_1_2),
   /// Under the quota of a namespace, its queues take turns in leasing.
   QUEUES_TAKE_TURNS(VERSION_1_2),
+  /// Attempts and outcomes are also counted by queue and handler, with their time in the queue.
+  HANDLER_STATISTICS(VERSION_1_2),
+  /// A bulk redelivery leaves out one-time jobs that have completed since, or are running again.
+  REDELIVERY_SKIPS_REPAIRED(VERSION_1_2),
   /// A change to the settings of a queue reaches all of its waiting executions.
   QUEUE_REORDERING(VERSION_1_2),
   /// A worker job that is due when it is created is queued by the same command.

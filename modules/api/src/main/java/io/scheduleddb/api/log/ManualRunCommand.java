@@ -53,8 +53,15 @@ public sealed interface ManualRunCommand extends Command {
   /// the execution ends when the attempt is recorded.
   ///
   /// @param inFlight as in [JobCommand.CancelJob]
-  record CancelExecution(JobId id, Instant due, String reason, List<Instant> inFlight)
+  /// @param waitingIn if set, the command is refused unless the execution waits in this queue
+  record CancelExecution(
+      JobId id, Instant due, String reason, List<Instant> inFlight, @Nullable String waitingIn)
       implements ManualRunCommand, ClientCommand<Reply.Done> {
+    /// Creates a command that cancels the execution in any phase.
+    public CancelExecution(JobId id, Instant due, String reason, List<Instant> inFlight) {
+      this(id, due, reason, inFlight, null);
+    }
+
     public CancelExecution {
       inFlight = List.copyOf(inFlight);
     }
@@ -155,15 +162,22 @@ public sealed interface ManualRunCommand extends Command {
                   out.time(2, it.due());
                   out.text(3, it.reason());
                   out.times(4, it.inFlight());
+                  out.maybeText(5, it.waitingIn());
                 })
                 .read(in ->
-                    new CancelExecution(new JobId(in.text(1)), in.time(2), in.text(3), in.times(4)))
-                .since(VERSION_1_1)
+                    new CancelExecution(
+                        new JobId(in.text(1)),
+                        in.time(2),
+                        in.text(3),
+                        in.times(4),
+                        in.maybeText(5)))
+                .since(it -> it.waitingIn() == null ? VERSION_1_1 : VERSION_1_2)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
-                        new CancelExecution(it.id(), it.due(), it.reason(), calls.of(it.id())))
+                        new CancelExecution(
+                            it.id(), it.due(), it.reason(), calls.of(it.id()), it.waitingIn()))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(60, RedeliverExecution.class)

@@ -3,6 +3,7 @@ package io.scheduleddb.api.schema;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobSpec;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// An encoded job spec without its ID, URL and handler. The store has columns for those, and
@@ -11,6 +12,8 @@ public final class SplitSpec {
   private static final int ID = JobSpecCodec.number(JobSchema.ID);
   private static final int URL = JobSpecCodec.number(JobSchema.WEBHOOK_URL);
   private static final int HANDLER = JobSpecCodec.number(JobSchema.HANDLER);
+
+  private static final int PAYLOAD = JobSpecCodec.number(JobSchema.PAYLOAD);
 
   private final ProtoWriter body = new ProtoWriter();
   private @Nullable String url;
@@ -53,6 +56,32 @@ public final class SplitSpec {
           values.set(JobSchema.WEBHOOK_URL, url);
           values.set(JobSchema.HANDLER, handler);
         });
+  }
+
+  /// Returns the JSON payload in a [#body], or null, without decoding the other fields.
+  public static @Nullable String payload(byte[] body) {
+    ProtoReader in = new ProtoReader(body);
+    return skipTo(JobPart.TARGET.number, in)
+        ? in.message(SplitSpec::payloadOfTarget).orElse(null)
+        : null;
+  }
+
+  private static Optional<String> payloadOfTarget(ProtoReader in) {
+    String payload = null;
+    while (skipTo(PAYLOAD, in)) {
+      payload = in.text();
+    }
+    return Optional.ofNullable(payload);
+  }
+
+  private static boolean skipTo(int field, ProtoReader in) {
+    while (in.next()) {
+      if (in.field() == field) {
+        return true;
+      }
+      in.skip();
+    }
+    return false;
   }
 
   public byte[] body() {

@@ -13,11 +13,15 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.HandlerStatistics;
+import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.StatisticsRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Port for open executions, single executions and their statistics. Blocks and reports errors like
@@ -74,6 +78,33 @@ public interface ExecutionService {
 
   /// Like [#statistics], for the history of one job.
   Statistics jobStatistics(JobId id, Duration step, int periods, Consistency consistency);
+
+  /// Like [#statistics], for queues and their handlers.
+  HandlerStatistics handlerStatistics(
+      HandlerStatistics.Filter filter, StatisticsRange range, Consistency consistency);
+
+  /// Cancels the waiting executions of a queue, until `hasTime` returns false. Jobs keep their
+  /// schedules.
+  ///
+  /// @param dryRun whether to only count the executions
+  QueueBacklog.Emptied emptyQueue(
+      QueueBacklog.Selection selection,
+      @Nullable String reason,
+      boolean dryRun,
+      BooleanSupplier hasTime);
+
+  /// Returns what identifies an execution in a list.
+  Subject subject(Snapshot execution);
+
+  /// The fields of an execution's job. Each is null if the job lacks it or has been deleted.
+  ///
+  /// @param queue a local name
+  /// @param payload the JSON payload of the execution's trigger, or else that of the job
+  record Subject(
+      @Nullable String name,
+      @Nullable String queue,
+      @Nullable String handler,
+      @Nullable String payload) {}
 
   /// Makes the call of an admitted job once, without storing anything, and waits for its result.
   TestCall test(JobSpec spec);

@@ -30,7 +30,10 @@ public interface OverviewService {
   record DuePlace(Instant at, long job, Instant due) {}
 
   /// Counts the jobs that match a filter, up to `limit`.
-  int count(JobFilter filter, int limit, Consistency consistency);
+  Matches count(JobFilter filter, int limit, Consistency consistency);
+
+  /// @param complete false if the time ran out, so that more jobs may match
+  record Matches(int count, boolean complete) {}
 
   /// Returns statistics for the calls of all nodes in the last hour.
   Activity activity();

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
+import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,16 @@ public interface QueueService {
   /// Returns the queues to monitor, from this node's [QueueStore.Reader#monitored]. The result is
   /// cached, so frequent calls are cheap.
   Page<Details> monitored();
+
+  /// Returns what the executions of a queue wait for, from this node's store.
+  Constraints constraints(String name);
+
+  /// What can hold back the executions of a queue, besides its settings and its workers.
+  ///
+  /// @param quotaReached whether the quota of the namespace allows no further lease
+  /// @param rateReached whether the rate limit of the queue delays the next start
+  record Constraints(
+      QueueDemand demand, boolean deliveriesPaused, boolean quotaReached, boolean rateReached) {}
 
   /// A queue with its current load.
   record Details(Queue queue, QueueStore.Load load) {}

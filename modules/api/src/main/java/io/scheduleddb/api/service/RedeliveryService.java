@@ -43,6 +43,9 @@ public interface RedeliveryService {
       @Nullable String reason,
       boolean resume);
 
+  /// Returns what the redelivery of one page would do, without doing it.
+  Redelivered preview(HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit);
+
   /// Delivers a job's scheduled times in a past range, oldest first.
   Backfilled backfill(JobId id, Backfill backfill, Precondition expected);
 
@@ -53,8 +56,10 @@ public interface RedeliveryService {
   ///
   /// @param taken the number of executions that are redelivered
   /// @param left the number skipped because the execution or its job changed in the meantime
+  /// @param completedSince how many of those belong to one-time jobs that have completed since, or
+  ///   are running again
   /// @param next the cursor for the next page; null at the end
-  record Redelivered(int taken, int left, HistoryEntry.@Nullable Place next) {}
+  record Redelivered(int taken, int left, int completedSince, HistoryEntry.@Nullable Place next) {}
 
   /// A request to deliver a past time range.
   ///

@@ -2,7 +2,6 @@ package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
-// short
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Duration;
@@ -10,7 +9,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Counts the calls and outcomes of a period. Totals can be added without losing precision, so
-/// periods combine into long ones. Mutable and not thread-safe.
+/// short periods combine into long ones. Mutable and not thread-safe.
 ///
 /// Durations are counted in histograms with four buckets for each power of two. A percentile is the
 /// upper bound of its bucket, and therefore at most 25% too high.
@@ -22,11 +21,15 @@ public final class ExecutionTotals {
   private static final int MAX_RESPONSE_MILLIS = 3;
   private static final int MAX_LATENESS_MILLIS = 4;
   private static final int OUTCOMES = 5;
+  private static final int WAITS = 13;
+  private static final int WAIT_MILLIS = 14;
+  private static final int MAX_WAIT_MILLIS = 15;
   private static final int BUCKETS = 128;
   private static final int RESPONSE_TIMES = 16;
   private static final int LATENESS = RESPONSE_TIMES + BUCKETS;
+  private static final int WAIT_TIMES = LATENESS + BUCKETS;
 
-  private final long[] counters = new long[LATENESS + BUCKETS];
+  private final long[] counters = new long[WAIT_TIMES + BUCKETS];
 
   /// Creates empty totals.
   public ExecutionTotals() {}
@@ -50,6 +53,15 @@ public final class ExecutionTotals {
     merge(LATENESS + bucket(lateMillis), 1);
   }
 
+  /// Counts the time that an attempt spent in its queue. Release 1.1 can't read these counters.
+  public void addWait(Duration wait) {
+    long millis = Math.max(0, wait.toMillis());
+    merge(WAITS, 1);
+    merge(WAIT_MILLIS, millis);
+    merge(MAX_WAIT_MILLIS, millis);
+    merge(WAIT_TIMES + bucket(millis), 1);
+  }
+
   /// Counts a finished execution.
   public void add(Outcome outcome) {
     merge(position(outcome), 1);
@@ -58,7 +70,9 @@ public final class ExecutionTotals {
   /// Adds `other` to these totals, and returns them.
   public ExecutionTotals addAll(ExecutionTotals other) {
     for (int i = 0; i < counters.length; i++) {
-      merge(i, other.counters[i]);
+      if (other.counters[i] != 0) {
+        merge(i, other.counters[i]);
+      }
     }
     return this;
   }
@@ -82,12 +96,26 @@ public final class ExecutionTotals {
 
   /// Returns a percentile of the response time. A `share` of 1 gives the exact maximum.
   public Duration responseTime(double share) {
-    return percentile(RESPONSE_TIMES, MAX_RESPONSE_MILLIS, share);
+    return percentile(CALLS, RESPONSE_TIMES, MAX_RESPONSE_MILLIS, share);
   }
 
   /// Returns a percentile of the lateness. A `share` of 1 gives the exact maximum.
   public Duration lateness(double share) {
-    return percentile(LATENESS, MAX_LATENESS_MILLIS, share);
+    return percentile(CALLS, LATENESS, MAX_LATENESS_MILLIS, share);
+  }
+
+  /// Returns the number of attempts whose time in a queue was counted.
+  public long waits() {
+    return counters[WAITS];
+  }
+
+  public Duration meanQueueWait() {
+    return Duration.ofMillis(counters[WAIT_MILLIS] / Math.max(1, waits()));
+  }
+
+  /// Returns a percentile of the time in a queue. A `share` of 1 gives the exact maximum.
+  public Duration queueWait(double share) {
+    return percentile(WAITS, WAIT_TIMES, MAX_WAIT_MILLIS, share);
   }
 
   /// Encodes each counter that isn't zero as a protobuf field.
@@ -103,21 +131,28 @@ public final class ExecutionTotals {
 
   /// Decodes the result of [#toBytes].
   public static ExecutionTotals read(byte[] bytes) {
-    ExecutionTotals totals = new ExecutionTotals();
+    return new ExecutionTotals().addEncoded(bytes);
+  }
+
+  /// Adds the result of [#toBytes] to these totals, and returns them.
+  public ExecutionTotals addEncoded(byte[] bytes) {
     for (ProtoReader in = new ProtoReader(bytes); in.next(); ) {
-      totals.counters[in.field() - 1] = in.number();
+      merge(in.field() - 1, in.number());
     }
-    return totals;
+    return this;
   }
 
   private void merge(int position, long value) {
-    boolean isMaximum = position == MAX_RESPONSE_MILLIS || position == MAX_LATENESS_MILLIS;
+    boolean isMaximum =
+        position == MAX_RESPONSE_MILLIS
+            || position == MAX_LATENESS_MILLIS
+            || position == MAX_WAIT_MILLIS;
     counters[position] =
         isMaximum ? Math.max(counters[position], value) : counters[position] + value;
   }
 
-  private Duration percentile(int histogram, int maximum, double share) {
-    long rest = (long) Math.ceil(calls() * share);
+  private Duration percentile(int count, int histogram, int maximum, double share) {
+    long rest = (long) Math.ceil(counters[count] * share);
     for (int bucket = 0; bucket < BUCKETS - 1; bucket++) {
       rest -= counters[histogram + bucket];
       if (rest <= 0) {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -245,6 +246,16 @@ public interface JobStore extends AutoCloseable {
       return PartialPage.complete(
           numbers.stream().map(this::job).filter(Objects::nonNull).map(Job.class::cast).toList());
     }
+
+    /// Like [#jobs(JobFilter, long, int, long)], but a search with a [ContentFilter] ends when
+    /// `hasTime` returns false.
+    default JobScan scan(
+        JobFilter filter, long after, int limit, long maxBytes, BooleanSupplier hasTime) {
+      return new JobScan(jobs(filter, after, limit, maxBytes), null);
+    }
+
+    /// See [RedeliveryStore#hasCompletedSince].
+    boolean hasCompletedSince(long job, Instant due);
 
     /// Counts the jobs that match a filter, up to `limit`.
     int count(JobFilter filter, int limit);

@@ -20,6 +20,10 @@ public interface OpenExecutionStore {
   /// Returns the matching retries after `after`, ordered by job, start time and scheduled time.
   Scan retries(Search search, SlotEntry after);
 
+  /// Returns the executions of a queue that are queued, parked, or due to start by `now`. Leaves
+  /// out those that their recurring job hasn't advanced past, which can't be cancelled.
+  QueueBacklog.Batch backlog(QueueBacklog.Selection selection, Instant now, int limit);
+
   /// Returns the entry of one execution, or null if the execution isn't open.
   @Nullable SlotEntry entry(long job, Instant due);
 

@@ -88,6 +88,8 @@ public interface QueueStore {
 
     Load load(String queue);
 
+    QueueDemand demand(String queue);
+
     /// Returns whether at least `count` executions in a queue are admitted.
     boolean hasAdmitted(String queue, int count);
 

@@ -10,6 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// result, not on the total number of entries.
 public interface RedeliveryStore {
 
+  /// How many of a job's latest executions [#hasCompletedSince] examines.
+  int RECENT_EXECUTIONS = 100;
+
+  /// Returns whether the job has a completed execution that was scheduled or recorded later than
+  /// the finished one at `due`.
+  boolean hasCompletedSince(long job, Instant due);
+
   /// Returns when the outcome of an execution was recorded, or null if it has none.
   @Nullable Instant recordedAt(long job, Instant due);
 

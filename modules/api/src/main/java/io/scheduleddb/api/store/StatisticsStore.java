@@ -2,6 +2,7 @@ package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Duration;
@@ -28,8 +29,14 @@ public interface StatisticsStore {
     /// Counts an outcome of a job in the minute that contains `at`.
     void count(long job, Instant at, Outcome outcome);
 
-    /// Merges old minutes into hours, and then removes old hours, oldest first. Returns the number
-    /// of removed rollups, which is at most `limit`.
+    /// Counts an attempt for its handler, and its time in the queue also for its namespace.
+    void countForHandler(long job, HandlerKey handler, Instant at, Attempt attempt);
+
+    /// Counts an outcome for its handler.
+    void countForHandler(long job, HandlerKey handler, Instant at, Outcome outcome);
+
+    /// Merges old rollups into longer ones, and removes those that have expired, oldest first.
+    /// Returns the number of removed rollups, which is at most `limit`.
     int compact(Instant now, int limit);
   }
 
@@ -37,6 +44,9 @@ public interface StatisticsStore {
   interface Reader {
     /// Adds the rollups of a namespace, or of all namespaces if it is null, to `series`.
     void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series);
+
+    /// Adds the rollups of handlers to `statistics`.
+    void addHandlers(HandlerStatistics statistics);
 
     /// Adds the history of a job to `series`, starting with the latest scheduled time. Returns
     /// false if [#MAX_ROWS_PER_JOB] was reached before the start of the series.

@@ -1,6 +1,7 @@
 package io.scheduleddb.api.telemetry;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
 
     /// A lease ended with this attempt.
     default void leaseEnded(Attempt attempt) {}
+
+    /// An attempt of a job in a queue was recorded.
+    default void handled(HandlerKey handler, Attempt attempt) {}
 
     /// Executions of a job got an outcome.
     default void recorded(Outcome outcome, int count) {}

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.command;
 
 import io.scheduleddb.cli.invocation.CommandBuilder;
+import io.scheduleddb.cli.job.ExecutionFilters;
 import io.scheduleddb.cli.job.FailureCommands;
 import io.scheduleddb.cli.job.JobChangeCommands;
 import io.scheduleddb.cli.job.JobReadCommands;
@@ -23,8 +24,12 @@ public final class CommandTree {
   public static Map<String, Supplier<CommandSpec>> all() {
     Map<String, Supplier<CommandSpec>> all = new LinkedHashMap<>();
     all.put("jobs", CommandTree::jobs);
-    group("failures", "List and redeliver failed executions.", FailureCommands::all, all);
-    group("queues", "Limit, pause and resume queues.", QueueCommands::all, all);
+    group(
+        "failures",
+        "List, group, retry and redeliver failed executions.",
+        FailureCommands::all,
+        all);
+    group("queues", "Inspect, limit, pause and empty queues.", QueueCommands::all, all);
     group("leases", "List the leases of workers and callback receivers.", LeaseCommands::all, all);
     group("notifications", "Test notification rules.", NotificationCommands::all, all);
     group("calendars", "Manage calendars of excluded dates.", CalendarCommands::all, all);
@@ -66,9 +71,7 @@ public final class CommandTree {
   }
 
   private static CommandSpec watch() {
-    return CommandBuilder.named("watch", "Print executions as they finish.")
-        .options("-l, --selector", "KEY=VALUE", "filter by job label; repeat to require several")
-        .option("--job", "ID", "filter by job ID")
+    return ExecutionFilters.on(CommandBuilder.named("watch", "Print executions as they finish."))
         .option("--status", "OUTCOME", "filter by outcomes, such as failed,timeout (default: all)")
         .ofAllNamespaces()
         .printing()

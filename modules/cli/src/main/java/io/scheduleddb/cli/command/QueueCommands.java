@@ -47,6 +47,8 @@ final class QueueCommands {
             .arguments("NAME", "queue name", 1, 1)
             .printing()
             .runsAgainstServer(QueueCommands::workers),
+        BacklogCommands.explain(),
+        BacklogCommands.stats(),
         CommandBuilder.named("set", "Set a queue's limits. Omitted limits are kept.")
             .arguments("NAME", "queue name", 1, 1)
             .option(
@@ -79,7 +81,9 @@ final class QueueCommands {
         CommandBuilder.named("resume", "Resume a paused queue.")
             .arguments("NAME", "queue name", 1, 1)
             .runsAgainstServer(invocation -> control("resume", "resumed", invocation)),
-        CommandBuilder.named("delete", "Delete a queue's settings. Its jobs remain in the queue.")
+        BacklogCommands.empty(),
+        CommandBuilder.named(
+                "delete", "Delete a queue's limits and pause. Its waiting jobs then run.")
             .arguments("NAME", "queue name", 1, 1)
             .runsAgainstServer(DeleteAction.of("queues", "queue")));
   }

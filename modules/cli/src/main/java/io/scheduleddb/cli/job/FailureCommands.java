@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.connection.CursorSteps;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
@@ -7,24 +8,48 @@ import io.scheduleddb.cli.invocation.TimeArgument;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.CountText;
 import io.scheduleddb.cli.terminal.JsonDocuments;
-import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `failures list` and `redeliver`, for the failed executions of all jobs.
+/// `failures list`, `groups`, `retry` and `redeliver`, for the failed executions of all jobs.
 public final class FailureCommands {
+  private static final String OUTCOMES =
+      "failed, timeout, cancelled, skipped, missed, unknown, completed";
+  private static final String STATES =
+      "comma-separated states: " + OUTCOMES + ", running, retrying, waiting, open, all";
+
   private FailureCommands() {}
 
   public static List<CommandSpec> all() {
     return List.of(
         filtered(CommandBuilder.named("list", "List failed executions, newest first."))
+            .option("--status", "STATE", STATES + " (default: failed,timeout)")
             .option("--limit", "N", "maximum number of results (default: 100)")
             .ofAllNamespaces()
             .printing()
             .examples("scheduled-db failures list -l customer=42 --since 7d")
             .runsAgainstServer(FailureCommands::list),
+        filtered(
+                CommandBuilder.named(
+                    "groups", "Count executions by error, ignoring IDs and numbers."))
+            .option("--status", "STATE", STATES + " (default: failed,timeout,retrying)")
+            .ofAllNamespaces()
+            .printing()
+            .examples("scheduled-db failures groups --queue orders --since 24h")
+            .runsAgainstServer(invocation ->
+                new ErrorGroupTable().print(url(invocation, "executions", "errors"), invocation)),
+        filtered(CommandBuilder.named("retry", "Start the pending retries of executions now."))
+            .flag("--all", "start all pending retries; required without a filter")
+            .flag("--dry-run", "show how many executions would be retried")
+            .examples("scheduled-db failures retry --handler send-mail --error SMTP")
+            .runsAgainstServer(FailureCommands::retry),
         filtered(CommandBuilder.named("redeliver", "Redeliver failed executions."))
+            .option(
+                "--status",
+                "OUTCOME",
+                "comma-separated outcomes: " + OUTCOMES + " (default: failed,timeout)")
             .flag("--all", "redeliver all failed executions; required without a filter")
             .flag("--dry-run", "show how many executions would be redelivered")
             .flag("--resume", "continue from the last checkpoint instead of starting over")
@@ -34,24 +59,18 @@ public final class FailureCommands {
   }
 
   private static CommandBuilder filtered(CommandBuilder command) {
-    return command
-        .options("-l, --selector", "KEY=VALUE", "filter by job label; repeat to require several")
-        .option("--job", "ID", "filter by job ID")
+    return ExecutionFilters.on(command)
         .option("--since", "TIME", "start time, or a duration before now such as 24h")
-        .option(
-            "--status",
-            "OUTCOME",
-            "comma-separated outcomes: failed, timeout, cancelled, skipped, missed, unknown,"
-                + " completed (default: failed,timeout)");
+        .option("--until", "TIME", "end time, or a duration before now");
   }
 
   private static RequestUrl url(Invocation invocation, String... segments) {
     String since = invocation.option("--since");
-    return RequestUrl.of(segments)
-        .withAll("label", JobFilters.labels(invocation.options("--selector")))
-        .with("job", invocation.option("--job"))
+    String until = invocation.option("--until");
+    return ExecutionFilters.add(invocation, RequestUrl.of(segments))
         .with("status", invocation.option("--status"))
-        .with("from", since == null ? null : TimeArgument.past(since, invocation));
+        .with("from", since == null ? null : TimeArgument.past(since, invocation))
+        .with("to", until == null ? null : TimeArgument.past(until, invocation));
   }
 
   private static int list(Invocation invocation) {
@@ -62,15 +81,32 @@ public final class FailureCommands {
         "No failures found.");
   }
 
-  private static int redeliver(Invocation invocation) {
+  private static RequestUrl actionUrl(String action, Invocation invocation) {
     boolean chosen =
-        List.of("--selector", "--job", "--since", "--status").stream().anyMatch(invocation::has);
+        ExecutionFilters.anyPresent(invocation)
+            || List.of("--until", "--since", "--status").stream().anyMatch(invocation::has);
     if (chosen == invocation.has("--all")) {
       throw CliException.usage(
           chosen
               ? "--all cannot be combined with a filter"
               : "specify a filter such as --job ID, or --all");
     }
+    return url(invocation, "executions", action)
+        .with("dry_run", invocation.has("--dry-run") ? true : null);
+  }
+
+  private static int retry(Invocation invocation) {
+    ToLongFunction<String> sum =
+        CursorSteps.sum(
+            actionUrl("retry", invocation),
+            url -> invocation.server().postOnce(url, JsonObject.EMPTY_JSON_OBJECT));
+    printTaken(sum.applyAsLong("taken"), "retried", invocation);
+    printSkipped(
+        sum.applyAsLong("left"), "the retry has already started, or was refused", invocation);
+    return 0;
+  }
+
+  private static int redeliver(Invocation invocation) {
     var body = JsonDocuments.JSON.createObjectBuilder();
     if (invocation.option("--reason") != null) {
       body.add("reason", invocation.option("--reason", ""));
@@ -79,27 +115,34 @@ public final class FailureCommands {
       body.add("resume", true);
     }
     JsonObject options = body.build();
-    boolean dryRun = invocation.has("--dry-run");
-    long taken = 0;
-    long left = 0;
-    String cursor = "";
-    do {
-      RequestUrl url =
-          url(invocation, "executions", "redeliver")
-              .with("dry_run", dryRun ? true : null)
-              .with("cursor", cursor.isEmpty() ? null : cursor);
-      JsonObject response = invocation.server().send("POST", url, options).body();
-      taken += JsonFields.number(response, "taken");
-      left += JsonFields.number(response, "left");
-      cursor = JsonFields.text(response, "next_cursor");
-    } while (!cursor.isEmpty());
-    String summary =
-        CountText.of(taken, "execution") + (dryRun ? " would be redelivered" : " redelivered");
-    invocation.terminal().out().println(summary);
-    if (left > 0) {
-      String skipped = left + (dryRun ? " would be skipped" : " skipped");
-      invocation.terminal().say(skipped + ": already in progress, or the job was cancelled");
-    }
+    ToLongFunction<String> sum =
+        CursorSteps.sum(
+            actionUrl("redeliver", invocation),
+            url -> invocation.server().send("POST", url, options));
+    long repaired = sum.applyAsLong("completed_since");
+    printTaken(sum.applyAsLong("taken"), "redelivered", invocation);
+    printSkipped(repaired, "the one-time job has completed since, or is running again", invocation);
+    printSkipped(
+        sum.applyAsLong("left") - repaired,
+        "already in progress, or the job was cancelled",
+        invocation);
     return 0;
+  }
+
+  private static void printTaken(long count, String done, Invocation invocation) {
+    invocation
+        .terminal()
+        .out()
+        .println(CountText.of(count, "execution") + tense(invocation) + done);
+  }
+
+  private static void printSkipped(long count, String why, Invocation invocation) {
+    if (count > 0) {
+      invocation.terminal().say(count + tense(invocation) + "skipped: " + why);
+    }
+  }
+
+  private static String tense(Invocation invocation) {
+    return invocation.has("--dry-run") ? " would be " : " ";
   }
 }

@@ -235,6 +235,7 @@ public final class JobChangeCommands {
     boolean dryRun = invocation.has("--dry-run");
     long done = 0;
     long refused = 0;
+    long recurring = 0;
     int sentIds = 0;
     String cursor = "";
     do {
@@ -257,6 +258,7 @@ public final class JobChangeCommands {
       }
       done += JsonFields.number(result, "done");
       refused += JsonFields.number(result, "refused");
+      recurring += JsonFields.number(result, "recurring");
       for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
         String id = JsonFields.text(refusal, "job_id");
         invocation.terminal().say("job/" + id + ": " + JsonFields.text(refusal, "detail"));
@@ -265,6 +267,13 @@ public final class JobChangeCommands {
     } while (!cursor.isEmpty() || sentIds < ids.size());
     String tense = dryRun ? " would be " : " ";
     invocation.terminal().out().println(CountText.of(done, "job") + tense + change.done);
+    if (recurring > 0) {
+      String effect =
+          change == Change.CANCEL || change == Change.DELETE
+              ? ", which would never run again; queues empty keeps schedules"
+              : "";
+      invocation.terminal().say("including " + CountText.of(recurring, "recurring job") + effect);
+    }
     if (refused > 0) {
       invocation.terminal().say(CountText.of(refused, "job") + tense + "refused");
     }

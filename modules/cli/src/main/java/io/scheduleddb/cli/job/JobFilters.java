@@ -18,7 +18,10 @@ public final class JobFilters {
           "--last-outcome",
           "--retrying",
           "--after",
-          "--search");
+          "--search",
+          "--handler",
+          "--payload-contains",
+          "--contains");
 
   private JobFilters() {}
 
@@ -31,6 +34,7 @@ public final class JobFilters {
             "filter by statuses, comma-separated: pending, in_progress, completed, failed,"
                 + " cancelled, timeout, paused")
         .option("--queue", "NAME", "filter by queue")
+        .option("--handler", "NAME", "filter by handler")
         .option("--type", "TYPE", "filter by type: one_time or recurring")
         .option(
             "--last-outcome",
@@ -39,7 +43,9 @@ public final class JobFilters {
                 + " timeout, missed, unknown")
         .flag("--retrying", "only jobs with a failed attempt that will be retried")
         .option("--after", "ID", "only jobs that depend directly on this job")
-        .option("-q, --search", "TEXT", "only jobs whose ID, name or URL contains this text");
+        .option("-q, --search", "TEXT", "only jobs whose ID, name or URL contains this text")
+        .option("--payload-contains", "TEXT", "only jobs whose payload contains this text")
+        .option("--contains", "TEXT", "like --search, but also searches the handler and payload");
   }
 
   static boolean anyPresent(Invocation invocation) {
@@ -54,7 +60,10 @@ public final class JobFilters {
         .with("last_outcome", invocation.option("--last-outcome"))
         .with("retrying", invocation.has("--retrying") ? true : null)
         .with("after", invocation.option("--after"))
-        .with("q", invocation.option("--search"));
+        .with("q", invocation.option("--search"))
+        .with("handler", invocation.option("--handler"))
+        .with("payload", invocation.option("--payload-contains"))
+        .with("contains", invocation.option("--contains"));
   }
 
   /// Converts selectors such as `key=value,key=value` to the API's `key:value` form, which is also

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.api.Abbreviation;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.TableColumn;
@@ -8,11 +9,17 @@ import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The table columns for jobs and executions.
 final class JobListing {
+  private static final List<TableColumn> SUBJECT =
+      List.of(
+          TableColumn.field("QUEUE", "queue"),
+          TableColumn.of("WORK", row -> work(row, JsonFields.text(row, "payload_preview"))));
+
   private JobListing() {}
 
   static Listing jobs(Terminal terminal) {
@@ -30,7 +37,13 @@ final class JobListing {
             TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
             TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),
             TableColumn.wide("HANDLER", job -> JsonFields.text(job, "handler")),
-            TableColumn.field("NAME", "name")));
+            TableColumn.field("NAME", "name"),
+            TableColumn.of("WORK", job -> work(job, Objects.toString(job.get("payload"), "")))));
+  }
+
+  /// Describes what a job does, which identifies it if its ID is generated.
+  private static String work(JsonObject row, String payload) {
+    return (JsonFields.text(row, "handler") + " " + Abbreviation.of(payload, 40)).strip();
   }
 
   private static String truncate(String text, int length) {
@@ -96,7 +109,8 @@ final class JobListing {
         "executions",
         ofManyJobs ? "job_id" : "scheduled_at",
         ofManyJobs
-            ? Stream.concat(Stream.of(TableColumn.field("JOB", "job_id")), columns.stream())
+            ? Stream.of(List.of(TableColumn.field("JOB", "job_id")), columns, SUBJECT)
+                .flatMap(List::stream)
                 .toList()
             : columns);
   }

@@ -69,11 +69,9 @@ public final class ListWatch {
       while (!Thread.currentThread().isInterrupted()) {
         List<JsonObject> found = new ArrayList<>();
         RequestUrl url =
-            RequestUrl.of("executions")
+            ExecutionFilters.add(invocation, RequestUrl.of("executions"))
                 .with("status", invocation.option("--status", ALL_OUTCOMES))
-                .with("job", invocation.option("--job"))
-                .with("from", from)
-                .withAll("label", JobFilters.labels(invocation.options("--selector")));
+                .with("from", from);
         invocation.server().forEach(url, "executions", MAX_EXECUTIONS_PER_POLL, found::add);
         Set<String> still = new HashSet<>();
         for (JsonObject each : found.reversed()) {

@@ -60,7 +60,7 @@ public final class RecentDeliveries {
     }
   }
 
-  /// Counts a finished call to `url`, which is null if the job has no URL anymore.
+  /// Counts a finished attempt. Without a `url`, as for a worker job, it counts toward no host.
   public synchronized void ended(@Nullable String url, Attempt attempt) {
     Attempt.Result result = attempt.result();
     long minute = minute(result.endedAt());
@@ -78,7 +78,10 @@ public final class RecentDeliveries {
     count.failed += failed ? 1 : 0;
     long late = Math.max(0, attempt.lateness().toMillis());
     count.late[Long.SIZE - Long.numberOfLeadingZeros(late)]++;
-    String name = url == null ? "" : hostOf(url);
+    if (url == null) {
+      return;
+    }
+    String name = hostOf(url);
     HostCount host =
         count.hosts.computeIfAbsent(
             count.hosts.size() < MAX_HOSTS || count.hosts.containsKey(name) ? name : "",

@@ -10,17 +10,23 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.NotificationService.Subject;
 import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.StatisticsRange;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
@@ -31,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves open executions, single executions, statistics and test calls.
@@ -140,10 +147,57 @@ public record ReplicatedExecutionService(
     return testCalls.send(spec);
   }
 
+  @Override
+  public HandlerStatistics handlerStatistics(
+      HandlerStatistics.Filter filter, StatisticsRange range, Consistency consistency) {
+    commandClient.catchUp(consistency);
+    HandlerStatistics statistics =
+        new HandlerStatistics(
+            filter, ExecutionSeries.endingAt(clock.instant(), range.step(), range.periods()));
+    reader().statistics().addHandlers(statistics);
+    return statistics;
+  }
+
+  @Override
+  public QueueBacklog.Emptied emptyQueue(
+      QueueBacklog.Selection selection,
+      @Nullable String reason,
+      boolean dryRun,
+      BooleanSupplier hasTime) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    String why = reason == null ? "the queue was emptied" : reason;
+    return new QueueEmptier(
+            commandClient, rules(commandClient.replicator().mayDeliver()), why, dryRun)
+        .run(selection, hasTime);
+  }
+
+  @Override
+  public Subject subject(Snapshot listed) {
+    Job job = reader().job(listed.job());
+    if (job == null) {
+      return new Subject(null, null, null, null);
+    }
+    Execution execution = listed.execution();
+    String own =
+        execution.origin() == SlotEntry.Origin.SCHEDULED
+            ? null
+            : reader().dependencies().payload(listed.job(), execution.due());
+    ContentFilter.Fields fields = ContentFilter.Fields.of(job.spec()).withPayload(own);
+    QueuePlacement placement = job.spec().placement();
+    return new Subject(
+        fields.name(),
+        placement.isNamed() ? NamespaceName.local(placement.name()) : null,
+        fields.handler(),
+        fields.payload());
+  }
+
   private ProgressRules rules() {
+    return rules(commandClient.replicator().view().leads());
+  }
+
+  private ProgressRules rules(boolean leads) {
     boolean paused = reader().deliveryState() instanceof DeliveryState.Paused;
-    return new ProgressRules(
-        clock.instant(), paused, commandClient.replicator().view().leads(), jobLocks);
+    return new ProgressRules(clock.instant(), paused, leads, jobLocks);
   }
 
   private JobStore.Reader reader() {

@@ -4,6 +4,7 @@ import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.ScanBudget;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
@@ -25,6 +26,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.schedule.ScheduleCalculator;
@@ -403,11 +405,17 @@ public final class ReplicatedJobService implements JobService {
   public ResultPage<Job, Long> jobs(
       JobFilter filter, long after, int limit, Consistency consistency) {
     commandClient.catchUp(consistency);
-    PartialPage<Job, Long> found =
-        reader.jobs(filter, after, limit + 1, PageBuilder.FIRST_READ_BYTES);
-    return new PageBuilder<>(
-            Job::number, numbers -> matching(filter, reader.jobs(numbers, PageBuilder.PART_BYTES)))
-        .page(withLiveStatus(found), limit);
+    JobScan scan =
+        reader.scan(
+            filter, after, limit + 1, PageBuilder.FIRST_READ_BYTES, new ScanBudget()::hasTime);
+    ResultPage<Job, Long> page =
+        new PageBuilder<>(
+                Job::number,
+                numbers -> matching(filter, reader.jobs(numbers, PageBuilder.PART_BYTES)))
+            .page(withLiveStatus(scan.found()), limit);
+    return scan.stoppedAfter() == null
+        ? page
+        : new ResultPage<>(page.items(), page.read(), scan.stoppedAfter());
   }
 
   private PartialPage<Job, Long> withLiveStatus(PartialPage<Job, Long> found) {

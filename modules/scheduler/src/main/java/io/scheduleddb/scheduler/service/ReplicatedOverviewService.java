@@ -6,7 +6,9 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.ScanBudget;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -14,6 +16,7 @@ import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
@@ -102,9 +105,13 @@ public final class ReplicatedOverviewService implements OverviewService {
   }
 
   @Override
-  public int count(JobFilter filter, int limit, Consistency consistency) {
+  public Matches count(JobFilter filter, int limit, Consistency consistency) {
     commandClient.catchUp(consistency);
-    return commandClient.reader().count(filter, limit);
+    if (filter.content().equals(ContentFilter.ANY)) {
+      return new Matches(commandClient.reader().count(filter, limit), true);
+    }
+    JobScan scan = commandClient.reader().scan(filter, 0, limit, 0, new ScanBudget()::hasTime);
+    return new Matches(scan.found().size(), scan.stoppedAfter() == null);
   }
 
   @Override

@@ -2,12 +2,17 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +115,21 @@ public final class ReplicatedQueueService implements QueueService {
   @Override
   public Page<Details> monitored() {
     return monitored.now();
+  }
+
+  @Override
+  public Constraints constraints(String name) {
+    JobStore.Reader reader = commandClient.reader();
+    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(name));
+    LeaseLimits limits =
+        reader.leases().limits(name, namespace == null ? Quota.NONE : namespace.quota());
+    Instant now = clock.instant();
+    return new Constraints(
+        reader.queues().demand(name),
+        reader.deliveryState() instanceof DeliveryState.Paused,
+        limits.namespace().free(now) <= 0,
+        limits.queueRate() != null
+            && limits.queueRate().nextMicros() / 1_000 >= now.toEpochMilli());
   }
 
   private Page<Details> loadMonitored() {

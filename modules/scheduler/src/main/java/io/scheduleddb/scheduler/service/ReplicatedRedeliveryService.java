@@ -18,6 +18,8 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -27,8 +29,10 @@ import io.scheduleddb.scheduler.statemachine.RedeliveryTransitions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,18 +105,61 @@ public record ReplicatedRedeliveryService(
       int limit,
       @Nullable String reason,
       boolean resume) {
+    return redeliverPage(
+        filter,
+        after,
+        limit,
+        all ->
+            commandClient
+                .submit(new ManualRunCommand.RedeliverExecutions(all, reason, resume))
+                .count());
+  }
+
+  @Override
+  public Redelivered preview(
+      HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit) {
+    return redeliverPage(filter, after, limit, List::size);
+  }
+
+  /// Passes the executions of a page that can be redelivered to `action`, which returns how many it
+  /// took. The state machine repeats the checks.
+  private Redelivered redeliverPage(
+      HistoryEntry.Filter filter,
+      HistoryEntry.@Nullable Place after,
+      int limit,
+      ToIntFunction<List<HistoryCommand.Recorded>> action) {
     // Pass a size limit of 0, because the executions' attempts aren't needed here.
     HistoryEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
-    List<HistoryCommand.Recorded> all =
-        Stream.concat(found.page().items().stream(), found.page().left().stream())
-            .map(ReplicatedRedeliveryService::recorded)
-            .toList();
-    if (all.isEmpty()) {
-      return new Redelivered(0, 0, found.next());
+    List<HistoryCommand.Recorded> chosen = new ArrayList<>();
+    Set<Long> oneTimeJobs = new HashSet<>();
+    int superseded = 0;
+    for (HistoryEntry entry :
+        Stream.concat(found.page().items().stream(), found.page().left().stream()).toList()) {
+      Job job = commandClient.reader().job(entry.job());
+      if (job == null
+          || job.status() == JobStatus.CANCELLED
+          || entry.execution().due().isAfter(clock.instant())) {
+        continue;
+      }
+      if (isSuperseded(job, entry.execution())
+          || (!job.spec().schedule().recurring() && !oneTimeJobs.add(job.number()))) {
+        superseded++;
+      } else {
+        chosen.add(recorded(entry));
+      }
     }
-    int taken =
-        commandClient.submit(new ManualRunCommand.RedeliverExecutions(all, reason, resume)).count();
-    return new Redelivered(taken, all.size() - taken, found.next());
+    int taken = chosen.isEmpty() ? 0 : action.applyAsInt(chosen);
+    return new Redelivered(taken, found.page().size() - taken, superseded, found.next());
+  }
+
+  private boolean isSuperseded(Job job, Execution execution) {
+    JobStore.Reader reader = commandClient.reader();
+    return BulkRedeliveryRules.isSuperseded(
+        job,
+        execution.outcome(),
+        () -> reader.entries(job.number()),
+        () -> reader.hasCompletedSince(job.number(), execution.due()),
+        clock.instant());
   }
 
   private static HistoryCommand.Recorded recorded(HistoryEntry it) {

@@ -52,6 +52,10 @@ record ApplyContext(
     return feature.isIn(entry.format());
   }
 
+  ExecutionCounts counts() {
+    return new ExecutionCounts(writer, entry, telemetry);
+  }
+
   DependencyStore.Writer dependencies() {
     return writer.dependencies();
   }

@@ -37,9 +37,7 @@ final class AttemptTransitions {
             entry.due(),
             context.has(LogFeature.RECEIVER_THROTTLING) ? attempt : attempt.withoutRetryAfter());
     context.deliveries().ended(job.spec().target().url(), attempt);
-    if (context.has(LogFeature.STATISTICS)) {
-      context.writer().statistics().count(job.number(), context.now(), attempt);
-    }
+    context.counts().attemptEnded(job, attempt);
     if (attempt.result().errorType() != null) {
       LeaseCheckpoints.attemptEnded(entry, context);
     }

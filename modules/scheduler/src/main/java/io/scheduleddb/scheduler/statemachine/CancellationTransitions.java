@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
@@ -41,7 +42,13 @@ final class CancellationTransitions {
           ? refused(Problem.Kind.NOT_FOUND, cancel, "doesn't exist")
           : refused(Problem.Kind.CONFLICT, cancel, "has already finished as " + outcome.text());
     }
-    return switch (ExecutionPhase.of(job, entry, cancel.inFlight(), context)) {
+    ExecutionPhase phase = ExecutionPhase.of(job, entry, cancel.inFlight(), context);
+    String queue = cancel.waitingIn();
+    if (queue != null
+        && !(queue.equals(job.spec().placement().queue()) && isWaiting(phase, entry, context))) {
+      return refused(Problem.Kind.CONFLICT, cancel, "no longer waits in its queue");
+    }
+    return switch (phase) {
       case Leased _ -> {
         Leases.cancel(entry, cancel.reason(), context);
         yield new Reply.Done();
@@ -58,6 +65,17 @@ final class CancellationTransitions {
               "may have been started by the previous leader; nothing was changed");
       case Scheduled _, Waiting _, Released _, PossiblyCalling _, PossiblyCalled _, InBackoff _ ->
           end(job, entry, cancel, context);
+    };
+  }
+
+  /// Returns whether an execution neither runs nor waits for a delay after an attempt.
+  private static boolean isWaiting(ExecutionPhase phase, SlotEntry entry, ApplyContext context) {
+    boolean isDelayed =
+        entry.state() instanceof ExecutionState.Timed(Instant at) && at.isAfter(context.now());
+    return switch (phase) {
+      case Scheduled _, Waiting _, PossiblyCalled _ -> true;
+      case Released _, InBackoff _ -> !isDelayed;
+      case Calling _, PossiblyCalling _, Leased _ -> false;
     };
   }
 

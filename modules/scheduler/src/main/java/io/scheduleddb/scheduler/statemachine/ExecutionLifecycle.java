@@ -160,10 +160,7 @@ record ExecutionLifecycle(ApplyContext context) {
 
   private void raise(Ended event, boolean recorded) {
     if (recorded) {
-      context.telemetry().recorded(event.outcome(), 1);
-      if (context.has(LogFeature.STATISTICS)) {
-        context.writer().statistics().count(event.job(), context.now(), event.outcome());
-      }
+      context.counts().outcomeRecorded(event.job(), event.outcome());
     }
     if (recorded || event.concluded()) {
       context.events().ended.add(event);

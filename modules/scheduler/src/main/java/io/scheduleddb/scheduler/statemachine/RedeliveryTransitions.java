@@ -11,8 +11,10 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,7 @@ public final class RedeliveryTransitions {
       if (job != null
           && same
           && rejectionReason(job, each.due(), context) == null
+          && !isSuperseded(job, each.due(), context)
           && !DependentRuns.wasSkipped(job, each.due(), context)) {
         int before = context.executions().reopen(each.job(), each.due(), wanted.resume());
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
@@ -69,6 +72,16 @@ public final class RedeliveryTransitions {
       }
     }
     return new Reply.ExecutionsAdded(taken);
+  }
+
+  private static boolean isSuperseded(Job job, Instant due, ApplyContext context) {
+    return context.has(LogFeature.REDELIVERY_SKIPS_REPAIRED)
+        && BulkRedeliveryRules.isSuperseded(
+            job,
+            context.writer().outcome(job.number(), due),
+            () -> context.entries(job),
+            () -> context.writer().redeliveries().hasCompletedSince(job.number(), due),
+            context.now());
   }
 
   /// Returns why an execution can't be redelivered, or null if it can.

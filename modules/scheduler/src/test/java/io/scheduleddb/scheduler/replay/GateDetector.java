@@ -29,6 +29,7 @@ public final class GateDetector implements Predicate<String> {
           "RequestRecordsTest#aGeneratedKeyLastsADayDuringARollingUpgrade",
           "QueueOrderTest#queuesTakeTurnsOnlyAfterARollingUpgrade",
           "QueueOrderTest#aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade",
+          "RepairRulesTest#repairedJobsAreLeftOutAndHandlersAreCountedAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

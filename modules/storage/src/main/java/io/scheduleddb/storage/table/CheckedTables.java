@@ -128,6 +128,13 @@ public final class CheckedTables {
       CheckedTable.of("rollup", "namespace, span_ms, start", "namespace, span_ms, start, body")
           .withoutBackfill();
 
+  public static final CheckedTable HANDLER_ROLLUP =
+      CheckedTable.of(
+              "handler_rollup",
+              "namespace, span_ms, start, queue, handler",
+              "namespace, span_ms, start, queue, handler, body")
+          .withoutBackfill();
+
   public static final CheckedTable PAST_SPEC =
       CheckedTable.of(
               "past_spec", "job, until_index", "job, until_index, replaced_at, known_from, body")
@@ -166,6 +173,7 @@ public final class CheckedTables {
           UNIQUE_KEY,
           DELIVERY_STATE,
           ROLLUP,
+          HANDLER_ROLLUP,
           PAST_SPEC,
           HISTORY,
           ATTEMPT);

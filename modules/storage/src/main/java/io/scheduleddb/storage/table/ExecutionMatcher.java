@@ -1,8 +1,10 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.delivery.ErrorFilter;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.HistoryEntry;
-import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.delivery.LastError;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -23,7 +25,11 @@ final class ExecutionMatcher {
   private static final String QUEUE = "SELECT queue FROM spec WHERE number = ?";
   private static final String LABEL =
       "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
-  private static final String LAST_ERROR = AttemptTable.selectLast("error_type, error_message");
+  private static final String LAST_ERROR =
+      AttemptTable.selectLast("error_type, http_status, error_message");
+  private static final String HANDLER = "SELECT 1 FROM spec WHERE number = ? AND handler = ?";
+  private static final String CONTENT =
+      "SELECT " + ContentScan.COLUMNS + " FROM spec CROSS JOIN job USING (number) WHERE number = ?";
 
   private final Session session;
   private final HistoryEntry.Filter filter;
@@ -33,8 +39,6 @@ final class ExecutionMatcher {
 
   /// The ID and status of a matching execution's job.
   record Owner(JobId id, JobStatus status) {}
-
-  private record LastError(@Nullable ErrorType type, @Nullable String message) {}
 
   ExecutionMatcher(Session session, HistoryEntry.Filter filter) {
     this.session = session;
@@ -76,6 +80,8 @@ final class ExecutionMatcher {
             && (jobs.isEmpty() || jobs.contains(job))
             && filter.labels().entrySet().stream().allMatch(label -> hasLabel(job, label))
             && (filter.queues().isEmpty() || isInQueue(job))
+            && hasHandler(job)
+            && (!filter.content().readsPayload() || hasContent(job, due))
             && (filter.errors().equals(ErrorFilter.ANY) || hasError(job, due, reason));
     return matches
         ? query(JOB)
@@ -94,17 +100,36 @@ final class ExecutionMatcher {
     return queue != null && filter.queues().contains(queue);
   }
 
+  private boolean hasHandler(long job) {
+    String handler = filter.content().handler();
+    return handler == null || query(HANDLER).number(job).text(handler).first(Row::number) != null;
+  }
+
+  private boolean hasContent(long job, Instant due) {
+    ContentFilter.Fields ofJob =
+        query(CONTENT).number(job).first(row -> ContentScan.fields(row, filter.content()));
+    if (ofJob == null) {
+      return false;
+    }
+    ContentFilter.Fields fields =
+        ofJob.withPayload(ExecutionInputTable.note(session, job, due, ExecutionNote.PAYLOAD));
+    queries +=
+        1
+            + (fields.payload() == null
+                ? 0
+                : fields.payload().length() / ContentScan.BYTES_PER_LOOKUP);
+    return filter.content().matches(fields);
+  }
+
   private boolean hasError(long job, Instant due, @Nullable String reason) {
     LastError error = query(LAST_ERROR).number(job).instant(due).first(ExecutionMatcher::readError);
-    return error == null
-        ? filter.errors().matches(null, null, reason)
-        : filter.errors().matches(error.type, error.message, reason);
+    return filter.errors().matches(error == null ? LastError.ofReason(reason) : error, reason);
   }
 
   private static LastError readError(Row row) {
     Long type = row.numberOrNull();
     return new LastError(
-        type == null ? null : EnumCodes.ERROR.word(type.intValue()), row.textOrNull());
+        type == null ? null : EnumCodes.ERROR.word(type.intValue()), row.code(), row.textOrNull());
   }
 
   private SqlStatement query(String sql) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.PartialPage;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -38,6 +39,8 @@ public final class JobSearch {
   private static final String COUNT =
       "SELECT count(*) FROM (SELECT 1 FROM job WHERE number BETWEEN ? AND ? LIMIT ?)";
 
+  private static final Query NEXT =
+      Query.of("SELECT number FROM job WHERE number >= ? ORDER BY number LIMIT 1");
   private static final Query BY_STATE =
       Query.of(
           """
@@ -161,6 +164,11 @@ public final class JobSearch {
       return new PartialPage<>(found, left);
     }
 
+    /// Returns the job number after which the next step starts.
+    public long after() {
+      return after;
+    }
+
     public int count() {
       return count;
     }
@@ -177,6 +185,10 @@ public final class JobSearch {
     }
     long start = numbers.start(progress.after, down);
     long candidate = (down ? -start : start) + 1;
+    ContentScan content =
+        filter.content().equals(ContentFilter.ANY)
+            ? null
+            : new ContentScan(session, filter, numbers);
     int agreed = 0;
     boolean advanced = false;
     for (int i = 0; progress.count < progress.limit; i++) {
@@ -188,11 +200,16 @@ public final class JobSearch {
       agreed = first == candidate ? agreed + 1 : 1;
       candidate = first;
       if (agreed == conditions.size() && !textExhausted) {
-        add(Math.abs(candidate++), progress);
+        long next = content == null ? candidate : content.skipFrom(candidate);
+        if (next == candidate) {
+          add(Math.abs(next++), progress);
+        }
+        candidate = next;
         agreed = 0;
         advanced = true;
       }
-      if (textExhausted || (advanced && lookups >= STEP)) {
+      int work = lookups + (content == null ? 0 : content.lookups());
+      if (textExhausted || (advanced && work >= STEP)) {
         progress.after = Math.abs(candidate - 1);
         return progress.count == progress.limit;
       }
@@ -263,7 +280,12 @@ public final class JobSearch {
       conditions.add(from -> first(BY_PREDECESSOR, from, query -> query.text(after.value())));
     }
     String text = filter.text();
-    if (text != null) {
+    if (!filter.content().equals(ContentFilter.ANY)) {
+      // The content scan checks the text too, and only needs candidates.
+      if (conditions.isEmpty()) {
+        conditions.add(from -> first(NEXT, from, UnaryOperator.identity()));
+      }
+    } else if (text != null) {
       String pattern = "%" + text.replaceAll("([\\\\%_])", "\\\\$1") + "%";
       conditions.add(from -> text(pattern, from));
     }

@@ -33,6 +33,13 @@ public final class RedeliveryTable implements RedeliveryStore {
           + SlotTable.COLUMNS
           + " FROM slot_entry WHERE job = ? AND origin >= 2 AND at = ? ORDER BY due LIMIT 1";
 
+  private static final String COMPLETED_SINCE =
+      """
+      SELECT 1 FROM (SELECT due, outcome, recorded_at FROM ledger WHERE job = ?1 ORDER BY due DESC LIMIT ?3)
+      WHERE outcome = 0
+        AND (due > ?2 OR recorded_at > (SELECT recorded_at FROM ledger WHERE job = ?1 AND due = ?2))\
+      """;
+
   private final Session session;
   private final HistoryRows history;
 
@@ -71,5 +78,20 @@ public final class RedeliveryTable implements RedeliveryStore {
         .number(job)
         .instant(PARKED.encoded())
         .first(ExecutionRow::readEntry);
+  }
+
+  @Override
+  public boolean hasCompletedSince(long job, Instant due) {
+    return hasCompletedSince(session, job, due);
+  }
+
+  public static boolean hasCompletedSince(Session session, long job, Instant due) {
+    return session
+            .sql(COMPLETED_SINCE)
+            .number(job)
+            .instant(due)
+            .number(RECENT_EXECUTIONS)
+            .first(Row::number)
+        != null;
   }
 }

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
@@ -40,6 +41,7 @@ public final class RollupTable implements StatisticsStore.Writer {
       """;
 
   private final Session session;
+  private final HandlerRollupTable handlers;
   private final Map<Key, ExecutionTotals> changes = new HashMap<>();
 
   /// The rows that were written last. The next transaction usually updates the same ones, and
@@ -54,6 +56,7 @@ public final class RollupTable implements StatisticsStore.Writer {
 
   public RollupTable(Session session) {
     this.session = session;
+    handlers = new HandlerRollupTable(session);
   }
 
   @Override
@@ -66,6 +69,19 @@ public final class RollupTable implements StatisticsStore.Writer {
     minute(job, at).add(outcome);
   }
 
+  @Override
+  public void countForHandler(long job, HandlerKey handler, Instant at, Attempt attempt) {
+    minute(job, at).addWait(attempt.waited());
+    ExecutionTotals totals = handlers.minute(job, handler, at);
+    totals.add(attempt);
+    totals.addWait(attempt.waited());
+  }
+
+  @Override
+  public void countForHandler(long job, HandlerKey handler, Instant at, Outcome outcome) {
+    handlers.minute(job, handler, at).add(outcome);
+  }
+
   private ExecutionTotals minute(long job, Instant at) {
     Key key = Key.of(JobNumbers.namespace(job), MINUTE_MILLIS, at.toEpochMilli());
     return changes.computeIfAbsent(key, _ -> new ExecutionTotals());
@@ -73,6 +89,7 @@ public final class RollupTable implements StatisticsStore.Writer {
 
   /// Stores the counts that are summed in memory.
   public void store() {
+    handlers.store();
     if (changes.isEmpty()) {
       return;
     }
@@ -91,6 +108,7 @@ public final class RollupTable implements StatisticsStore.Writer {
 
   /// Discards the counts of a transaction that failed.
   public void forget() {
+    handlers.forget();
     written = Map.of();
     changes.clear();
   }
@@ -107,7 +125,8 @@ public final class RollupTable implements StatisticsStore.Writer {
     List<Key> hours =
         older(HOUR_MILLIS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
     hours.forEach(hour -> bind(DELETE, hour).run());
-    return minutes.size() + hours.size();
+    int removed = minutes.size() + hours.size();
+    return removed + handlers.compact(now, limit - removed);
   }
 
   /// Implements [StatisticsStore.Reader#addNamespace].
@@ -127,7 +146,7 @@ public final class RollupTable implements StatisticsStore.Writer {
     bind(SINCE, new Key(namespace, spanMillis, series.from().toEpochMilli()))
         .each(row -> {
           Instant start = row.verify(CheckedTables.ROLLUP).skip(2).instant();
-          series.update(start, period -> period.addAll(ExecutionTotals.read(row.bytes())));
+          series.update(start, period -> period.addEncoded(row.bytes()));
           return true;
         });
   }

@@ -59,7 +59,16 @@ class DashboardTest {
             .map(row -> String.valueOf(row.get("title")))
             .toList();
     assertEquals(
-        List.of("Overview", "API", "Delivery", "Schedule", "Queues", "Raft", "Storage", "JVM"),
+        List.of(
+            "Overview",
+            "API",
+            "Delivery",
+            "Schedule",
+            "Queues",
+            "Handlers",
+            "Raft",
+            "Storage",
+            "JVM"),
         rows);
     List<Object> variables =
         Json.objects(Json.child(DASHBOARD.json(), "templating"), "list").stream()

@@ -84,7 +84,7 @@ final class MonitoredCluster implements AutoCloseable {
         "hangs",
         "\"delay\":\"1s\",\"timeout\":\"1s\",\"retry\":{\"max_attempts\":1}",
         "/hangs");
-    create(node, "recurs", "\"interval\":\"PT1S\"", "/ok");
+    create(node, "recurs", "\"interval\":\"PT1S\",\"queue\":\"ticks\"", "/ok");
     create(node, "unwanted", "\"delay\":\"1h\"", "/ok");
     node.api().post("/jobs/unwanted/cancel", "{}");
     node.api().send("PUT", "/queues/mail", "{\"concurrency\":1}", Map.of());

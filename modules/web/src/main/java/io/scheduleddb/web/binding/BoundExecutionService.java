@@ -12,12 +12,17 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.NotificationService.Subject;
+import io.scheduleddb.api.store.HandlerStatistics;
+import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.StatisticsRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An [ExecutionService] for a key that is restricted to some jobs or must not see credentials. The
@@ -94,5 +99,34 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   @Override
   public TestCall test(JobSpec spec) {
     return all.test(spec);
+  }
+
+  @Override
+  public HandlerStatistics handlerStatistics(
+      HandlerStatistics.Filter filter, StatisticsRange range, Consistency consistency) {
+    Set<String> queues = filter.queues().isEmpty() ? jobs.binding().queues() : filter.queues();
+    if (queues.isEmpty()) {
+      jobs.requireAll();
+    }
+    queues.forEach(queue -> BoundLeaseService.requireWholeQueue(jobs.binding(), queue));
+    return all.handlerStatistics(
+        new HandlerStatistics.Filter(filter.namespace(), queues, filter.handler()),
+        range,
+        consistency);
+  }
+
+  @Override
+  public QueueBacklog.Emptied emptyQueue(
+      QueueBacklog.Selection selection,
+      @Nullable String reason,
+      boolean dryRun,
+      BooleanSupplier hasTime) {
+    BoundLeaseService.requireWholeQueue(jobs.binding(), selection.queue());
+    return all.emptyQueue(selection, reason, dryRun, hasTime);
+  }
+
+  @Override
+  public Subject subject(Snapshot execution) {
+    return all.subject(execution);
   }
 }

@@ -29,9 +29,9 @@ record BoundOverviewService(BoundJobs jobs, OverviewService all) implements Over
   }
 
   @Override
-  public int count(JobFilter filter, int most, Consistency consistency) {
+  public Matches count(JobFilter filter, int most, Consistency consistency) {
     JobFilter within = jobs.within(filter);
-    return within == null ? 0 : all.count(within, most, consistency);
+    return within == null ? new Matches(0, true) : all.count(within, most, consistency);
   }
 
   @Override

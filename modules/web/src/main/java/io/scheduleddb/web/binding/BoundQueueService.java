@@ -88,4 +88,10 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
   public Page<Details> monitored() {
     throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all queues");
   }
+
+  @Override
+  public Constraints constraints(String name) {
+    require(name);
+    return all.constraints(name);
+  }
 }

@@ -52,7 +52,7 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
       boolean resume) {
     HistoryEntry.Filter within = jobs.within(filter);
     return within == null
-        ? new Redelivered(0, 0, null)
+        ? new Redelivered(0, 0, 0, null)
         : all.redeliver(within, after, limit, reason, resume);
   }
 
@@ -67,6 +67,13 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
     jobs.require(id);
     require(backfill);
     return all.plan(id, backfill);
+  }
+
+  @Override
+  public Redelivered preview(
+      HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit) {
+    HistoryEntry.Filter within = jobs.within(filter);
+    return within == null ? new Redelivered(0, 0, 0, null) : all.preview(within, after, limit);
   }
 
   private void require(Backfill backfill) {

@@ -64,6 +64,11 @@ record MaskedQueueService(QueueService all) implements QueueService {
     return masked(all.monitored());
   }
 
+  @Override
+  public Constraints constraints(String name) {
+    return all.constraints(name);
+  }
+
   private static Page<Details> masked(Page<Details> page) {
     return new Page<>(page.items().stream().map(MaskedQueueService::masked).toList(), page.more());
   }

@@ -55,8 +55,8 @@ record BulkChange(
 
   /// Predicts whether the action would succeed, by repeating the scheduler's status checks.
   /// `BulkActionsIT` verifies that both give the same result. The caller has already waited for
-  /// this node to catch up.
-  void check(JobId id) {
+  /// this node to catch up. Returns the job.
+  Job check(JobId id) {
     Job job = jobs.job(id, Consistency.LOCAL);
     JobStatus status = job.status();
     if (form.action() == BulkForm.Action.RETRY && jobs.pendingRetry(job) == null) {
@@ -77,6 +77,7 @@ record BulkChange(
           ? notMovable()
           : new ProblemException(Problem.Kind.CONFLICT, "the job's status is " + status.text());
     }
+    return job;
   }
 
   private boolean isActive(Job job) {

@@ -19,6 +19,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.http.SharedWorkMeter;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.Scalars;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,18 @@ import org.jspecify.annotations.Nullable;
 /// `POST /jobs/bulk`: applies one action to the jobs that match a filter, or to a list of jobs.
 public final class BulkEndpoints {
   private static final List<String> FILTER =
-      List.of("status", "type", "label", "queue", "q", "last_outcome", "retrying", "after");
+      List.of(
+          "status",
+          "type",
+          "label",
+          "queue",
+          "q",
+          "last_outcome",
+          "retrying",
+          "after",
+          "handler",
+          "payload",
+          "contains");
 
   public static final Set<String> QUERY =
       Stream.concat(FILTER.stream(), Stream.of("cursor", "limit", "dry_run"))
@@ -73,14 +85,21 @@ public final class BulkEndpoints {
             node.services().deliveries(),
             node.clock());
     Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    Set<JobId> recurring = new HashSet<>();
     if (dryRun) {
-      selection.ids.forEach(id -> attempt(id, change::check, refusals));
+      Consumer<JobId> check =
+          id -> {
+            if (change.check(id).spec().schedule().recurring()) {
+              recurring.add(id);
+            }
+          };
+      selection.ids.forEach(id -> attempt(id, check, refusals));
     } else {
       applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
       int done = selection.ids.size() - refusals.size();
       BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
     }
-    return ApiResponse.ok(result(selection, refusals, dryRun));
+    return ApiResponse.ok(result(selection, refusals, dryRun, recurring.size()));
   }
 
   private static Selection matching(ApiRequest request) {
@@ -116,7 +135,9 @@ public final class BulkEndpoints {
         null);
   }
 
-  private static void applyConcurrently(
+  /// Changes the jobs, and adds the reason for each refusal to `refusals`, which must be
+  /// thread-safe.
+  static void applyConcurrently(
       List<JobId> ids, Consumer<JobId> change, Map<JobId, String> refusals) {
     Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
     AuditedRequest audited = AuditedRequest.CURRENT.isBound() ? AuditedRequest.CURRENT.get() : null;
@@ -148,7 +169,7 @@ public final class BulkEndpoints {
   }
 
   private static JsonBuffer result(
-      Selection selection, Map<JobId, String> refusals, boolean dryRun) {
+      Selection selection, Map<JobId, String> refusals, boolean dryRun, int recurring) {
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("done").number(selection.ids.size() - refusals.size());
     out.name("refused").number(refusals.size()).name("refusals").open('[');
@@ -160,7 +181,7 @@ public final class BulkEndpoints {
     if (dryRun) {
       out.name("dry_run").bool(true).name("job_ids").open('[');
       first(selection, id -> !refusals.containsKey(id)).forEach(id -> out.text(id.name()));
-      out.close(']');
+      out.close(']').name("recurring").number(recurring);
     }
     if (selection.next != null) {
       out.name("next_cursor").text(Cursor.of(selection.next));

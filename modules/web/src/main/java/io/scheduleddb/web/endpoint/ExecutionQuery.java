@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.delivery.ErrorFilter;
+import io.scheduleddb.api.delivery.ErrorGroup;
 import io.scheduleddb.api.delivery.ExecutionProgress.Kind;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.ErrorType;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The filter parameters of the endpoints that span the executions of many jobs.
 ///
@@ -29,8 +31,34 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
   private static final Set<Kind> OPEN = EnumSet.of(Kind.RUNNING, Kind.RETRYING, Kind.WAITING);
   private static final int MAX_ERROR_LENGTH = 500;
 
+  /// Returns the names of the parameters that all these endpoints have, and `more`.
+  static Set<String> parameters(String... more) {
+    return Stream.concat(
+            Stream.of(
+                "job",
+                "label",
+                "queue",
+                "handler",
+                "payload",
+                "error_type",
+                "error",
+                "error_group",
+                "from",
+                "to",
+                "cursor"),
+            Stream.of(more))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /// Reads a query for the executions that wait for a retry.
+  static ExecutionQuery readRetrying(ApiRequest exchange) {
+    return new ExecutionQuery(filter(exchange, Set.of()), Set.of(Kind.RETRYING));
+  }
+
   /// Reads a query that may ask for open executions.
-  static ExecutionQuery read(ApiRequest exchange) {
+  ///
+  /// @param defaultStates selected in addition to the failed executions if `status` is absent
+  static ExecutionQuery read(ApiRequest exchange, Set<Kind> defaultStates) {
     Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
     Set<Kind> states = EnumSet.noneOf(Kind.class);
     Map<String, Runnable> words = new LinkedHashMap<>();
@@ -52,8 +80,9 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
       }
       select.run();
     }
-    return new ExecutionQuery(
-        filter(exchange, outcomes.isEmpty() && states.isEmpty() ? UNDELIVERED : outcomes), states);
+    return outcomes.isEmpty() && states.isEmpty()
+        ? new ExecutionQuery(filter(exchange, UNDELIVERED), defaultStates)
+        : new ExecutionQuery(filter(exchange, outcomes), states);
   }
 
   /// Reads a query for finished executions only.
@@ -68,10 +97,7 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
     if (job != null && !ResourceName.isValid(job)) {
       throw QueryParameters.bad("job", "is not a valid job ID");
     }
-    String queue = query.one("queue");
-    if (queue != null && !ResourceName.isValid(queue)) {
-      throw QueryParameters.bad("queue", "is not a valid queue name");
-    }
+
     Instant from = query.maybeInstant("from");
     Instant to = query.maybeInstant("to");
     if (from != null && to != null && !from.isBefore(to)) {
@@ -83,11 +109,12 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
             ? Set.of()
             : exchange.qualified(job).stream().map(JobId::new).collect(Collectors.toSet()),
         JobListEndpoints.labels(query),
-        queue == null ? Set.of() : exchange.qualified(queue),
+        FilterParameters.queues(exchange),
         from,
         to,
         exchange.in(),
-        errors(query));
+        errors(query),
+        FilterParameters.content(exchange));
   }
 
   private static ErrorFilter errors(QueryParameters query) {
@@ -96,7 +123,13 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
       throw QueryParameters.bad(
           "error", "must be at most " + MAX_ERROR_LENGTH + " characters long");
     }
-    return new ErrorFilter(query.some("error_type", ErrorType.class, ErrorType::text), text);
+    String group = query.one("error_group");
+    if (group != null && !ErrorGroup.ID.matcher(group).matches()) {
+      throw QueryParameters.bad(
+          "error_group",
+          "\"" + group + "\" must be the ID of an error group, which has 16 hexadecimal digits");
+    }
+    return new ErrorFilter(query.some("error_type", ErrorType.class, ErrorType::text), text, group);
   }
 
   private static List<String> values(QueryParameters query, String name) {

@@ -1,9 +1,11 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -37,6 +39,9 @@ public final class JobListEndpoints {
           "label",
           "queue",
           "q",
+          "handler",
+          "payload",
+          "contains",
           "last_outcome",
           "retrying",
           "after",
@@ -71,8 +76,7 @@ public final class JobListEndpoints {
                   Cursor.of(place.at().toEpochMilli(), place.job(), place.due().toEpochMilli()),
               out -> {
                 if (matches) {
-                  out.name("matches")
-                      .number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
+                  write(out, overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
                 }
               })
           .respond(exchange, upcoming(exchange, filter, limit));
@@ -86,6 +90,7 @@ public final class JobListEndpoints {
             && filter.lastOutcomes().isEmpty()
             && filter.retrying() == null
             && filter.after() == null
+            && filter.content().equals(ContentFilter.ANY)
             && !exchange.rights().binding().isBound();
     NamespaceService namespaces = exchange.parts().services().namespaces();
     return new ListResponse<Job, Long>(
@@ -99,10 +104,17 @@ public final class JobListEndpoints {
                 out.name("total").number(total(counts, filter.statuses()));
               }
               if (matches) {
-                out.name("matches").number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
+                write(out, overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
               }
             })
         .respond(exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency()));
+  }
+
+  private static void write(JsonBuffer out, OverviewService.Matches matches) {
+    out.name("matches").number(matches.count());
+    if (!matches.complete()) {
+      out.name("matches_complete").bool(false);
+    }
   }
 
   /// Returns whether the request sorts jobs by their next scheduled time.
@@ -164,7 +176,8 @@ public final class JobListEndpoints {
         NEWEST_FIRST.equals(sort),
         exchange.in(),
         query.one("retrying") == null ? null : query.bool("retrying"),
-        predecessor(exchange));
+        predecessor(exchange),
+        FilterParameters.content(exchange));
   }
 
   private static @Nullable JobId predecessor(ApiRequest exchange) {

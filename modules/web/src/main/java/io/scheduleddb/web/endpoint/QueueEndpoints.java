@@ -18,6 +18,7 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.lease.QueueDiagnosis;
 import io.scheduleddb.web.lease.WorkerDirectory;
 import io.scheduleddb.web.resource.LeaseWriter;
 import io.scheduleddb.web.resource.NotificationFields;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The endpoints under `/queues`.
 public final class QueueEndpoints {
+  public static final Set<String> QUERY = Set.of("explain", QueryParameters.CONSISTENCY);
+  public static final Set<String> LIST_QUERY =
+      Set.of("explain", "cursor", "limit", QueryParameters.CONSISTENCY);
+
   private static final String LIMITED_KEYS =
       "with key_concurrency, a failing job holds its key, so new jobs with a concurrency_key"
           + " get the short retry policy (5 attempts within 15 s) unless they set retry";
@@ -121,10 +126,22 @@ public final class QueueEndpoints {
     boolean askMembers = exchange.query().consistency() != Consistency.LOCAL;
     Map<String, List<WorkerStatus>> pollers = workers.pollers(names, exchange.parts(), askMembers);
     LeaseService leases = exchange.parts().services().leases();
+    boolean explains = exchange.query().bool("explain");
     return (shown, out) -> {
       String name = shown.queue().name();
       write(shown, out);
-      write(leases.leasesOf(name), pollers.getOrDefault(name, List.of()), out);
+      QueueLeases held = leases.leasesOf(name);
+      List<WorkerStatus> polling = pollers.getOrDefault(name, List.of());
+      write(held, polling, out);
+      if (explains) {
+        new QueueDiagnosis(
+                shown,
+                exchange.parts().services().queues().constraints(name),
+                polling,
+                held.holders(),
+                exchange.parts().clock().instant())
+            .write(out);
+      }
       out.close('}');
     };
   }

@@ -2,14 +2,9 @@ package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.web.http.ApiRequest;
@@ -18,27 +13,12 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.Map;
 import java.util.Set;
 
 /// The endpoints that redeliver finished executions.
 public final class RedeliveryEndpoints {
   /// The query parameters of a bulk redelivery.
-  public static final Set<String> FILTER =
-      Set.of(
-          "status",
-          "job",
-          "label",
-          "queue",
-          "error_type",
-          "error",
-          "from",
-          "to",
-          "cursor",
-          "limit",
-          "dry_run");
+  public static final Set<String> FILTER = ExecutionQuery.parameters("status", "limit", "dry_run");
 
   private RedeliveryEndpoints() {}
 
@@ -65,70 +45,23 @@ public final class RedeliveryEndpoints {
     QueryParameters query = exchange.query();
     ControlForm form = ControlForm.read(exchange.content().text(), "reason", "resume");
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
-    if (query.bool("dry_run")) {
-      return ApiResponse.ok(counts(preview(exchange, limit)).name("dry_run").bool(true).close('}'));
+    boolean dryRun = query.bool("dry_run");
+    HistoryEntry.Filter filter = ExecutionQuery.readFinished(exchange);
+    RedeliveryService service = exchange.parts().redeliveries();
+    RedeliveryService.Redelivered result =
+        dryRun
+            ? service.preview(filter, Cursor.place(query), limit)
+            : service.redeliver(filter, Cursor.place(query), limit, form.reason, form.resume);
+    if (!dryRun) {
+      BulkLog.write(exchange, "redeliver", result.taken(), result.left(), form.reason);
     }
-    RedeliveryService.Redelivered redelivered =
-        exchange
-            .parts()
-            .redeliveries()
-            .redeliver(
-                ExecutionQuery.readFinished(exchange),
-                Cursor.place(query),
-                limit,
-                form.reason,
-                form.resume);
-    BulkLog.write(exchange, "redeliver", redelivered.taken(), redelivered.left(), form.reason);
-    return ApiResponse.json(Status.ACCEPTED_202, counts(redelivered).close('}'));
-  }
-
-  /// Returns an unclosed JSON object with the counts and the cursor.
-  private static JsonBuffer counts(RedeliveryService.Redelivered redelivered) {
     JsonBuffer out = new JsonBuffer().open('{');
-    out.name("taken").number(redelivered.taken()).name("left").number(redelivered.left());
-    if (redelivered.next() != null) {
-      out.name("next_cursor").text(Cursor.of(redelivered.next()));
+    out.name("taken").number(result.taken()).name("left").number(result.left());
+    if (result.completedSince() > 0) {
+      out.name("completed_since").number(result.completedSince());
     }
-    return out;
-  }
-
-  /// Counts the executions that a bulk redelivery would redeliver. Like the state machine, it skips
-  /// executions of cancelled jobs and executions whose scheduled time is in the future.
-  private static RedeliveryService.Redelivered preview(ApiRequest exchange, int limit) {
-    ResultPage<HistoryEntry, HistoryEntry.Place> page =
-        exchange
-            .parts()
-            .redeliveries()
-            .settled(
-                ExecutionQuery.readFinished(exchange),
-                Cursor.place(exchange.query()),
-                limit,
-                exchange.awaitConsistency());
-    JobService jobs = exchange.parts().scheduling();
-    Instant now = exchange.parts().clock().instant();
-    Map<JobId, Boolean> accepting = new HashMap<>();
-    int taken = 0;
-    int left = 0;
-    for (Iterator<HistoryEntry> entries = page.items(); entries.hasNext(); ) {
-      HistoryEntry entry = entries.next();
-      if (!entry.execution().due().isAfter(now)
-          && accepting.computeIfAbsent(entry.id(), id -> acceptsRedelivery(id, jobs))) {
-        taken++;
-      } else {
-        left++;
-      }
-    }
-    return new RedeliveryService.Redelivered(taken, left, page.next());
-  }
-
-  private static boolean acceptsRedelivery(JobId id, JobService jobs) {
-    try {
-      return jobs.job(id, Consistency.LOCAL).status() != JobStatus.CANCELLED;
-    } catch (ProblemException refusal) {
-      if (refusal.problem().kind() == Problem.Kind.NOT_FOUND) {
-        return false;
-      }
-      throw refusal;
-    }
+    String cursor = result.next() == null ? null : Cursor.of(result.next());
+    return ApiResponse.json(
+        dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor));
   }
 }

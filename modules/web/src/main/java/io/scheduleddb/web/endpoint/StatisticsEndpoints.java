@@ -1,68 +1,110 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.HandlerStatistics;
+import io.scheduleddb.api.store.StatisticsRange;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
-import java.time.Duration;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The endpoints that report calls and outcomes over time.
 public final class StatisticsEndpoints {
   public static final Set<String> QUERY = Set.of("range", QueryParameters.CONSISTENCY);
 
-  /// The values of the parameter `range`. Beyond a day, the steps are whole hours, because older
-  /// rollups cover an hour each.
-  private static final List<Range> RANGES =
-      List.of(
-          new Range("1h", Duration.ofMinutes(1), 60),
-          new Range("6h", Duration.ofMinutes(5), 72),
-          new Range("24h", Duration.ofMinutes(15), 96),
-          new Range("7d", Duration.ofHours(2), 84),
-          new Range("30d", Duration.ofHours(6), 120));
+  public static final Set<String> FILTER =
+      Set.of("range", "queue", "handler", QueryParameters.CONSISTENCY);
 
-  private record Range(String name, Duration step, int periods) {}
+  private static final int MAX_LISTED_HANDLERS = 200;
 
   private StatisticsEndpoints() {}
 
   /// `GET /executions/stats`.
   public static ApiResponse namespace(ApiRequest exchange) {
-    Range range = range(exchange.query());
+    if (exchange.query().one("queue") != null || exchange.query().one("handler") != null) {
+      HandlerStatistics filtered = filtered(exchange);
+      return response(new ExecutionService.Statistics(filtered.series(), filtered.isComplete()));
+    }
+    StatisticsRange range = range(exchange.query());
     return response(
         exchange
             .parts()
             .services()
             .executions()
-            .statistics(exchange.in(), range.step, range.periods, exchange.awaitConsistency()));
+            .statistics(exchange.in(), range.step(), range.periods(), exchange.awaitConsistency()));
+  }
+
+  /// `GET /executions/stats/handlers`.
+  public static ApiResponse handlers(ApiRequest exchange) {
+    HandlerStatistics statistics = filtered(exchange);
+    ExecutionSeries series = statistics.series();
+    JsonBuffer out = new JsonBuffer().open('{').name("from").instant(series.from());
+    out.name("to").instant(series.start(series.periods().size()));
+    out.name("complete")
+        .bool(statistics.isComplete() && statistics.byHandler().size() <= MAX_LISTED_HANDLERS);
+    out.name("handlers").open('[');
+    statistics.byHandler().entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> -each.getValue().calls()))
+        .limit(MAX_LISTED_HANDLERS)
+        .forEach(each -> writeHandler(each.getKey(), each.getValue(), out));
+    return ApiResponse.ok(out.close(']').close('}'));
+  }
+
+  private static void writeHandler(HandlerKey key, ExecutionTotals totals, JsonBuffer out) {
+    LocalNames.write("queue", key.queue(), out.open('{'));
+    if (!key.handler().isEmpty()) {
+      out.name("handler").text(key.handler());
+    }
+    write(totals, out);
+    out.close('}');
+  }
+
+  private static HandlerStatistics filtered(ApiRequest exchange) {
+    HandlerStatistics.Filter filter =
+        new HandlerStatistics.Filter(
+            exchange.in(),
+            FilterParameters.queues(exchange),
+            FilterParameters.handler(exchange.query()));
+    return exchange
+        .parts()
+        .services()
+        .executions()
+        .handlerStatistics(filter, range(exchange.query()), exchange.awaitConsistency());
   }
 
   /// `GET /jobs/{id}/stats`.
   public static ApiResponse job(ApiRequest exchange) {
-    Range range = range(exchange.query());
+    StatisticsRange range = range(exchange.query());
     return response(
         exchange
             .parts()
             .services()
             .executions()
-            .jobStatistics(exchange.id(), range.step, range.periods, exchange.awaitConsistency()));
+            .jobStatistics(
+                exchange.id(), range.step(), range.periods(), exchange.awaitConsistency()));
   }
 
-  private static Range range(QueryParameters query) {
+  private static StatisticsRange range(QueryParameters query) {
     String name = query.one("range");
-    return RANGES.stream()
-        .filter(range -> name == null || range.name.equals(name))
+    return Stream.of(StatisticsRange.values())
+        .filter(range -> name == null || range.text().equals(name))
         .findFirst()
         .orElseThrow(() ->
             QueryParameters.bad(
                 "range",
                 "must be one of "
-                    + RANGES.stream().map(Range::name).collect(Collectors.joining(", "))));
+                    + Stream.of(StatisticsRange.values())
+                        .map(StatisticsRange::text)
+                        .collect(Collectors.joining(", "))));
   }
 
   private static ApiResponse response(ExecutionService.Statistics statistics) {
@@ -102,6 +144,12 @@ public final class StatisticsEndpoints {
       out.name("response_time_max_ms").number(totals.responseTime(1).toMillis());
       out.name("lateness_p50_ms").number(totals.lateness(0.5).toMillis());
       out.name("lateness_p99_ms").number(totals.lateness(0.99).toMillis());
+    }
+    if (totals.waits() > 0) {
+      out.name("queue_wait_mean_ms").number(totals.meanQueueWait().toMillis());
+      out.name("queue_wait_p50_ms").number(totals.queueWait(0.5).toMillis());
+      out.name("queue_wait_p99_ms").number(totals.queueWait(0.99).toMillis());
+      out.name("queue_wait_max_ms").number(totals.queueWait(1).toMillis());
     }
   }
 }

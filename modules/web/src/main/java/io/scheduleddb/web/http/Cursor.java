@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.store.QueueBacklog;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -109,6 +110,14 @@ public final class Cursor {
     return value == null
         ? null
         : new LeaseStatus.Position(value[0], Instant.ofEpochMilli(value[1]));
+  }
+
+  /// Decodes the `cursor` parameter as a position in the backlog of a queue.
+  public static QueueBacklog.Position backlogPosition(QueryParameters query) {
+    long[] value = values(query, 2);
+    return value == null
+        ? QueueBacklog.Position.START
+        : new QueueBacklog.Position(value[0], Instant.ofEpochMilli(value[1]));
   }
 
   private static long @Nullable [] values(QueryParameters query, int count) {

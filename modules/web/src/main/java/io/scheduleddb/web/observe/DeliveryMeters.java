@@ -4,6 +4,7 @@ import io.helidon.metrics.api.Counter;
 import io.helidon.metrics.api.Timer;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.util.EnumMap;
@@ -31,6 +32,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Map<Outcome, Counter> outcomes;
   private final Timer lateness;
   private final Timer calls;
+  private final HandlerMeters handlers;
   private final Counter notificationsDelivered;
   private final Counter notificationsFailed;
   private final Counter grants;
@@ -39,6 +41,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Counter missedInOverload;
 
   DeliveryMeters(MeterFactory meterFactory) {
+    handlers = new HandlerMeters(meterFactory);
     delivered = meterFactory.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
     for (ErrorType error : ErrorType.values()) {
       if (!error.isOfLease()) {
@@ -165,5 +168,10 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   @Override
   public void missedInOverload(int executions) {
     missedInOverload.increment(executions);
+  }
+
+  @Override
+  public void handled(HandlerKey handler, Attempt attempt) {
+    handlers.count(handler, attempt);
   }
 }

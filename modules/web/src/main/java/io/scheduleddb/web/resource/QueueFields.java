@@ -74,6 +74,8 @@ public final class QueueFields {
           "in_flight",
           "leased",
           "workers",
+          "handlers",
+          "obstacles",
           "reason");
 
   private static final ObjectReader<QueueFields> READER =

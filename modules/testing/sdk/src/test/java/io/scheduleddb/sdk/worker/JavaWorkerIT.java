@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.AfterOutcome;
 import io.scheduleddb.client.Execution;
+import io.scheduleddb.client.ExecutionFilter;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobFilter;
@@ -234,5 +235,29 @@ class JavaWorkerIT {
       NODE.advance(Duration.ofSeconds(5));
       program.awaitOutput("Hello, Ada");
     }
+  }
+
+  @Test
+  void aBacklogCanBeSearchedAndEmptied() {
+    var client = NODE.client();
+    client.jobs().create(job("a").payload(Map.of("order", "ORD-7")));
+    client.jobs().create(job("b"));
+    assertEquals(
+        List.of("a"),
+        client
+            .jobs()
+            .list(new JobFilter().handler("h").payloadContains("ord-7"))
+            .map(each -> each.id())
+            .toList());
+    ExecutionFilter filter = new ExecutionFilter().queue("q").handler("h");
+    assertEquals(0, client.executions().previewRetryAll(filter).done());
+    assertEquals(2, client.queues().previewEmpty("q"));
+    assertEquals(2, client.queues().empty("q"));
+    assertEquals(
+        2,
+        client
+            .executions()
+            .list(filter.outcome(Outcome.CANCELLED).errorContains("emptied"))
+            .count());
   }
 }

@@ -233,7 +233,9 @@ public final class OpenApiValidator {
   private void examples(String at, JsonNode node, List<String> wrong) {
     boolean hasSchema = node.has("schema");
     String schema = hasSchema ? at + "/schema" : at;
-    if (node.has("example") && (hasSchema || at.contains("/schemas/") || at.contains("/schema/"))) {
+    if (node.has("example")
+        && !at.endsWith("/properties")
+        && (hasSchema || at.contains("/schemas/") || at.contains("/schema/"))) {
       example(schema, node.get("example"), wrong);
     }
     if (hasSchema && node.has("examples")) {

@@ -21,6 +21,7 @@ public enum HistoryKind {
   LEASES(8, 3, setup -> new LeaseHistory(setup, false).play()),
   ORDERED_LEASES(20, 9, setup -> new LeaseHistory(setup, true).play()),
   QUEUE_ORDER(20, 13, setup -> new QueueOrderHistory(setup).play()),
+  REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());
 

@@ -2,7 +2,8 @@ package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.HistoryEntry;
-import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.delivery.LastError;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
@@ -54,14 +55,18 @@ final class MemoryHistory {
       Tables tables, HistoryEntry.Filter filter, ExecutionKey it, @Nullable String reason) {
     Job job = tables.jobs.get(it.job());
     Map.Entry<Tables.Try, Attempt> last = tables.attempts(it.job(), it.due(), it.due()).lastEntry();
-    ErrorType type = last == null ? null : last.getValue().result().errorType();
-    String message = last == null ? null : last.getValue().result().errorMessage();
+    LastError error = last == null ? LastError.ofReason(reason) : LastError.of(last.getValue());
     return job != null
         && (filter.namespace() == null || filter.namespace().has(job.id().value()))
         && (filter.jobs().isEmpty() || filter.jobs().contains(job.id()))
         && job.spec().labels().entrySet().containsAll(filter.labels().entrySet())
         && isIn(filter.queues(), job.spec().placement().queue())
-        && filter.errors().matches(type, message, reason);
+        && filter.errors().matches(error, reason)
+        && filter
+            .content()
+            .matches(
+                ContentFilter.Fields.of(job.spec())
+                    .withPayload(tables.dependencies.payload(it.job(), it.due())));
   }
 
   private static HistoryEntry settled(Tables tables, ExecutionKey it) {

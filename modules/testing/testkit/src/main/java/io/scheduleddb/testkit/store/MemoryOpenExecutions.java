@@ -1,10 +1,15 @@
 package io.scheduleddb.testkit.store;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
+import io.scheduleddb.api.store.QueueBacklog;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Searches the slot entries of all jobs.
@@ -54,6 +60,35 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
         .limit(limit)
         .map(load -> new JobStore.SlotLoad(load.getKey(), load.getValue()))
         .toList();
+  }
+
+  @Override
+  public QueueBacklog.Batch backlog(QueueBacklog.Selection selection, Instant now, int limit) {
+    Tables.ExecutionKey before =
+        new Tables.ExecutionKey(selection.before().job(), selection.before().due());
+    List<QueueBacklog.Item> items =
+        store.committed(tables ->
+            tables.pending.headMap(before, false).descendingMap().values().stream()
+                .filter(entry ->
+                    !entry.at().isAfter(now) || entry.state() == QUEUED || entry.state() == PARKED)
+                .flatMap(entry ->
+                    item(entry, Objects.requireNonNull(tables.jobs.get(entry.job())), selection))
+                .limit(limit)
+                .toList());
+    return new QueueBacklog.Batch(items, items.size() == limit ? items.getLast().position() : null);
+  }
+
+  private static Stream<QueueBacklog.Item> item(
+      SlotEntry entry, Job job, QueueBacklog.Selection selection) {
+    boolean recurring = job.spec().schedule().recurring();
+    boolean matches =
+        job.spec().placement().name().equals(selection.queue())
+            && new ContentFilter(selection.handler(), null, null)
+                .matches(ContentFilter.Fields.of(job.spec()))
+            && !(recurring && entry.due().equals(job.nextDue()));
+    return matches
+        ? Stream.of(new QueueBacklog.Item(entry, job.id(), job.status(), recurring))
+        : Stream.empty();
   }
 
   private Scan scan(

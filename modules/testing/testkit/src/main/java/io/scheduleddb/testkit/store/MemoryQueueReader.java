@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -138,5 +139,20 @@ final class MemoryQueueReader implements QueueStore.Reader {
           .map(name -> queue(tables, name))
           .toList();
     });
+  }
+
+  @Override
+  public QueueDemand demand(String queue) {
+    QueueDemand demand = new QueueDemand();
+    for (Stage stage : List.of(Stage.READY, Stage.TURN, Stage.KEY)) {
+      List<QueueTicket> tickets =
+          store.committed(tables ->
+              tables.tickets.values().stream().filter(MemoryQueues.in(queue, stage)).toList());
+      tickets.stream()
+          .flatMap(ticket -> Stream.ofNullable(ticket.work()))
+          .forEach(work -> demand.add(work.handler(), stage, 1));
+      demand.addBehindKeys(stage == Stage.READY ? 0 : tickets.size());
+    }
+    return demand;
   }
 }

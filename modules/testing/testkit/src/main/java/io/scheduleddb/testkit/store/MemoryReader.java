@@ -381,4 +381,9 @@ final class MemoryReader implements JobStore.Reader {
     int rows = store.<Integer>committed(tables -> tables.jobs.size() + tables.entries.size());
     return new JobStore.Size(1L + rows, 1L + store.unsafe());
   }
+
+  @Override
+  public boolean hasCompletedSince(long job, Instant due) {
+    return store.committed(tables -> MemoryRedeliveries.hasCompletedSince(tables, job, due));
+  }
 }

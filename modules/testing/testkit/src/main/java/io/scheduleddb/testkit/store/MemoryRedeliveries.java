@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.store;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
@@ -44,5 +45,20 @@ record MemoryRedeliveries(Tables tables, MemoryWriter writer) implements Redeliv
   @Override
   public @Nullable SlotEntry waiting(long job) {
     return entries(job).filter(entry -> entry.state() == PARKED).findFirst().orElse(null);
+  }
+
+  @Override
+  public boolean hasCompletedSince(long job, Instant due) {
+    return hasCompletedSince(tables, job, due);
+  }
+
+  static boolean hasCompletedSince(Tables tables, long job, Instant due) {
+    Ending own = tables.history.get(new ExecutionKey(job, due));
+    return Tables.of(job, tables.history).descendingMap().entrySet().stream()
+        .limit(RECENT_EXECUTIONS)
+        .filter(each -> each.getValue().outcome() == Outcome.COMPLETED)
+        .anyMatch(each ->
+            each.getKey().due().isAfter(due)
+                || (own != null && each.getValue().recordedAt().isAfter(own.recordedAt())));
   }
 }

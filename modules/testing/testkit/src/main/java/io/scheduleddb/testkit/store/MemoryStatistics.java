@@ -2,10 +2,12 @@ package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.StatisticsStore;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -42,7 +44,9 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
       var _ =
           store.committed(tables -> {
             tables.rollups.forEach((period, totals) -> {
-              if (namespace == null ? period.namespace != TEAMS : isOf(tables, namespace, period)) {
+              if (namespace == null
+                  ? period.namespace != TEAMS
+                  : isOf(tables, namespace, period.namespace)) {
                 series.update(period.start, each -> each.addAll(totals));
               }
             });
@@ -50,9 +54,25 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
           });
     }
 
-    private static boolean isOf(Tables tables, NamespaceName namespace, RollupKey period) {
+    @Override
+    public void addHandlers(HandlerStatistics statistics) {
+      NamespaceName namespace = statistics.filter().namespace();
+      var _ =
+          store.committed(tables -> {
+            tables.handlerRollups.forEach((key, totals) -> {
+              Instant start = Instant.ofEpochMilli(key.startMillis());
+              if (!start.isBefore(statistics.series().from())
+                  && (namespace == null || isOf(tables, namespace, key.namespace()))) {
+                statistics.add(key.handler(), start, totals::toBytes);
+              }
+            });
+            return statistics;
+          });
+    }
+
+    private static boolean isOf(Tables tables, NamespaceName namespace, long number) {
       Long job = tables.numbers.get(namespace.isDefault() ? Tables.ONLY : namespace.value());
-      return job != null && job >> MemoryNamespaces.BITS == period.namespace;
+      return job != null && job >> MemoryNamespaces.BITS == number;
     }
 
     @Override
@@ -97,6 +117,20 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
     change(job, at, totals -> totals.add(outcome));
   }
 
+  @Override
+  public void countForHandler(long job, HandlerKey handler, Instant at, Attempt attempt) {
+    Consumer<ExecutionTotals> addWait = totals -> totals.addWait(attempt.waited());
+    change(job, at, addWait);
+    new MemoryHandlerRollups(tables, writer)
+        .change(job, handler, at, addWait.andThen(totals -> totals.add(attempt)));
+  }
+
+  @Override
+  public void countForHandler(long job, HandlerKey handler, Instant at, Outcome outcome) {
+    new MemoryHandlerRollups(tables, writer)
+        .change(job, handler, at, totals -> totals.add(outcome));
+  }
+
   private void change(long job, Instant at, Consumer<ExecutionTotals> change) {
     long namespace = job >> MemoryNamespaces.BITS;
     change(new RollupKey(ChronoUnit.MINUTES, at, namespace), change);
@@ -127,7 +161,8 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
     List<RollupKey> hours =
         older(ChronoUnit.HOURS, now.minus(StatisticsStore.HOURS_KEPT), limit - minutes.size());
     hours.forEach(hour -> writer.set(tables.rollups, hour, null));
-    return minutes.size() + hours.size();
+    int removed = minutes.size() + hours.size();
+    return removed + new MemoryHandlerRollups(tables, writer).compact(now, limit - removed);
   }
 
   private List<RollupKey> older(ChronoUnit unit, Instant before, int limit) {

@@ -26,6 +26,7 @@ import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.HandlerRollupKey;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.StoredSize;
@@ -89,6 +90,8 @@ final class Tables {
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
   final NavigableMap<MemoryStatistics.RollupKey, ExecutionTotals> rollups =
       new TreeMap<>(MemoryStatistics.RollupKey.ORDER);
+  final NavigableMap<HandlerRollupKey, ExecutionTotals> handlerRollups =
+      new TreeMap<>(MemoryHandlerRollups.ORDER);
   final NavigableMap<Long, List<MemoryPastSpecs.PastSpec>> pastSpecs = new TreeMap<>();
   final NavigableMap<String, Long> pastSpecStart = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
@@ -193,6 +196,7 @@ final class Tables {
         metered,
         recordUsage,
         rollups,
+        handlerRollups,
         pastSpecs,
         pastSpecStart,
         zoneData,

@@ -1,0 +1,71 @@
+package io.scheduleddb.api.delivery;
+
+import io.scheduleddb.api.Abbreviation;
+import io.scheduleddb.api.job.ErrorType;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The errors that differ only in IDs and numbers. Groups are computed when they are read, so they
+/// cost nothing per attempt, and include all history.
+///
+/// @param httpStatus 0 if there was no response
+/// @param pattern the start of the message, with `*` for each variable part
+public record ErrorGroup(@Nullable ErrorType type, int httpStatus, String pattern) {
+  /// The syntax of an [#id].
+  public static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+
+  private static final int MAX_PATTERN_CHARS = 300;
+  private static final int MIN_RANDOM_CHARS = 12;
+  private static final Pattern WORD =
+      Pattern.compile("[\\p{L}\\w+-](?:[\\p{L}\\w.@+%-]*[\\p{L}\\w])?");
+  private static final Pattern NAME_WITH_DIGITS =
+      Pattern.compile("[A-Za-z][\\w.]*(Exception|Error)");
+  private static final Pattern HEXADECIMAL = Pattern.compile("(?:.*[_-])?(?:[a-f]{7,}|[A-F]{7,})");
+
+  /// Adjacent variable parts, such as a time or a list of any length.
+  private static final Pattern RUN = Pattern.compile("\\*[*\\s,:/]*\\*");
+
+  static ErrorGroup of(@Nullable ErrorType type, int httpStatus, String message) {
+    String status = httpStatus == 0 ? "" : Integer.toString(httpStatus);
+    String masked =
+        WORD.matcher(message)
+            .replaceAll(
+                word -> isVariable(word.group()) && !isStatus(message, word, status) ? "*" : "$0");
+    String pattern = RUN.matcher(masked).replaceAll("*").strip();
+    return new ErrorGroup(type, httpStatus, Abbreviation.of(pattern, MAX_PATTERN_CHARS));
+  }
+
+  /// Returns whether a word is the status in the message of a failed call.
+  private static boolean isStatus(String message, MatchResult word, String status) {
+    return word.group().equals(status) && message.substring(0, word.start()).endsWith(" answered ");
+  }
+
+  private static boolean isVariable(String word) {
+    int caseChanges = 0;
+    for (int i = 0; i < word.length(); i++) {
+      char c = word.charAt(i);
+      if (Character.isDigit(c) || c == '@') {
+        return !NAME_WITH_DIGITS.matcher(word).matches();
+      }
+      if (i > 0 && Character.isUpperCase(c) && Character.isLowerCase(word.charAt(i - 1))) {
+        caseChanges++;
+      }
+    }
+    // A random ID can lack digits by chance, as in cus_NffrFeUfNVxHib.
+    return (caseChanges > 0
+            && word.length() >= MIN_RANDOM_CHARS
+            && word.indexOf('_') > 0
+            && word.indexOf('.') < 0)
+        || HEXADECIMAL.matcher(word).matches();
+  }
+
+  /// Returns a name for the group that is the same on all nodes.
+  public String id() {
+    byte[] key = (type + " " + httpStatus + " " + pattern).getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().toHexDigits(UUID.nameUUIDFromBytes(key).getMostSignificantBits());
+  }
+}

@@ -1,0 +1,93 @@
+package io.scheduleddb.api.job;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The conditions on a job that have no index, so a search for them is limited in time. Each is
+/// null to match any job.
+///
+/// @param handler the exact name of the handler
+/// @param payload a case-insensitive substring of the JSON payload
+/// @param anywhere a case-insensitive substring of the ID, name, URL, handler or JSON payload
+public record ContentFilter(
+    @Nullable String handler, @Nullable String payload, @Nullable String anywhere) {
+  /// Matches every job.
+  public static final ContentFilter ANY = new ContentFilter(null, null, null);
+
+  /// The escapes that some JSON encoders use for ordinary characters.
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|([\"\\\\/]))");
+
+  public ContentFilter {
+    payload = payload == null ? null : payload.toLowerCase(Locale.ROOT);
+    anywhere = anywhere == null ? null : anywhere.toLowerCase(Locale.ROOT);
+  }
+
+  /// The searchable fields of a job. Headers are never searched, because they can hold credentials.
+  ///
+  /// @param payload JSON text; null if the job has none, or a binary one
+  public record Fields(
+      JobId id,
+      @Nullable String name,
+      @Nullable String url,
+      @Nullable String handler,
+      @Nullable String payload) {
+    public static Fields of(JobSpec spec) {
+      Target target = spec.target();
+      return new Fields(
+          spec.id(),
+          spec.name(),
+          target.url(),
+          target instanceof Target.Worker worker ? worker.handler() : null,
+          target instanceof Target.Http http && http.isBinary() ? null : target.payload());
+    }
+
+    /// Returns the fields of an execution.
+    ///
+    /// @param own the payload of its trigger, or null if it uses that of its job
+    public Fields withPayload(@Nullable String own) {
+      return own == null ? this : new Fields(id, name, url, handler, own);
+    }
+
+    /// Returns whether the ID, name or URL contains a lowercase text.
+    public boolean hasInNames(String text) {
+      // Repeated searches would reveal a notification's URL one character at a time.
+      return contains(id.name(), text)
+          || contains(name, text)
+          || (url != null && !id.isNotification() && contains(url, text));
+    }
+
+    private boolean hasInPayload(String text) {
+      return contains(payload, text)
+          || (payload != null && payload.indexOf('\\') >= 0 && contains(unescaped(payload), text));
+    }
+  }
+
+  public boolean readsPayload() {
+    return payload != null || anywhere != null;
+  }
+
+  public boolean matches(Fields job) {
+    return (handler == null || handler.equals(job.handler))
+        && (payload == null || job.hasInPayload(payload))
+        && (anywhere == null
+            || job.hasInNames(anywhere)
+            || contains(job.handler, anywhere)
+            || job.hasInPayload(anywhere));
+  }
+
+  private static boolean contains(@Nullable String value, String text) {
+    return value != null && value.toLowerCase(Locale.ROOT).contains(text);
+  }
+
+  private static String unescaped(String json) {
+    return ESCAPE
+        .matcher(json)
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(
+                escape.group(1) == null
+                    ? escape.group(2)
+                    : Character.toString(Integer.parseInt(escape.group(1), 16))));
+  }
+}

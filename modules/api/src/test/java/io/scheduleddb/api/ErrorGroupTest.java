@@ -1,0 +1,39 @@
+package io.scheduleddb.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.scheduleddb.api.delivery.ErrorGroup;
+import io.scheduleddb.api.delivery.LastError;
+import io.scheduleddb.api.job.ErrorType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Which parts of an error message a group ignores.
+final class ErrorGroupTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SMTP 451: mailbox of anna.b@example.com is full       | SMTP *: mailbox of * is full
+          no order 3f2b8c1e-aaaa-4d2e-9c1b-abcdefabcdef.        | no order *.
+          ORD-48213 took 1.5s at 2026-01-02T03:04:05.006Z       | * took * at *
+          missing [1, 22, -3] at 10.0.0.1:5432                  | missing [*] at *
+          GET /users/42/cards/cus_NffrFeUfNVxHib                | GET /users/*/cards/*
+          commit deadbeef costs $5                              | commit * costs $*
+          aws.s3.S3Exception: ERR_ACCESS_DENIED in getUserName  | aws.s3.S3Exception: ERR_ACCESS_DENIED in getUserName
+          """)
+  void idsAndNumbersAreIgnored(String message, String pattern) {
+    assertEquals(pattern, LastError.ofReason(message).group().pattern());
+  }
+
+  @Test
+  void eachHttpStatusHasItsOwnGroup() {
+    ErrorGroup group = new LastError(ErrorType.HTTP_ERROR, 503, "a.test answered 503").group();
+    assertEquals("a.test answered 503", group.pattern());
+    assertNotEquals(
+        group.id(), new LastError(ErrorType.HTTP_ERROR, 404, "a.test answered 404").group().id());
+  }
+}

@@ -1,0 +1,155 @@
+package io.scheduleddb.cli.command;
+
+import io.scheduleddb.cli.connection.CursorSteps;
+import io.scheduleddb.cli.connection.RequestUrl;
+import io.scheduleddb.cli.invocation.CommandBuilder;
+import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.terminal.CountText;
+import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.Listing;
+import io.scheduleddb.cli.terminal.ResultPrinter;
+import io.scheduleddb.cli.terminal.TableColumn;
+import io.scheduleddb.cli.terminal.TimeText;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToLongFunction;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `queues explain`, `stats` and `empty`.
+final class BacklogCommands {
+  private static final Listing STATISTICS =
+      new Listing(
+          "handlers",
+          "handler",
+          List.of(
+              TableColumn.field("QUEUE", "queue"),
+              TableColumn.field("HANDLER", "handler"),
+              TableColumn.field("ATTEMPTS", "calls"),
+              TableColumn.field("FAILED", "failed_calls"),
+              TableColumn.of("FAILURE-RATE", BacklogCommands::failureRate),
+              duration("TOOK-P50", "response_time_p50_ms"),
+              duration("TOOK-P99", "response_time_p99_ms"),
+              duration("WAIT-P50", "queue_wait_p50_ms"),
+              duration("WAIT-P99", "queue_wait_p99_ms")));
+  private static final Listing OBSTACLES =
+      new Listing(
+          "obstacles",
+          "code",
+          List.of(TableColumn.field("CAUSE", "code"), TableColumn.field("EXPLANATION", "text")));
+
+  private BacklogCommands() {}
+
+  static CommandSpec explain() {
+    return CommandBuilder.named("explain", "Explain why the executions of a queue wait.")
+        .arguments("NAME", "queue name", 1, 1)
+        .printing()
+        .runsAgainstServer(BacklogCommands::printObstacles);
+  }
+
+  static CommandSpec stats() {
+    return CommandBuilder.named(
+            "stats", "Show the failures, durations and queue waits of each handler.")
+        .arguments("NAME", "queue name (default: all queues)", 0, 1)
+        .option("--handler", "NAME", "filter by handler")
+        .option("--range", "PERIOD", "1h (default), 6h, 24h, 7d or 30d")
+        .ofAllNamespaces()
+        .printing()
+        .runsAgainstServer(BacklogCommands::printStatistics);
+  }
+
+  static CommandSpec empty() {
+    return CommandBuilder.named(
+            "empty", "Cancel a queue's waiting executions, and keep the schedules.")
+        .arguments("NAME", "queue name", 1, 1)
+        .option("--handler", "NAME", "cancel only the executions of this handler")
+        .option("--reason", "TEXT", "reason to record")
+        .flag("--dry-run", "show how many executions would be cancelled")
+        .examples("scheduled-db queues empty newsletter --dry-run")
+        .runsAgainstServer(BacklogCommands::cancelWaiting);
+  }
+
+  private static TableColumn duration(String title, String field) {
+    return TableColumn.of(
+        title,
+        row -> row.containsKey(field) ? TimeText.milliseconds(JsonFields.number(row, field)) : "");
+  }
+
+  private static String failureRate(JsonObject row) {
+    long calls = JsonFields.number(row, "calls");
+    return calls == 0
+        ? ""
+        : String.format(
+            Locale.ROOT, "%.1f%%", 100.0 * JsonFields.number(row, "failed_calls") / calls);
+  }
+
+  private static int printObstacles(Invocation invocation) {
+    RequestUrl url =
+        RequestUrl.of("queues", invocation.arguments().getFirst()).with("explain", true);
+    print(
+        invocation.server().get(url).body(),
+        OBSTACLES,
+        "Nothing is holding the queue back.",
+        invocation);
+    return 0;
+  }
+
+  private static int printStatistics(Invocation invocation) {
+    RequestUrl url =
+        RequestUrl.of("executions", "stats", "handlers")
+            .withAll("queue", invocation.arguments())
+            .with("handler", invocation.option("--handler"))
+            .with("range", invocation.option("--range"));
+    JsonObject response = invocation.server().get(url).body();
+    print(response, STATISTICS, "No attempts in this period.", invocation);
+    if (!JsonFields.isTrue(response, "complete")) {
+      invocation.terminal().say("There are too many handlers to show them all.");
+    }
+    return 0;
+  }
+
+  private static void print(
+      JsonObject response, Listing listing, String emptyMessage, Invocation invocation) {
+    List<JsonObject> rows = JsonFields.objects(response, listing.name());
+    try (ResultPrinter printer = invocation.printer(listing)) {
+      rows.forEach(printer::add);
+    }
+    if (rows.isEmpty()) {
+      invocation.terminal().say(emptyMessage);
+    }
+  }
+
+  private static int cancelWaiting(Invocation invocation) {
+    boolean dryRun = invocation.has("--dry-run");
+    String reason = invocation.option("--reason");
+    JsonObject body =
+        reason == null
+            ? JsonObject.EMPTY_JSON_OBJECT
+            : JsonDocuments.JSON.createObjectBuilder().add("reason", reason).build();
+    RequestUrl url =
+        RequestUrl.of("queues", invocation.arguments().getFirst(), "empty")
+            .with("handler", invocation.option("--handler"))
+            .with("dry_run", dryRun ? true : null);
+    ToLongFunction<String> sum =
+        CursorSteps.sum(url, step -> invocation.server().send("POST", step, body));
+    invocation
+        .terminal()
+        .out()
+        .println(
+            CountText.of(sum.applyAsLong("cancelled"), "execution")
+                + (dryRun ? " would be cancelled" : " cancelled"));
+    if (sum.applyAsLong("recurring") > 0) {
+      invocation
+          .terminal()
+          .say(
+              "including "
+                  + sum.applyAsLong("recurring")
+                  + " of recurring jobs, which keep their schedules");
+    }
+    if (sum.applyAsLong("left") > 0) {
+      invocation.terminal().say(sum.applyAsLong("left") + " skipped: no longer waiting");
+    }
+    return 0;
+  }
+}

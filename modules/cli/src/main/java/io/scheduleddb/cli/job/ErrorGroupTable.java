@@ -1,0 +1,102 @@
+package io.scheduleddb.cli.job;
+
+import io.scheduleddb.cli.connection.CursorSteps;
+import io.scheduleddb.cli.connection.RequestUrl;
+import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.terminal.CountText;
+import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.Listing;
+import io.scheduleddb.cli.terminal.ResultPrinter;
+import io.scheduleddb.cli.terminal.TableColumn;
+import io.scheduleddb.cli.terminal.TimeText;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Adds up the pages of `GET /executions/errors`, and prints the groups.
+final class ErrorGroupTable {
+  private static final int MAX_GROUPS = 10_000;
+
+  private final Map<String, JsonObject> groups = new LinkedHashMap<>();
+  private long other;
+
+  int print(RequestUrl url, Invocation invocation) {
+    CursorSteps.forEach(url, invocation.server()::get, this::add);
+    Instant now = invocation.terminal().now();
+    List<TableColumn> columns =
+        List.of(
+            TableColumn.field("GROUP", "id"),
+            TableColumn.field("COUNT", "count"),
+            TableColumn.field("RETRYING", "retrying"),
+            TableColumn.of("LAST", group -> TimeText.since(now, time(group, "last_at"))),
+            TableColumn.of("HANDLERS", group -> JsonFields.list(group, "handlers")),
+            TableColumn.wide("QUEUES", group -> JsonFields.list(group, "queues")),
+            TableColumn.wide(
+                "LATEST-JOB",
+                group -> JsonFields.text(JsonFields.object(group, "example"), "job_id")),
+            TableColumn.field("ERROR", "pattern"));
+    // A group can span namespaces, so it has no column for one.
+    try (ResultPrinter printer =
+        new ResultPrinter(
+            invocation.format(),
+            invocation.terminal().out(),
+            new Listing("groups", "id", columns))) {
+      groups.values().stream()
+          .sorted(Comparator.comparingLong(group -> -JsonFields.number(group, "count")))
+          .forEach(printer::add);
+    }
+    if (groups.isEmpty()) {
+      invocation.terminal().say("No failures found.");
+    } else if (other > 0) {
+      invocation
+          .terminal()
+          .say("Not shown: " + CountText.of(other, "execution") + " with rarer errors.");
+    }
+    return 0;
+  }
+
+  private void add(JsonObject page) {
+    other += JsonFields.number(page, "other");
+    for (JsonObject group : JsonFields.objects(page, "groups")) {
+      String id = JsonFields.text(group, "id");
+      if (groups.size() < MAX_GROUPS || groups.containsKey(id)) {
+        groups.merge(id, group, ErrorGroupTable::merged);
+      } else {
+        other += JsonFields.number(group, "count");
+      }
+    }
+  }
+
+  private static JsonObject merged(JsonObject one, JsonObject two) {
+    JsonObject latest = time(two, "last_at").isAfter(time(one, "last_at")) ? two : one;
+    JsonObject earliest = time(two, "first_at").isBefore(time(one, "first_at")) ? two : one;
+    JsonObjectBuilder sum =
+        JsonDocuments.JSON
+            .createObjectBuilder(latest)
+            .add("first_at", JsonFields.text(earliest, "first_at"));
+    for (String name : List.of("count", "retrying", "finished")) {
+      sum.add(name, JsonFields.number(one, name) + JsonFields.number(two, name));
+    }
+    for (String name : List.of("handlers", "queues")) {
+      List<String> names =
+          Stream.of(one, two)
+              .flatMap(group -> group.getJsonArray(name).stream())
+              .map(JsonFields::text)
+              .distinct()
+              .sorted()
+              .toList();
+      sum.add(name, JsonDocuments.JSON.createArrayBuilder(names));
+    }
+    return sum.build();
+  }
+
+  private static Instant time(JsonObject group, String name) {
+    return Instant.parse(JsonFields.text(group, name));
+  }
+}

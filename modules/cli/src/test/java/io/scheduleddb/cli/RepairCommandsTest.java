@@ -1,0 +1,63 @@
+package io.scheduleddb.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The commands that follow a cursor and add up its pages.
+class RepairCommandsTest extends CommandLineTest {
+  private static String group(String id, int count, String handler) {
+    return """
+    {"id":"%s","pattern":"SMTP *","count":%d,"retrying":1,"handlers":["%s"],"queues":[],
+     "first_at":"2026-01-01T00:00:00Z","last_at":"2026-01-01T00:00:00Z"}\
+    """
+        .formatted(id, count, handler);
+  }
+
+  @Test
+  void groupsAreRankedAcrossPages() {
+    String path = "GET /executions/errors?queue=q";
+    responses.put(
+        path,
+        "{\"next_cursor\":\"c\",\"groups\":"
+            + List.of(group("rare", 21, "a"), group("common", 7, "a"))
+            + "}");
+    responses.put(path + "&cursor=c", "{\"groups\":[" + group("common", 100, "b") + "]}");
+    assertEquals(0, run("failures", "groups", "--queue", "q"), requests::toString);
+    assertTrue(out().matches("(?s).*\ncommon +107 +2 .* a, ?b .*\nrare +21 .*"), out());
+  }
+
+  @Test
+  void emptyingContinuesAfterAnEmptyStep() {
+    String path = "POST /queues/q/empty?handler=h&dry_run=true";
+    responses.put(path, "{\"cancelled\":0,\"next_cursor\":\"c\"}");
+    responses.put(path + "&cursor=c", "{\"cancelled\":5,\"recurring\":1}");
+    assertEquals(0, run("queues", "empty", "q", "--handler", "h", "--dry-run"), requests::toString);
+    assertEquals("5 executions would be cancelled\n", out());
+    assertTrue(err().contains("including 1 of recurring jobs"), err());
+  }
+
+  @Test
+  void bulkActionsPassOnTheirFiltersAndNeedOne() {
+    String query = "?handler=h&payload=ORD&error=SMTP&error_group=g";
+    responses.put("POST /executions/retry" + query, "{\"taken\":2}");
+    responses.put(
+        "POST /executions/redeliver" + query, "{\"taken\":2,\"left\":1,\"completed_since\":1}");
+    for (String action : List.of("retry", "redeliver")) {
+      assertEquals(64, run("failures", action));
+      assertEquals(
+          0,
+          run(
+              "failures",
+              action,
+              "--handler=h",
+              "--payload-contains=ORD",
+              "--error=SMTP",
+              "--error-group=g"),
+          requests::toString);
+    }
+    assertTrue(err().contains("1 skipped: the one-time job has completed since"), err());
+  }
+}

@@ -1,0 +1,84 @@
+package io.scheduleddb.web.endpoint;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.ScanBudget;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.Cursor;
+import io.scheduleddb.web.job.ControlForm;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The bulk actions on open executions.
+public final class BacklogEndpoints {
+  public static final Set<String> RETRY_QUERY = ExecutionQuery.parameters("limit", "dry_run");
+  public static final Set<String> EMPTY_QUERY = Set.of("handler", "cursor", "dry_run");
+
+  private BacklogEndpoints() {}
+
+  /// `POST /executions/retry`.
+  public static ApiResponse retry(ApiRequest request) {
+    ControlForm.read(request.content().text());
+    boolean dryRun = request.query().bool("dry_run");
+    int limit = request.query().count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
+    ExecutionPager pager = new ExecutionPager(request, ExecutionQuery.readRetrying(request));
+    List<JobId> matches = new ArrayList<>();
+    Map<JobId, Precondition> jobs = new LinkedHashMap<>();
+    pager
+        .next(limit)
+        .items()
+        .forEachRemaining(each -> {
+          matches.add(each.id());
+          jobs.put(each.id(), new Precondition.SameJob(each.job(), Precondition.none()));
+        });
+    Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    if (!dryRun) {
+      DeliveryService deliveries = request.parts().services().deliveries();
+      BulkEndpoints.applyConcurrently(
+          List.copyOf(jobs.keySet()),
+          id -> deliveries.retryNow(id, null, Objects.requireNonNull(jobs.get(id))),
+          refusals);
+      BulkLog.write(request, "retry", jobs.size() - refusals.size(), refusals.size(), null);
+    }
+    long left = matches.stream().filter(refusals::containsKey).count();
+    JsonBuffer out = new JsonBuffer().open('{');
+    out.name("taken").number(matches.size() - left).name("left").number(left);
+    return ApiResponse.ok(BulkResponse.close(out, dryRun, pager.cursor()));
+  }
+
+  /// `POST /queues/{name}/empty`.
+  public static ApiResponse empty(ApiRequest request) {
+    String reason = ControlForm.read(request.content().text(), "reason").reason;
+    boolean dryRun = request.query().bool("dry_run");
+    QueueBacklog.Selection selection =
+        new QueueBacklog.Selection(
+            request.name("queue"),
+            FilterParameters.handler(request.query()),
+            Cursor.backlogPosition(request.query()));
+    QueueBacklog.Emptied emptied =
+        request
+            .parts()
+            .services()
+            .executions()
+            .emptyQueue(selection, reason, dryRun, new ScanBudget()::hasTime);
+    if (!dryRun) {
+      BulkLog.write(
+          request, "empty " + request.rawId(), emptied.cancelled(), emptied.left(), reason);
+    }
+    JsonBuffer out = new JsonBuffer().open('{').name("cancelled").number(emptied.cancelled());
+    out.name("recurring").number(emptied.recurring()).name("left").number(emptied.left());
+    QueueBacklog.Position next = emptied.next();
+    return ApiResponse.ok(
+        BulkResponse.close(
+            out, dryRun, next == null ? null : Cursor.of(next.job(), next.due().toEpochMilli())));
+  }
+}

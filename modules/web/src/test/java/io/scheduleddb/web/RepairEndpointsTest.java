@@ -1,0 +1,144 @@
+package io.scheduleddb.web;
+
+import static io.scheduleddb.web.ShopFixture.ONE_ATTEMPT;
+import static io.scheduleddb.web.ShopFixture.column;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Error groups, stuck queues and the bulk actions that repair them.
+final class RepairEndpointsTest {
+  private final ShopFixture shop = new ShopFixture();
+  private final KeyedClient admin = shop.admin();
+
+  @AfterEach
+  void stop() {
+    shop.close();
+  }
+
+  private String obstacles(String field) {
+    return column(admin, "/queues/shop?explain=true", "obstacles", field);
+  }
+
+  @Test
+  void anErrorGroupCanBeListedRetriedAndRedelivered() {
+    for (int i = 0; i < 5; i++) {
+      shop.enqueue(
+          "j" + i,
+          "mail",
+          i % 2 == 0 ? ONE_ATTEMPT : ",'retry':{'initial_backoff':'1h','max_backoff':'1h'}");
+      shop.fail("mail", i < 3 ? "SMTP 451 for customer-" + i : "disk full");
+      shop.pass(1);
+    }
+    admin.expect(
+        200,
+        "GET",
+        "/executions/errors",
+        "",
+        "'pattern':'SMTP * for *','error_type':'work_failed','count':3,'retrying':1,'finished':2");
+    admin.expect(
+        200,
+        "GET",
+        "/executions/errors",
+        "",
+        "'handlers':['mail'],'queues':['shop'],'example':{'job_id':'j2'");
+    String group = "?error_group=" + column(admin, "/executions/errors?error=smtp", "groups", "id");
+    assertEquals("j2,j0", column(admin, "/executions" + group, "executions", "job_id"));
+    admin.expect(200, "POST", "/executions/retry" + group + "&dry_run=true", "", "'taken':1");
+    admin.expect(200, "POST", "/executions/retry" + group, "", "'taken':1");
+    admin.expect(202, "POST", "/executions/redeliver" + group, "", "'taken':2");
+    shop.pass(1);
+    assertEquals("j0,j1,j2", column(admin, "/executions?status=waiting", "executions", "job_id"));
+    admin.expect(400, "GET", "/executions?error_group=smtp", "", "16 hexadecimal digits");
+  }
+
+  @Test
+  void aBulkRedeliveryRunsEachUnrepairedOneTimeJobOnce() {
+    for (String id : List.of("repaired", "running", "failed-twice")) {
+      shop.enqueue(id, id, ONE_ATTEMPT);
+      shop.fail(id, "SMTP");
+      shop.pass(1);
+      admin.expect(202, "POST", "/jobs/" + id + "/trigger", "");
+      shop.pass(1);
+    }
+    shop.complete(shop.poll("repaired").getFirst());
+    assertEquals(1, shop.poll("running").size());
+    shop.fail("failed-twice", "SMTP");
+    shop.pass(1);
+    String counts = "'taken':1,'left':3,'completed_since':3";
+    admin.expect(200, "POST", "/executions/redeliver?dry_run=true", "", counts);
+    admin.expect(202, "POST", "/executions/redeliver", "", counts);
+    shop.pass(1);
+    assertEquals(
+        "failed-twice", column(admin, "/executions?status=waiting", "executions", "job_id"));
+  }
+
+  @Test
+  void emptyingCancelsOnlyWaitingExecutionsAndKeepsSchedules() {
+    admin.expect(
+        201,
+        "POST",
+        "/jobs",
+        "{'id':'cron','cron_expression':'* * * * *','overlap_policy':'queue','queue':'shop','handler':'tick'}");
+    admin.expect(
+        201, "POST", "/jobs", "{'id':'later','delay':'1h','queue':'shop','handler':'mail'}");
+    admin.expect(
+        201, "POST", "/jobs", "{'id':'elsewhere','delay':'0s','queue':'other','handler':'mail'}");
+    shop.pass(120);
+    shop.enqueue("retrying", "mail", "");
+    shop.fail("mail", "SMTP");
+    shop.enqueue("running", "mail", "");
+    String token = shop.poll("mail").getFirst();
+    shop.enqueue("a", "mail", ",'concurrency_key':'k'");
+    shop.enqueue("b", "mail", ",'concurrency_key':'k'");
+    admin.expect(200, "POST", "/queues/shop/pause", "");
+    admin.expect(
+        201,
+        "POST",
+        "/jobs",
+        "{'id':'hook','delay':'0s','queue':'shop','webhook_url':'http://a.test'}");
+    admin.expect(200, "POST", "/queues/shop/empty?dry_run=true&handler=mail", "", "'cancelled':2,");
+    String counts = "'cancelled':5,'recurring':2,'left':0";
+    admin.expect(200, "POST", "/queues/shop/empty?dry_run=true", "", counts);
+    admin.expect(200, "POST", "/queues/shop/empty", "{'reason':'unwanted'}", counts);
+    shop.complete(token);
+    admin.expect(200, "GET", "/queues/shop", "", "'waiting':0");
+    assertEquals("a,b,hook", column(admin, "/jobs?status=cancelled", "jobs", "id"));
+    admin.expect(200, "POST", "/queues/shop/resume", "");
+    shop.pass(60);
+    assertEquals(1, shop.poll("tick").size());
+  }
+
+  @Test
+  void aStuckQueueSaysWhy() {
+    assertEquals("", obstacles("code"));
+    shop.enqueue("a", "send-mial", "");
+    shop.enqueue("b", "send-mial", "");
+    assertEquals(List.of(), shop.poll("send-mail"));
+    String misspelled = "2 jobs wait for the handler \"send-mial\", which no worker offers";
+    assertEquals(misspelled, obstacles("text"));
+    admin.expect(201, "PUT", "/queues/shop", "{'order':'fair'}");
+    shop.pass(2);
+    assertTrue(obstacles("text").startsWith(misspelled));
+    admin.expect(200, "POST", "/queues/shop/empty", "");
+    admin.expect(200, "PUT", "/queues/shop", "{'rate':{'starts':1,'per':'1m'}}");
+    shop.pass(2);
+    shop.enqueue("c", "send-mail", ",'concurrency_key':'k','heartbeat_timeout':'5m'");
+    shop.enqueue("d", "send-mail", ",'concurrency_key':'k'");
+    assertEquals(1, shop.poll("send-mail").size());
+    shop.enqueue("e", "send-mail", "");
+    assertEquals("rate,keys", obstacles("code"));
+    shop.enqueue("f", "unknown", "");
+    shop.pass(90);
+    assertEquals(
+        "workers_busy,workers_busy,keys",
+        obstacles("code"),
+        "the busy worker may offer any handler");
+    admin.expect(200, "PUT", "/queues/shop", "{'concurrency':1,'paused':true}");
+    admin.expect(200, "POST", "/deliveries/pause", "");
+    assertEquals("deliveries_paused,paused,concurrency,keys", obstacles("code"));
+  }
+}
