@@ -190,7 +190,7 @@ class JobInspectionTest extends CommandLineTest {
   void anExecutionShowsItsInputStepsStackTraceAndLogAsLines() {
     responses.put("GET /jobs/a", JOB);
     responses.put(
-        "GET /executions?job=a&status=all&limit=1000",
+        "GET /executions?job=a&status=all&limit=500",
         "{\"executions\":[{\"scheduled_at\":\"2026-12-24T08:00:00.250Z\"}]}");
     String path = "GET /jobs/a/executions/2026-12-24T08%3A00%3A00.250Z";
     responses.put(
@@ -239,7 +239,7 @@ class JobInspectionTest extends CommandLineTest {
     responses.put("GET /jobs/a/status", "{\"scheduled_at\":\"2026-12-24T08:00:00Z\"}");
     responses.put("GET /executions?job=a&status=open&limit=1", "{}");
     responses.put(
-        "GET /executions?job=a&status=all&limit=1000",
+        "GET /executions?job=a&status=all&limit=500",
         "{\"executions\":[" + EXECUTION + ",{\"scheduled_at\":\"2026-12-24T02:00:00Z\"}]}");
     responses.put("GET " + path, "{\"outcome\":\"completed\"}");
     responses.put("POST " + path + "/redeliver", "{}");

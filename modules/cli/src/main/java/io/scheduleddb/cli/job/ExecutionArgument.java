@@ -5,7 +5,11 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.invocation.TimeArgument;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// Resolves the arguments `ID [TIME]` to one execution.
 ///

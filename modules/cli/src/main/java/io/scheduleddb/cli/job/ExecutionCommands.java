@@ -7,6 +7,7 @@ import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.ResultPrinter;
 import jakarta.json.JsonObject;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `jobs execution` and `jobs redeliver`, which inspect and repair one execution.
