@@ -20,6 +20,7 @@ module io.scheduleddb.api {
   exports io.scheduleddb.api.schema;
   exports io.scheduleddb.api.secret;
   exports io.scheduleddb.api.service;
+  exports io.scheduleddb.api.step;
   exports io.scheduleddb.api.store;
   exports io.scheduleddb.api.telemetry;
 }

@@ -180,6 +180,7 @@ paths:
         - name: type
           in: query
           schema: {type: string, enum: [one_time, recurring, unico, recurrente]}
+        - {$ref: '#/components/parameters/parent'}
         - name: label
           in: query
           description: Only jobs with this label, as `key:value`. If repeated, a job must have all the labels
@@ -353,6 +354,7 @@ paths:
         - name: type
           in: query
           schema: {type: string, enum: [one_time, recurring]}
+        - {$ref: '#/components/parameters/parent'}
         - name: label
           in: query
           schema: {type: array, items: {type: string}}
@@ -821,6 +823,29 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /jobs/{id}/executions/{occurrence}/steps:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+      - {$ref: '#/components/parameters/occurrence'}
+    get:
+      tags: [executions]
+      operationId: listSteps
+      summary: List the steps of an execution
+      description: |
+        Returns its steps, sleeps and groups of children, in the order of creation.
+      parameters:
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The steps
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionSteps'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /jobs/{id}/executions/{occurrence}/redeliver:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -879,6 +904,7 @@ paths:
             those and every outcome. Repeat the parameter, or separate values with commas. Default: `failed,timeout`
           schema: {type: array, items: {$ref: '#/components/schemas/ExecutionStatus'}}
         - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/parent'}
         - {$ref: '#/components/parameters/ofLabel'}
         - {$ref: '#/components/parameters/ofQueue'}
         - {$ref: '#/components/parameters/ofErrorType'}
@@ -968,6 +994,7 @@ paths:
           description: 'Default: `failed,timeout,retrying`'
           schema: {type: array, items: {$ref: '#/components/schemas/ExecutionStatus'}}
         - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/parent'}
         - {$ref: '#/components/parameters/ofLabel'}
         - {$ref: '#/components/parameters/ofQueue'}
         - {$ref: '#/components/parameters/handler'}
@@ -1003,6 +1030,7 @@ paths:
       parameters:
         - {name: dry_run, in: query, description: Only count the executions, schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/parent'}
         - {$ref: '#/components/parameters/ofLabel'}
         - {$ref: '#/components/parameters/ofQueue'}
         - {$ref: '#/components/parameters/handler'}
@@ -1071,6 +1099,7 @@ paths:
           schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/outcomes'}
         - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/parent'}
         - {$ref: '#/components/parameters/ofLabel'}
         - {$ref: '#/components/parameters/ofQueue'}
         - {$ref: '#/components/parameters/ofErrorType'}
@@ -1717,6 +1746,116 @@ paths:
         '409': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/{token}/step:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: saveStep
+      summary: Store the result of a step
+      description: |
+        The first result for a name is kept. The request also acts as a heartbeat.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StepRequest'}
+      responses:
+        '200':
+          description: The stored result
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StepReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
+  /leases/{token}/suspend:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: suspendLease
+      summary: Suspend an execution
+      description: |
+        Ends the lease without using up an attempt. The execution is leased again when the wait is over.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SuspendRequest'}
+      responses:
+        '200':
+          description: The report was accepted
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LeaseReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /leases/{token}/children:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: createChildren
+      summary: Create child jobs
+      description: |
+        Adds all jobs whose keys are new to a group, or none. It needs the scope `write` as well as the token.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ChildrenRequest'}
+      responses:
+        '200':
+          description: The children of the request
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CreatedChildren'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
+    get:
+      tags: [leases]
+      operationId: listChildren
+      summary: List the children of a group
+      description: |
+        Returns their outcomes and results, ordered by key. The lease must be open.
+      parameters:
+        - {name: name, in: query, required: true, description: The name of the group, schema: {type: string}}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: One page
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChildPage'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /leases/{token}/release:
     parameters:
@@ -2720,6 +2859,11 @@ components:
       in: query
       description: Only executions of the job with this ID
       schema: {$ref: '#/components/schemas/JobId'}
+    parent:
+      name: parent
+      in: query
+      description: Only the children of the execution with this `webhook_id`
+      schema: {type: string}
     ofLabel:
       name: label
       in: query
@@ -3489,12 +3633,13 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         job_name: {type: string}
         queue: {type: string}
         handler: {type: string}
         payload_preview: {type: string, description: 'The first 120 characters of the JSON payload of the trigger, or else of the job'}
+        resumes_at: {type: string, format: date-time, description: 'The deadline of a suspended execution'}
     ExecutionStatus:
       type: string
       enum: [completed, failed, timeout, cancelled, skipped, missed, unknown, running, retrying, waiting, open, all]
@@ -3513,7 +3658,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         attempts_limit: {type: integer, format: int32, description: The number of an open execution's last possible attempt}
         request: {$ref: '#/components/schemas/AttemptRequest'}
@@ -3521,6 +3666,8 @@ components:
         log: {type: array, items: {type: string}, description: The last lines that the attempt in progress has reported}
         result: {description: The result that a worker or callback has completed it with}
         result_truncated: {type: boolean, description: Present instead of a `result` that was not kept}
+        resumes_at: {type: string, format: date-time, description: 'The deadline of a suspended execution'}
+        parent: {$ref: '#/components/schemas/ParentExecution'}
     AttemptRequest:
       type: object
       additionalProperties: true
@@ -3800,6 +3947,8 @@ components:
         reason: {type: string, maxLength: 500}
         resume: {type: boolean, description: 'Continue from the last checkpoint, if there is one, instead of starting over'}
         include_dependents: {type: boolean, description: 'Also repeat the jobs that depend on it, even if they have completed'}
+        restart: {type: boolean, description: Discard the stored steps}
+        failed_children: {type: boolean, description: 'Redeliver the unsuccessful children of the last group that has any, and resume after them. The execution may still be waiting'}
     BulkRedeliveryRequest:
       type: object
       additionalProperties: false
@@ -4068,6 +4217,7 @@ components:
         max: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The most leases to return. The default is 1'}
         wait: {type: string, description: 'How long to wait for work, at most 50 s. The default is 10 s'}
         request_id: {type: string, minLength: 1, maxLength: 128, description: 'A repeated request with this ID gets the same leases while they are open, and ends the original if it is still waiting on the same node'}
+        resumable: {type: boolean, description: Whether the worker skips stored steps. Only then does it get executions that have any}
       example: {worker: host-1, handlers: [resize], max: 10, wait: 10s, request_id: r-123}
     GrantedLeases:
       type: object
@@ -4097,6 +4247,8 @@ components:
         after: {type: array, items: {$ref: '#/components/schemas/Predecessor'}, description: 'The outcomes and results of the predecessors of a dependent job, as in `Envelope`'}
         traceparent: {type: string, description: 'The W3C trace context of the attempt, if it is traced'}
         max_log_bytes: {type: integer, format: int32, description: 'How much of `log` and `stack_trace` a failure keeps. Omitted while a node rejects those fields'}
+        steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'Present if the poll was `resumable` and all nodes support steps'}
+        restarts: {type: integer, format: int32, description: 'How often a redelivery has discarded the steps'}
     LeasePage:
       type: object
       additionalProperties: true
@@ -4188,7 +4340,7 @@ components:
       required: [token, action]
       properties:
         token: {type: string}
-        action: {type: string, enum: [heartbeat, complete, fail, release], description: 'Each action accepts the fields of its own route'}
+        action: {type: string, enum: [heartbeat, complete, fail, release, step, suspend], description: 'Each action accepts the fields of its own route'}
         progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
         message: {type: string, maxLength: 1024, description: 'Describes the progress'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
@@ -4202,6 +4354,10 @@ components:
         log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
         stack_trace: {type: string, description: 'Send it only if the lease has `max_log_bytes`'}
         result_truncated: {type: boolean, description: 'Replaces a `result` that is too large to send'}
+        name: {type: string, minLength: 1, maxLength: 128, description: 'The name of the step or sleep'}
+        until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
+        children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
+        timeout: {type: string, description: 'How long to wait for the group. The default is 24 hours'}
     LeaseReportResults:
       type: object
       additionalProperties: true
@@ -4222,6 +4378,126 @@ components:
         next_attempt_at: {type: string, format: date-time, description: 'When a failed execution is retried'}
         result_truncated: {type: boolean, description: 'True if `result` was too large, or storage was short. Only its excerpt was kept'}
         problem: {$ref: '#/components/schemas/Problem'}
+        result: {description: The stored result of a step}
+    StepRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128}
+        result: {description: Any JSON value of at most 256 KB}
+
+    StepReceipt:
+      type: object
+      additionalProperties: true
+      required: [applied, expires_at]
+      properties:
+        applied: {type: boolean, description: False if the step already had a result}
+        result: {description: The stored result}
+        expires_at: {type: string, format: date-time}
+        stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
+
+    SuspendRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128, description: 'The name of the step or sleep'}
+        until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
+        children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
+        timeout: {type: string, description: 'How long to wait for the group. The default is 24 hours'}
+        delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze'}
+        checkpoint: {description: The checkpoint of a snooze}
+        log: {type: string, description: 'The last lines of the log of this lease'}
+
+    ChildrenRequest:
+      type: object
+      additionalProperties: false
+      required: [name, jobs]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128}
+        jobs: {type: array, maxItems: 1000, items: {type: object, additionalProperties: true}, description: 'One-time jobs, each with a `key` instead of an `id`. A job without a time is due now'}
+
+    CreatedChildren:
+      type: object
+      additionalProperties: true
+      required: [jobs, total]
+      properties:
+        jobs: {type: array, items: {$ref: '#/components/schemas/CreatedChild'}}
+        total: {type: integer, format: int32, description: 'The size of the group'}
+
+    CreatedChild:
+      type: object
+      additionalProperties: true
+      required: [key, id, created]
+      properties:
+        key: {type: string}
+        id: {type: string}
+        created: {type: boolean, description: False if the group already had the key}
+
+    ChildPage:
+      type: object
+      additionalProperties: true
+      required: [children]
+      properties:
+        children: {type: array, items: {$ref: '#/components/schemas/Child'}}
+        next_cursor: {type: string}
+
+    Child:
+      type: object
+      additionalProperties: true
+      required: [key, job_id]
+      properties:
+        key: {type: string}
+        job_id: {type: string}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        result: {description: The result of a completed child}
+        result_truncated: {type: boolean, description: Present instead of a `result` that was too large}
+        result_omitted: {type: boolean, description: Present instead of `result` once the results exceed their total limit}
+
+    ExecutionSteps:
+      type: object
+      additionalProperties: true
+      required: [steps, restarts]
+      properties:
+        steps: {type: array, items: {$ref: '#/components/schemas/Step'}}
+        restarts: {type: integer, format: int32, description: 'How often a redelivery has discarded the steps'}
+
+    Step:
+      type: object
+      additionalProperties: true
+      required: [name, kind, done, attempt, started_at]
+      properties:
+        name: {type: string}
+        kind: {type: string, x-extensible-enum: [step, sleep, children], description: '`step`, `sleep` or `children`'}
+        done: {type: boolean, description: False until its wait is over}
+        attempt: {type: integer, format: int32}
+        started_at: {type: string, format: date-time, description: 'For the kind `step`, the end of the previous step or the start of the lease'}
+        ended_at: {type: string, format: date-time}
+        until: {type: string, format: date-time, description: 'The deadline of its wait'}
+        result: {description: The value of a step. It is deleted when the execution completes}
+        sealed: {type: boolean, description: Whether the group has been awaited and so accepts no new keys}
+        timed_out: {type: boolean}
+        total: {type: integer, format: int32}
+        open: {type: integer, format: int32}
+        completed: {type: integer, format: int32}
+        failed: {type: integer, format: int32}
+        timeout: {type: integer, format: int32}
+        cancelled: {type: integer, format: int32}
+        skipped: {type: integer, format: int32}
+        missed: {type: integer, format: int32}
+        unknown: {type: integer, format: int32}
+
+    ParentExecution:
+      type: object
+      additionalProperties: true
+      required: [job_id, webhook_id, scheduled_at, group, key]
+      properties:
+        job_id: {type: string}
+        webhook_id: {type: string}
+        scheduled_at: {type: string, format: date-time}
+        group: {type: string}
+        key: {type: string}
+
     QueueWorker:
       type: object
       additionalProperties: true
@@ -4641,12 +4917,13 @@ components:
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
                               concurrency_key, unique_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
-                              grant, under_way, worker, lease, scheduled, ahead, reckoned_otherwise, creation, no_record]
+                              grant, under_way, worker, lease, sleep, children, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
             `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
+            `sleep`, `children`,
             `lease`, `dependency`
         text: {type: string}
         parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}

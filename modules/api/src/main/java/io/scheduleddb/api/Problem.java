@@ -84,7 +84,11 @@ public record Problem(
   /// Returns a copy for a request whose body is a list. Each pointer is prefixed with `/index`, the
   /// position of the element that has the problem.
   public Problem of(int index) {
-    String at = "/" + index;
+    return within("/" + index);
+  }
+
+  /// Returns this problem as one of the value at a JSON pointer.
+  public Problem within(String at) {
     List<FieldError> inside =
         errors.isEmpty()
             ? List.of(new FieldError(at, detail))

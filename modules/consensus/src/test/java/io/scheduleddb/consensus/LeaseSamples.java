@@ -13,12 +13,14 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Samples of the commands for leases, with every field set.
 final class LeaseSamples {
@@ -77,7 +79,39 @@ final class LeaseSamples {
                     new LeaseReport.Fail("broken", false, null, "[1", null),
                     retry,
                     new AttemptOutput("started", "at main", "[1]")))));
+    all.put(
+        "report-steps",
+        new LeaseCommand.ReportLeases(
+            Stream.<LeaseReport.Action>of(
+                    new LeaseReport.SaveStep("list", "[1]"),
+                    new LeaseReport.Sleep("settle", minute, time),
+                    new LeaseReport.AwaitChildren("sync", minute),
+                    new LeaseReport.Snooze(minute, "4"))
+                .map(action -> new LeaseCommand.Report(id, action, null))
+                .toList()));
     JobId job = new JobId("export");
+    all.put(
+        "create-children",
+        new JobCommand.CreateChildren(
+            id,
+            job,
+            "sync",
+            List.of("a"),
+            ((JobCommand.CreateJobs) all.get("create-jobs")).jobs().subList(0, 1)));
+    all.put(
+        "redeliver-restart",
+        new ManualRunCommand.RedeliverExecution(
+            job,
+            time,
+            new RedeliveryOptions(null, false, false, RedeliveryOptions.Steps.RESTART),
+            null));
+    all.put(
+        "redeliver-children",
+        new ManualRunCommand.RedeliverExecution(
+            job,
+            time,
+            new RedeliveryOptions(null, false, false, RedeliveryOptions.Steps.REDELIVER_CHILDREN),
+            null));
     all.put(
         "redeliver-options",
         new ManualRunCommand.RedeliverExecution(

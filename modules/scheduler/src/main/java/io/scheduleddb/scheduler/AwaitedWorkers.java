@@ -146,7 +146,9 @@ final class AwaitedWorkers {
     public List<ReportResult> report(List<LeaseReport> reports) {
       List<ReportResult> results = leases.report(reports);
       for (int i = 0; i < results.size(); i++) {
-        if (!(results.get(i) instanceof ReportResult.Extended)) {
+        if (!(results.get(i) instanceof ReportResult.Extended
+            || results.get(i) instanceof ReportResult.StepSaved
+            || results.get(i) instanceof ReportResult.Rejected)) {
           ended(reports.get(i).token());
         }
       }

@@ -23,6 +23,7 @@ import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.statemachine.QueuePromoter;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
+import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,7 +119,7 @@ public final class BackupRestorer {
     RestoredDependents dependents = new RestoredDependents(store.reader(), now);
     OutcomeSignal signal;
     while ((signal = store.reader().dependencies().firstSignal()) != null) {
-      mark(dependents.of(signal.job()));
+      mark(StepSweep.of(signal) == null ? dependents.of(signal.job()) : List.of());
       apply(List.of(new DependencyCommand.UnblockDependents()));
     }
     LongConsumer markSlot =

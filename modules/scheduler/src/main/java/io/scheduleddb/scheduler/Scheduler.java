@@ -73,6 +73,7 @@ import io.scheduleddb.scheduler.service.ReplicatedPauseService;
 import io.scheduleddb.scheduler.service.ReplicatedQueueService;
 import io.scheduleddb.scheduler.service.ReplicatedRedeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedSecretService;
+import io.scheduleddb.scheduler.service.ReplicatedStepService;
 import io.scheduleddb.scheduler.service.TestCallSender;
 import io.scheduleddb.scheduler.service.ZoneRescheduler;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
@@ -212,7 +213,8 @@ public final class Scheduler {
                     tracing,
                     clock)),
             notifications(commandClient, withCredentials(calls, cipher)),
-            executions(commandClient, withCredentials(calls, cipher)));
+            executions(commandClient, withCredentials(calls, cipher)),
+            new ReplicatedStepService(commandClient, tokens, jobs));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
     return new Running(dispatcher, purger, services, fence, inbox, delegation, searches);
   }

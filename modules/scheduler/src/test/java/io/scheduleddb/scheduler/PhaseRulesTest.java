@@ -2,22 +2,30 @@ package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.ScenarioJob.Kind;
 import io.scheduleddb.scheduler.ScenarioJob.Operation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -364,5 +372,28 @@ class PhaseRulesTest {
     job.perform(Operation.RESUME);
     observed.workUntil(20);
     assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
+  }
+
+  @Test
+  void theExplanationNamesTheWaitOfASuspendedExecution() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    workers.enqueue("parent");
+    GrantedLease lease = workers.take();
+    JobDraft child =
+        new JobDraft(
+            new JobValues().set(JobSchema.DELAY, Duration.ofMinutes(1)),
+            null,
+            null,
+            NamespaceName.DEFAULT);
+    simulation.askServices(it ->
+        it.steps()
+            .createChildren(
+                lease.token(), NamespaceName.DEFAULT, "sync", new TreeMap<>(Map.of("a", child))));
+    workers.report(lease, new LeaseReport.AwaitChildren("sync", Duration.ofHours(1)));
+    String text =
+        simulation
+            .askServices(it -> it.insight().explain(lease.job(), lease.due(), Consistency.LOCAL))
+            .toString();
+    assertTrue(text.contains("waiting for 1 of the 1 children in group \"sync\""), text);
   }
 }

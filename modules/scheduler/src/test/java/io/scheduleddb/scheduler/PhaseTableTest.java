@@ -38,6 +38,7 @@ class PhaseTableTest {
     WAITING,
     RELEASED,
     RUNNING,
+    SUSPENDED,
     IN_BACKOFF,
     FINISHED
   }
@@ -84,7 +85,10 @@ class PhaseTableTest {
       Iterator<String> effects = lines.next().iterator();
       for (Phase phase : Phase.values()) {
         String effect = effects.next();
-        for (Kind kind : phase == Phase.RELEASED ? List.of(Kind.WORKER) : List.of(Kind.values())) {
+        for (Kind kind :
+            phase == Phase.RELEASED || phase == Phase.SUSPENDED
+                ? List.of(Kind.WORKER)
+                : List.of(Kind.values())) {
           cells.add(Arguments.of(row, phase, kind, effect));
         }
       }
@@ -129,6 +133,10 @@ class PhaseTableTest {
         observed.report(new LeaseReport.Release(Duration.ofSeconds(30), null));
       }
       case RUNNING -> observed.start(3);
+      case SUSPENDED -> {
+        observed.start(3);
+        observed.report(new LeaseReport.Snooze(Duration.ofSeconds(30), null));
+      }
       case IN_BACKOFF -> {
         observed.start(3);
         observed.fail();
@@ -177,7 +185,7 @@ class PhaseTableTest {
     List<String> usual =
         switch (phase) {
           case WAITING -> List.of("now");
-          case SCHEDULED, RELEASED, RUNNING, IN_BACKOFF -> List.of("as planned");
+          case SCHEDULED, RELEASED, RUNNING, SUSPENDED, IN_BACKOFF -> List.of("as planned");
           case FINISHED -> List.of();
         };
     return switch (effect) {

@@ -12,10 +12,13 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.scheduler.ScenarioJob.Kind;
 import io.scheduleddb.scheduler.ScenarioJob.Operation;
 import java.nio.file.Path;
@@ -145,13 +148,19 @@ class WorkerAvailabilityTest {
   }
 
   @Test
-  void outputIsKeptOnlyAfterARollingUpgrade() {
+  void outputAndStepsAreOfferedOnlyAfterARollingUpgrade() {
     LeaseFixture workers = new LeaseFixture(simulation);
     for (int format : List.of(LogFormat.VERSION_1_1, LogFormat.NEWEST)) {
       boolean isUpgraded = format == LogFormat.NEWEST;
       simulation.format = format;
       workers.enqueue("job-" + format);
-      GrantedLease lease = workers.take();
+      GrantedLease lease =
+          workers
+              .poll(
+                  new LeaseRequest(
+                      "work", ResumableHandlers.offered(List.of("run")), "w1", 1, null))
+              .getFirst();
+      assertEquals(isUpgraded ? StepList.EMPTY : null, lease.steps());
       assertEquals(isUpgraded, lease.acceptsOutput());
       LeaseReport report =
           new LeaseReport(

@@ -14,6 +14,7 @@ import io.scheduleddb.storage.table.DependentRunTable;
 import io.scheduleddb.storage.table.ExecutionInputTable;
 import java.time.Instant;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -74,5 +75,11 @@ record DependencyReader(SqliteJobStore store) implements DependencyStore.Reader 
   public @Nullable OutcomeSignal firstSignal() {
     return this.<@Nullable OutcomeSignal>ask(
         session -> new DependentRunTable(session).firstSignal());
+  }
+
+  @Override
+  public SequencedMap<String, String> notes(
+      long job, Instant due, String after, String before, int limit) {
+    return ask(session -> ExecutionInputTable.notes(session, job, due, after, before, limit));
   }
 }

@@ -16,6 +16,7 @@ import io.scheduleddb.storage.table.ExecutionInputTable;
 import io.scheduleddb.storage.table.HistoryTable;
 import java.time.Instant;
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The writing side of dependencies. Usable only by the thread that has entered the writer's
@@ -26,6 +27,9 @@ final class DependencyWriter implements DependencyStore.Writer {
       SELECT EXISTS (SELECT 1 FROM graph_node) OR EXISTS (SELECT 1 FROM graph_mark)
         OR EXISTS (SELECT 1 FROM dependent_run) OR EXISTS (SELECT 1 FROM outcome_signal)\
       """;
+
+  private static final String LABELED =
+      "SELECT job FROM job_label WHERE key = ? AND value = ? AND job > ? ORDER BY job LIMIT ?";
 
   private final Session session;
   private final DependencyTable graph;
@@ -197,11 +201,6 @@ final class DependencyWriter implements DependencyStore.Writer {
   }
 
   @Override
-  public @Nullable String firstNote(long job, Instant due, ExecutionNote prefix) {
-    return inputs.firstNote(job, due, prefix);
-  }
-
-  @Override
   public List<Instant> resumable(long job) {
     return inputs.resumable(job);
   }
@@ -214,5 +213,16 @@ final class DependencyWriter implements DependencyStore.Writer {
   @Override
   public @Nullable String lastResponse(long job, Instant due) {
     return history.lastResponse(job, due);
+  }
+
+  @Override
+  public SequencedMap<String, String> notes(
+      long job, Instant due, String after, String before, int limit) {
+    return ExecutionInputTable.notes(session, job, due, after, before, limit);
+  }
+
+  @Override
+  public List<Long> labeled(String key, String value, long after, int limit) {
+    return session.sql(LABELED).text(key).text(value).number(after).number(limit).all(Row::number);
   }
 }

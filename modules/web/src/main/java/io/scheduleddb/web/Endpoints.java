@@ -37,6 +37,7 @@ import io.scheduleddb.web.endpoint.SecretEndpoints;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
 import io.scheduleddb.web.endpoint.StatisticsEndpoints;
+import io.scheduleddb.web.endpoint.StepEndpoints;
 import io.scheduleddb.web.endpoint.TestCallEndpoints;
 import io.scheduleddb.web.endpoint.ZoneEndpoints;
 import io.scheduleddb.web.http.Endpoint;
@@ -157,6 +158,18 @@ final class Endpoints {
         LeaseReportEndpoints.single(ReportForm.Kind.COMPLETE),
         LeaseReportEndpoints.single(ReportForm.Kind.FAIL),
         LeaseReportEndpoints.single(ReportForm.Kind.RELEASE),
+        LeaseReportEndpoints.single(ReportForm.Kind.STEP),
+        LeaseReportEndpoints.single(ReportForm.Kind.SUSPEND),
+        Endpoint.post("/leases/{token}/children", Set.of(), StepEndpoints::createChildren),
+        Endpoint.get(
+                "/leases/{token}/children",
+                Set.of("name", "cursor", "limit"),
+                StepEndpoints::children)
+            .needing(Permission.NONE),
+        Endpoint.get(
+            "/jobs/{id}/executions/{occurrence}/steps",
+            Set.of(QueryParameters.CONSISTENCY),
+            StepEndpoints::steps),
         Endpoint.post("/notifications/test", Set.of(), NotificationEndpoints::test),
         Endpoint.get(
                 "/slots",

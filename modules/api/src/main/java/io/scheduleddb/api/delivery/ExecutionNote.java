@@ -26,7 +26,8 @@ public record ExecutionNote(String key) {
   /// The future start time that it had when a pause held it.
   public static final ExecutionNote NOT_BEFORE = new ExecutionNote("!start");
 
-  /// A pause has held it, so `misfire_max_age` no longer applies.
+  /// A pause has held it, or it has stored a step or suspended, so `misfire_max_age` no longer
+  /// applies.
   public static final ExecutionNote RESUMED = new ExecutionNote("!resumed");
 
   /// It is the first execution of a repeated run, for which the others already wait.

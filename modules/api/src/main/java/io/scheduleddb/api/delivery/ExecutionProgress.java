@@ -49,12 +49,15 @@ public sealed interface ExecutionProgress {
   /// The next attempt is due but can't start yet.
   record Waiting(Obstacle obstacle) implements ExecutionProgress {}
 
+  /// The attempt waits for children, or else for the end of a sleep or snooze.
+  record Suspended(boolean awaitsChildren, Instant until) implements ExecutionProgress {}
+
   default Kind kind() {
     return switch (this) {
       case NotDue _ -> Kind.SCHEDULED;
       case Running _ -> Kind.RUNNING;
       case Retrying _ -> Kind.RETRYING;
-      case Waiting _ -> Kind.WAITING;
+      case Waiting _, Suspended _ -> Kind.WAITING;
     };
   }
 }

@@ -19,7 +19,8 @@ public sealed interface ExecutionState {
     QUEUED(1),
     /// Waiting for another execution of its job to end, or for the job to be resumed.
     PARKED(2),
-    /// A worker or the receiver of a callback holds a lease, and hasn't reported the result yet.
+    /// A worker or the receiver of a callback holds a lease, and hasn't reported the result yet. An
+    /// execution keeps this state while it is suspended, because its attempt is still in progress.
     LEASED(3),
     /// Set aside by a pause of its job. It doesn't block an execution that is triggered meanwhile.
     HELD(4);
@@ -54,7 +55,8 @@ public sealed interface ExecutionState {
       case Timed _ -> true;
       case Untimed.QUEUED -> next != Untimed.QUEUED;
       case Untimed.PARKED -> next instanceof Timed || next == Untimed.HELD;
-      case Untimed.LEASED, Untimed.HELD -> next instanceof Timed;
+      case Untimed.LEASED -> next instanceof Timed || next == Untimed.QUEUED;
+      case Untimed.HELD -> next instanceof Timed;
     };
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///   order
 /// @param asked the planned start of the current attempt
 /// @param tried whether a former leader may have made a call that was never recorded
-/// @param work null unless the execution is queued for a worker
+/// @param work null unless the execution is queued for a worker, or suspended
 /// @param level takes precedence over all other ordering, lowest first. It is 0 unless the queue
 ///   has strict priorities
 /// @param turn in a fair queue, its position in the round, as a time in microseconds; otherwise 0
@@ -52,7 +52,8 @@ public record QueueTicket(
 
   /// What a worker must offer to take an execution.
   ///
-  /// @param deadline when the execution exceeds `misfire_max_age`; null if it never does
+  /// @param deadline when the execution exceeds `misfire_max_age` or its suspension ends; null for
+  ///   never
   public record Work(String handler, @Nullable Instant deadline) {}
 
   /// Creates a ticket in the default order.
@@ -98,7 +99,9 @@ public record QueueTicket(
     /// Leased, and holding its key. Without a key, a leased execution needs no ticket.
     LEASED,
     /// Holding its key, and waiting for the key's next turn or for its rate limit.
-    TURN;
+    TURN,
+    /// Suspended without its key. The ticket keeps only its age, and the deadline of the wait.
+    SUSPENDED;
 
     /// The stages in which an execution is queued.
     public static final List<Stage> WAITING = List.of(READY, QUEUE, TURN, KEY);
@@ -112,7 +115,7 @@ public record QueueTicket(
 
     /// Returns whether the execution holds its key, which blocks others.
     public boolean hasKey() {
-      return this != AHEAD && this != KEY;
+      return this != AHEAD && this != KEY && this != SUSPENDED;
     }
   }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.api.lease;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.step.StepList;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param trace the span of this attempt, if it is traced
 /// @param shutdownReturns how many more attempts a shutdown may end without using one up
 /// @param acceptsOutput whether all nodes accept a log and a stack trace in its reports
+/// @param steps null unless the worker and all nodes support steps
 public record GrantedLease(
     String token,
     JobId job,
@@ -31,7 +33,8 @@ public record GrantedLease(
     @Nullable String after,
     @Nullable TraceContext trace,
     int shutdownReturns,
-    boolean acceptsOutput) {
+    boolean acceptsOutput,
+    @Nullable StepList steps) {
 
   @Override
   public String toString() {

@@ -2,6 +2,7 @@ package io.scheduleddb.api.lease;
 
 import io.scheduleddb.api.delivery.AttemptOutput;
 import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// A message from the holder of a lease. Checkpoints and results are compact JSON text. A null
@@ -75,6 +76,23 @@ public record LeaseReport(String token, Action action, AttemptOutput output) {
   ///
   /// @param delay how long to wait before leasing the execution again
   public record Release(Duration delay, @Nullable String checkpoint) implements Action {}
+
+  /// Stores the value of a step, unless it has one, and acts as a heartbeat.
+  public record SaveStep(String name, String value) implements Action {}
+
+  /// Ends the lease without ending the attempt. The handler runs again when the wait is over.
+  public sealed interface Suspend extends Action {}
+
+  /// Waits for a deadline, which is stored the first time.
+  ///
+  /// @param until null to use `delay`
+  public record Sleep(String name, Duration delay, @Nullable Instant until) implements Suspend {}
+
+  /// Seals a group, and waits until all of its children have ended.
+  public record AwaitChildren(String name, Duration timeout) implements Suspend {}
+
+  /// Waits without storing a step.
+  public record Snooze(Duration delay, @Nullable String checkpoint) implements Suspend {}
 
   @Override
   public String toString() {

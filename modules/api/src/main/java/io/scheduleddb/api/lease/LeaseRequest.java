@@ -1,5 +1,6 @@
 package io.scheduleddb.api.lease;
 
+import io.scheduleddb.api.step.ResumableHandlers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,11 @@ public record LeaseRequest(
 
   public LeaseRequest {
     handlers = handlers.stream().distinct().sorted().toList();
+  }
+
+  /// Returns whether the worker can continue an execution that has steps.
+  public boolean isResumable() {
+    return handlers.stream().anyMatch(ResumableHandlers::isMarked);
   }
 
   /// Estimates the heap that a list of handlers takes.

@@ -13,7 +13,14 @@ public sealed interface ReportResult {
   /// @param stop why the holder should stop, or null if it should continue
   record Extended(Instant expiresAt, @Nullable StopReason stop) implements ReportResult {}
 
-  /// A completion, failure or release was accepted.
+  /// A step has a stored value.
+  ///
+  /// @param applied false if it had one before
+  /// @param value null in the state machine's reply, to save memory
+  record StepSaved(boolean applied, @Nullable String value, Extended lease)
+      implements ReportResult {}
+
+  /// A completion, failure, release or suspension was accepted.
   ///
   /// @param applied false if the report repeats an earlier one and changed nothing
   /// @param outcome the outcome of the execution, or null if it remains open
@@ -30,7 +37,12 @@ public sealed interface ReportResult {
   record Ended(@Nullable Outcome outcome) implements ReportResult {}
 
   /// The token is forged or malformed, or its job was deleted.
-  record UnknownToken() implements ReportResult {}
+  record UnknownToken() implements ReportResult {
+    public static final Problem PROBLEM =
+        Problem.of(
+            Problem.Kind.LEASE_NOT_FOUND,
+            "this cluster didn't issue the token, or the lease's job has been deleted");
+  }
 
   /// The report was rejected for another reason, such as the release of a callback's lease.
   record Rejected(Problem problem) implements ReportResult {}

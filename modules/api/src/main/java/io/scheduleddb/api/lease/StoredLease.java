@@ -44,7 +44,9 @@ public record StoredLease(
     REPLACING,
     EXPIRED,
     FAILED,
-    RELEASED;
+    RELEASED,
+    /// The execution is suspended or, if it is no longer `LEASED`, waits to be resumed.
+    SUSPENDED;
 
     public boolean isOpen() {
       return this == OPEN || stop() != null;
@@ -55,7 +57,7 @@ public record StoredLease(
       return switch (this) {
         case CANCELLING -> StopReason.CANCELLED;
         case REPLACING -> StopReason.REPLACED;
-        case OPEN, EXPIRED, FAILED, RELEASED -> null;
+        case OPEN, EXPIRED, FAILED, RELEASED, SUSPENDED -> null;
       };
     }
   }
@@ -77,7 +79,8 @@ public record StoredLease(
 
   /// The times of the lease.
   ///
-  /// @param expiresAt for a released lease, the end of the release's delay
+  /// @param expiresAt for a released lease, the end of the release's delay; for a suspended one,
+  ///   the deadline of the wait
   /// @param terms the job's limits when the lease began
   /// @param lateness as in the attempt that is recorded when the lease ends
   /// @param waited as in that attempt
@@ -139,6 +142,10 @@ public record StoredLease(
   /// Returns whether a worker holds the lease, as opposed to the receiver of a callback.
   public boolean isOfWorker() {
     return holder.handler() != null;
+  }
+
+  public boolean isSuspended() {
+    return phase == Phase.SUSPENDED;
   }
 
   /// Returns what this lease's token identifies.

@@ -14,6 +14,7 @@ public record WorkerStatus(String name, List<String> handlers, long leased, Inst
   public static final int MAX_PER_QUEUE = 100;
 
   public WorkerStatus {
-    handlers = handlers.stream().distinct().sorted().limit(LeaseRequest.MAX_HANDLERS).toList();
+    // A resumable worker offers two forms of each handler.
+    handlers = handlers.stream().distinct().sorted().limit(2L * LeaseRequest.MAX_HANDLERS).toList();
   }
 }

@@ -12,6 +12,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import java.time.Instant;
@@ -163,6 +164,18 @@ public sealed interface JobCommand extends Command {
   /// Deletes a job and its history.
   record DeleteJob(JobId id) implements JobCommand, ClientCommand<Reply.Deleted> {}
 
+  /// Adds the jobs whose keys are new to a group of a leased execution: all of them, or none.
+  ///
+  /// @param jobs one for each key. The state machine assigns their IDs
+  record CreateChildren(
+      LeaseId lease, JobId parent, String group, List<String> keys, List<CreateJob> jobs)
+      implements JobCommand, ClientCommand<Reply.ChildrenCreated>, StoringCommand {
+    public CreateChildren {
+      keys = List.copyOf(keys);
+      jobs = List.copyOf(jobs);
+    }
+  }
+
   /// The wire format and the properties of each command.
   final class Types {
     static final List<CommandType.Builder<?>> ALL =
@@ -186,6 +199,26 @@ public sealed interface JobCommand extends Command {
                 .since(
                     it -> it.jobs().stream().mapToInt(LogFormat::of).reduce(VERSION_0_1, Math::max))
                 .auditSubject(_ -> null)
+                .takesNoLock()
+                .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())
+                .advancesNoJob(),
+            CommandType.define(141, CreateChildren.class)
+                .write((out, it) -> {
+                  out.message(1, it.lease(), LeaseReportCodec::writeId);
+                  out.text(2, it.parent().value());
+                  out.text(3, it.group());
+                  it.keys().forEach(key -> out.maybeText(4, key));
+                  out.messages(5, it.jobs(), Types::writeCreate);
+                })
+                .read(in ->
+                    new CreateChildren(
+                        in.message(1, LeaseReportCodec::readId),
+                        new JobId(in.text(2)),
+                        in.text(3),
+                        in.all(4, ProtoReader::text),
+                        in.messages(5, Types::readCreate)))
+                .since(LogFormat.VERSION_1_2)
+                .auditSubject(it -> it.parent().value())
                 .takesNoLock()
                 .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())
                 .advancesNoJob(),

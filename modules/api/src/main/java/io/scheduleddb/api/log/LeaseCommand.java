@@ -64,7 +64,8 @@ public sealed interface LeaseCommand extends Command {
   /// Postpones the end of a lease whose holder may have been unable to reach the cluster.
   record ExtendLease(LeaseId lease, Instant until) implements LeaseCommand {}
 
-  /// Ends a batch of the executions that have waited too long for a worker.
+  /// Ends a batch of the executions that have waited too long for a worker, and wakes those whose
+  /// suspension is over.
   ///
   /// @param absent the handlers in the batch that have no worker, not even a busy one
   record ExpireWaiting(List<QueueHandler> absent) implements LeaseCommand {
@@ -129,7 +130,9 @@ public sealed interface LeaseCommand extends Command {
     }
 
     private static boolean isNewerThanRelease11(Report report) {
-      return !report.output().equals(AttemptOutput.NONE)
+      return report.action() instanceof LeaseReport.SaveStep
+          || report.action() instanceof LeaseReport.Suspend
+          || !report.output().equals(AttemptOutput.NONE)
           || (report.action() instanceof LeaseReport.Fail fail
               && (fail.isShutdown() || fail.isRateLimited()));
     }

@@ -34,6 +34,39 @@ final class LeaseReportCodec {
       case LeaseReport.Heartbeat it -> out.message(8, it, LeaseReportCodec::writeHeartbeat);
       case LeaseReport.Fail it -> out.message(9, it, LeaseReportCodec::writeFail);
       case LeaseReport.Release it -> out.message(10, it, LeaseReportCodec::writeRelease);
+      case LeaseReport.SaveStep it ->
+          out.message(
+              16,
+              it,
+              (o, step) -> {
+                o.text(1, step.name());
+                o.text(2, step.value());
+              });
+      case LeaseReport.Sleep it ->
+          out.message(
+              17,
+              it,
+              (o, sleep) -> {
+                o.text(1, sleep.name());
+                o.span(2, sleep.delay());
+                o.maybeTime(3, sleep.until());
+              });
+      case LeaseReport.AwaitChildren it ->
+          out.message(
+              18,
+              it,
+              (o, await) -> {
+                o.text(1, await.name());
+                o.span(2, await.timeout());
+              });
+      case LeaseReport.Snooze it ->
+          out.message(
+              19,
+              it,
+              (o, snooze) -> {
+                o.span(1, snooze.delay());
+                o.maybeText(2, snooze.checkpoint());
+              });
     }
     out.maybeText(13, report.output().log());
     out.maybeText(14, report.output().stackTrace());
@@ -89,6 +122,22 @@ final class LeaseReportCodec {
           in.maybeText(5),
           in.flag(6),
           in.flag(7));
+    }
+    if (report.has(16)) {
+      ProtoFields in = report.message(16, ProtoReader::fields);
+      return new LeaseReport.SaveStep(in.text(1), in.text(2));
+    }
+    if (report.has(17)) {
+      ProtoFields in = report.message(17, ProtoReader::fields);
+      return new LeaseReport.Sleep(in.text(1), in.span(2), in.maybeTime(3));
+    }
+    if (report.has(18)) {
+      ProtoFields in = report.message(18, ProtoReader::fields);
+      return new LeaseReport.AwaitChildren(in.text(1), in.span(2));
+    }
+    if (report.has(19)) {
+      ProtoFields in = report.message(19, ProtoReader::fields);
+      return new LeaseReport.Snooze(in.span(1), in.maybeText(2));
     }
     ProtoFields in = report.message(10, ProtoReader::fields);
     return new LeaseReport.Release(in.span(1), in.maybeText(2));

@@ -89,7 +89,9 @@ public enum LogFeature {
   /// records.
   BOUNDED_RECORDS(VERSION_1_2),
   /// An attempt keeps the name of its worker and its output.
-  ATTEMPT_OUTPUT(VERSION_1_2);
+  ATTEMPT_OUTPUT(VERSION_1_2),
+  /// Leases offer steps.
+  STEPS(VERSION_1_2);
 
   private final int since;
 

@@ -188,15 +188,27 @@ public sealed interface ManualRunCommand extends Command {
                   out.maybeMessage(4, it.key(), JobCommand.Types::writeKey);
                   out.flag(5, it.options().resume());
                   out.flag(6, it.options().includesDependents());
+                  out.flag(7, it.options().steps() == RedeliveryOptions.Steps.RESTART);
+                  out.flag(8, it.options().steps() == RedeliveryOptions.Steps.REDELIVER_CHILDREN);
                 })
                 .read(in ->
                     new RedeliverExecution(
                         new JobId(in.text(1)),
                         in.time(2),
-                        new RedeliveryOptions(in.maybeText(3), in.flag(5), in.flag(6)),
+                        new RedeliveryOptions(
+                            in.maybeText(3),
+                            in.flag(5),
+                            in.flag(6),
+                            in.flag(7)
+                                ? RedeliveryOptions.Steps.RESTART
+                                : in.flag(8)
+                                    ? RedeliveryOptions.Steps.REDELIVER_CHILDREN
+                                    : RedeliveryOptions.Steps.KEEP),
                         in.maybeMessage(4, JobCommand.Types::readKey)))
                 .since(it ->
-                    it.options().resume() || it.options().includesDependents()
+                    it.options().resume()
+                            || it.options().steps() != RedeliveryOptions.Steps.KEEP
+                            || it.options().includesDependents()
                         ? VERSION_1_2
                         : VERSION_0_1)
                 .auditSubject(it -> it.id().value())

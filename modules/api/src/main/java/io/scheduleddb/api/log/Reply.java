@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
@@ -12,6 +13,7 @@ import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The result of applying a command. A rejection is an ordinary reply, and is the same on every
@@ -57,6 +59,13 @@ public sealed interface Reply {
   /// receiver, and its outcome will be recorded.
   record Cancelled(Job job, boolean inFlight) implements Reply {}
 
+  /// The children of a request.
+  ///
+  /// @param ids their IDs, in request order
+  /// @param created the positions of those that are new
+  /// @param total the size of their group
+  record ChildrenCreated(List<JobId> ids, Set<Integer> created, int total) implements Reply {}
+
   /// The job was deleted.
   record Deleted() implements Reply {}
 
@@ -97,7 +106,8 @@ public sealed interface Reply {
   record LeasesTaken(List<Taken> leases) implements Reply {
     /// @param job null if it must be read from the store. Only the node that answers the worker
     ///   keeps the jobs, to save memory
-    /// @param mayBeTriggered false if the execution is known to have no payload of its own
+    /// @param mayBeTriggered false if the execution is known to have no payload of its own, and no
+    ///   steps
     public record Taken(StoredLease lease, @Nullable Job job, boolean mayBeTriggered) {}
   }
 

@@ -5,6 +5,7 @@ package io.scheduleddb.api.log;
 public sealed interface StoringCommand
     permits JobCommand.CreateJob,
         JobCommand.CreateJobs,
+        JobCommand.CreateChildren,
         JobCommand.ReplaceJob,
         ManualRunCommand.BackfillJob,
         ManualRunCommand.TriggerJob,

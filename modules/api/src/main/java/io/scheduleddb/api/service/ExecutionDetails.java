@@ -1,6 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.delivery.AttemptOutput;
+import io.scheduleddb.api.step.ParentLink;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// @param attempts the details of the attempts that were leases, by number
 /// @param omitted the attempts whose details weren't read, to limit the size of the response
 /// @param log the log of the attempt in progress, or null
+/// @param parent null unless the job is a child
 public record ExecutionDetails(
     @Nullable Input input,
     Map<Integer, OfAttempt> attempts,
     Set<Integer> omitted,
-    @Nullable String log) {
+    @Nullable String log,
+    @Nullable ParentLink parent) {
 
   /// What a handler received, or will receive.
   ///

@@ -144,6 +144,10 @@ public record Explanation(
     WORKER,
     /// A worker or the receiver of a callback holds a lease on the execution.
     LEASE,
+    /// The execution is suspended until a time.
+    SLEEP,
+    /// The execution is suspended until its children have ended.
+    CHILDREN,
     /// The execution is scheduled to start on time.
     SCHEDULED,
     /// The job hasn't reached that time yet.

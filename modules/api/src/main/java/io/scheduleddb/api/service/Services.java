@@ -16,4 +16,5 @@ public record Services(
     DeliveryService deliveries,
     LeaseService leases,
     NotificationService notifications,
-    ExecutionService executions) {}
+    ExecutionService executions,
+    StepService steps) {}

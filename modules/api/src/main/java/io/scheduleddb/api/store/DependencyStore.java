@@ -9,6 +9,7 @@ import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.JobId;
 import java.time.Instant;
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The dependencies between jobs, and the inputs of executions: the results of predecessors and
@@ -56,6 +57,10 @@ public interface DependencyStore {
     /// Returns the text of a note, or null if the execution lacks it.
     @Nullable String note(long job, Instant due, ExecutionNote note);
 
+    /// Returns the first `limit` notes whose keys are strictly between two others, by key.
+    SequencedMap<String, String> notes(
+        long job, Instant due, String after, String before, int limit);
+
     /// Returns the signal that was raised first, or null if there is none.
     @Nullable OutcomeSignal firstSignal();
   }
@@ -98,8 +103,8 @@ public interface DependencyStore {
     /// Stores a note, or removes it if `text` is null.
     void putNote(long job, Instant due, ExecutionNote note, @Nullable String text);
 
-    /// Returns the text of the first note whose key begins with that of `prefix`, or null.
-    @Nullable String firstNote(long job, Instant due, ExecutionNote prefix);
+    /// Returns up to `limit` numbers above `after` of the jobs that have a label, in order.
+    List<Long> labeled(String key, String value, long after, int limit);
 
     /// Returns the scheduled times of a job's executions that have [ExecutionNote#CHECKPOINT], in
     /// order.

@@ -2,6 +2,7 @@ package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
@@ -16,6 +17,12 @@ public interface LeaseStore {
   interface View {
     /// Returns the latest lease of an open execution, which may have ended, or null.
     @Nullable StoredLease lease(long job, Instant due);
+
+    /// Returns whether an execution is suspended, or waits for a worker to resume it.
+    default boolean isSuspended(SlotEntry entry) {
+      StoredLease lease = lease(entry.job(), entry.due());
+      return lease != null && lease.isSuspended();
+    }
 
     /// Returns the open leases of a queue that were taken with a request ID, in key order.
     List<StoredLease> requested(String queue, String requestId);

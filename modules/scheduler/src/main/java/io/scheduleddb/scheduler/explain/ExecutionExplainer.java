@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.explain;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
@@ -136,9 +137,15 @@ public final class ExecutionExplainer {
     }
     reasons.add(
         Reason.of(
-                Code.ATTEMPT, "attempt %d from %s %s".formatted(last.number(), last.node(), ending))
+                Code.ATTEMPT,
+                "attempt %d from %s %s"
+                    .formatted(
+                        last.number(),
+                        last.worker() == null ? last.node() : "worker \"" + last.worker() + "\"",
+                        ending))
             .with("attempt", last.number())
             .with("node_id", last.node())
+            .with("worker", last.worker())
             .with("fence", last.fence())
             .with("started_at", result.startedAt())
             .with("http_status", result.httpStatus() == 0 ? null : result.httpStatus())
@@ -153,6 +160,10 @@ public final class ExecutionExplainer {
     StoredLease lease = reader.leases().lease(entry.job(), entry.due());
     if (lease != null && lease.phase().isOpen()) {
       reasons.add(LeaseExplainer.open(lease));
+      return Verdict.OPEN;
+    }
+    if (lease != null && entry.state() == LEASED) {
+      reasons.add(LeaseExplainer.suspended(lease, reader));
       return Verdict.OPEN;
     }
     boolean deliveriesPaused =

@@ -161,7 +161,10 @@ public final class GraphReader {
       case ExecutionState.Timed(Instant at) when at.isAfter(now) ->
           open(entry, entry.isFirst() ? Phase.SCHEDULED : Phase.RETRYING, null);
       case ExecutionState.Timed _ -> open(entry, Phase.RUNNING, null);
-      case ExecutionState.Untimed.LEASED -> open(entry, Phase.RUNNING, null);
+      case ExecutionState.Untimed.LEASED ->
+          reader.leases().isSuspended(entry)
+              ? open(entry, Phase.WAITING, "it is sleeping, or waiting for its children")
+              : open(entry, Phase.RUNNING, null);
       case ExecutionState.Untimed.QUEUED ->
           open(entry, Phase.WAITING, "it is waiting in its queue");
       case ExecutionState.Untimed.PARKED, ExecutionState.Untimed.HELD ->

@@ -3,11 +3,18 @@ package io.scheduleddb.scheduler.explain;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.lease.StopReason;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
+import io.scheduleddb.api.step.ChildCounts;
+import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -41,17 +48,49 @@ final class LeaseExplainer {
         .with("stop", stopText);
   }
 
+  /// Explains what a suspended execution waits for.
+  static Reason suspended(StoredLease lease, JobStore.Reader reader) {
+    StepRecords records = StepRecords.of(reader.dependencies(), lease.job(), lease.due());
+    StoredStep step = records == null ? null : records.awaited();
+    Instant until = lease.timing().expiresAt();
+    if (step == null) {
+      return Reason.of(Code.SLEEP, "it is snoozing until " + until).with("until", until);
+    }
+    ChildCounts counts = step.group().current();
+    Reason reason =
+        step.kind() == StoredStep.Kind.SLEEP
+            ? Reason.of(
+                Code.SLEEP, "it is sleeping in step \"%s\" until %s".formatted(step.name(), until))
+            : Reason.of(
+                    Code.CHILDREN,
+                    "it is waiting for %d of the %d children in group \"%s\" (%d completed, %d unsuccessful), until %s at the latest"
+                        .formatted(
+                            counts.open(),
+                            counts.total(),
+                            step.name(),
+                            counts.of(Outcome.COMPLETED),
+                            counts.unsuccessful(),
+                            until))
+                .with("total", counts.total())
+                .with("open", counts.open())
+                .with("completed", counts.of(Outcome.COMPLETED));
+    return reason.with("step", step.name()).with("until", until);
+  }
+
   /// Explains an execution that waits for a worker.
   static Reason waiting(QueueTicket ticket, QueueTicket.Work work) {
     String queue = ticket.placement().queue();
     String text =
         "it is waiting for a worker to poll queue \"%s\" for the handler \"%s\""
-            .formatted(queue, work.handler());
+            .formatted(queue, ResumableHandlers.plain(work.handler()));
+    if (ResumableHandlers.isMarked(work.handler())) {
+      text += " with resumable: true, because it has steps";
+    }
     return Reason.of(
             Code.WORKER,
             work.deadline() == null ? text : text + ", and is missed at " + work.deadline())
         .with("queue", queue)
-        .with("handler", work.handler())
+        .with("handler", ResumableHandlers.plain(work.handler()))
         .with("since", ticket.asked())
         .with("missed_at", work.deadline());
   }

@@ -13,6 +13,7 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
 import java.time.Duration;
@@ -115,7 +116,10 @@ record QueueExplainer(JobStore.Reader reader) {
         queue.takesTurns() && placement.key() != null
             ? reader.queues().firstReady(queue.name(), placement.key())
             : null;
-    String handler = first == null || first.work() == null ? null : first.work().handler();
+    String handler =
+        first == null || first.work() == null
+            ? null
+            : ResumableHandlers.plain(first.work().handler());
     return Reason.of(
             Code.CONCURRENCY_KEY,
             handler == null

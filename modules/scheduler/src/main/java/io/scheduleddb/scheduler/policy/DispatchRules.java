@@ -20,6 +20,7 @@ import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -94,6 +95,9 @@ public final class DispatchRules {
   public DispatchDecision evaluate(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     DispatchDecision decision = decide(entry, job, grant, ticket, now);
+    if (dropsProgress(decision, entry, job)) {
+      decision = new DispatchDecision.Deliver();
+    }
     if (oneTimeOverlaps.applyTo(job)) {
       decision = oneTimeOverlaps.withoutOverlap(decision, entry, job, now);
     }
@@ -109,6 +113,18 @@ public final class DispatchRules {
     return decision instanceof DispatchDecision.CatchUp
         ? new DispatchDecision.CatchUp(ticket != null || isBacklog(entry, job))
         : decision;
+  }
+
+  /// Returns whether a policy for new executions would drop one that has steps or has been
+  /// suspended. The dispatcher sees such an execution again if its job moves to another queue.
+  private boolean dropsProgress(DispatchDecision decision, SlotEntry entry, Job job) {
+    boolean drops =
+        decision instanceof DispatchDecision.Skip skip
+            ? skip.outcome() == Outcome.SKIPPED || skip.outcome() == Outcome.MISSED
+            : decision instanceof DispatchDecision.Defer && job.spec().schedule().recurring();
+    return drops
+        && job.spec().target() instanceof Target.Worker
+        && StepRecords.stateOf(reader.dependencies(), entry).hasProgress();
   }
 
   /// Returns whether an execution is late for a reason other than a burst: it was already a misfire

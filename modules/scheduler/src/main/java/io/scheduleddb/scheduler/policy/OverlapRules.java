@@ -222,6 +222,7 @@ public final class OverlapRules {
     return !open.isFirst()
         && open.state() != PARKED
         && open.state() != LEASED
+        && !reader.leases().isSuspended(open)
         && (hasUsedQuickAttempts(open) || !soon);
   }
 
@@ -255,7 +256,10 @@ public final class OverlapRules {
         overlap == Overlap.ALLOW
             || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
     boolean inLongBackoff =
-        job.spec().retry().stopsAtNextExecution() && !keepsRetrying && hasUsedQuickAttempts(entry);
+        job.spec().retry().stopsAtNextExecution()
+            && !keepsRetrying
+            && hasUsedQuickAttempts(entry)
+            && !reader.leases().isSuspended(entry);
     return !entry.cause().origin().isRedeliveryOrBackfill()
         && (overlap == Overlap.REPLACE || inLongBackoff)
         && job.status() != JobStatus.PAUSED

@@ -11,8 +11,11 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
+import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its execution or is retried.
@@ -66,7 +69,7 @@ public final class RetryRules {
     if (at == null) {
       return end(error, next.reason());
     }
-    return isTooOld(at, spec.retry(), entry)
+    return isTooOld(at, spec.retry(), entry, store.dependencies())
         ? end(
             error,
             result.retryAfter() == null
@@ -93,11 +96,15 @@ public final class RetryRules {
 
   /// Returns whether an attempt at `at` exceeds the policy's maximum age. Backfills and
   /// redeliveries are exempt, because the age is measured from the scheduled time, which for them
-  /// is already long past.
-  public static boolean isTooOld(Instant at, RetryPolicy policy, SlotEntry entry) {
+  /// is already long past. After a suspension, the age is measured from its end.
+  public static boolean isTooOld(
+      Instant at, RetryPolicy policy, SlotEntry entry, DependencyStore.Reader notes) {
     return policy.maxAge() != null
         && !entry.cause().origin().isRedeliveryOrBackfill()
-        && at.isAfter(entry.due().plus(policy.maxAge()));
+        && at.isAfter(entry.due().plus(policy.maxAge()))
+        && at.isAfter(
+            Objects.requireNonNullElse(StepRecords.stateOf(notes, entry).resumedAt, entry.due())
+                .plus(policy.maxAge()));
   }
 
   private static Verdict end(ErrorType error, @Nullable String reason) {

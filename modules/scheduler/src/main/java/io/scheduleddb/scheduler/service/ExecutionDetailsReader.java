@@ -5,15 +5,18 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +63,13 @@ record ExecutionDetailsReader(
         input,
         details,
         details.isEmpty() ? Set.of() : omitted,
-        open == null ? null : note(ExecutionNote.log(open.attempt())));
+        open == null ? null : note(ExecutionNote.log(open.attempt())),
+        parent());
+  }
+
+  private @Nullable ParentLink parent() {
+    Job job = reader.job(snapshot.job());
+    return job == null ? null : StepRecords.parentOf(reader.dependencies(), job);
   }
 
   private ExecutionDetails.@Nullable Input upcoming(SlotEntry entry) {

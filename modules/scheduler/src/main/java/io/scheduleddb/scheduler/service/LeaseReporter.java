@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.Execution;
@@ -59,7 +60,12 @@ record LeaseReporter(
     List<ReportResult> results = new ArrayList<>(reports.size());
     int bytes = 0;
     for (int end = 1; end <= reports.size(); end++) {
-      bytes += reports.get(end - 1).output().size();
+      LeaseReport report = reports.get(end - 1);
+      bytes +=
+          report.output().size()
+              + (report.action() instanceof LeaseReport.SaveStep step
+                  ? Utf8Text.size(step.value())
+                  : 0);
       if (end == reports.size()
           || end - results.size() == MAX_PER_COMMAND
           || bytes >= MAX_OUTPUT_BYTES) {
@@ -67,7 +73,7 @@ record LeaseReporter(
         bytes = 0;
       }
     }
-    return results;
+    return new StepReports(commandClient.reader(), tokens).withValues(reports, results);
   }
 
   private boolean isValidFailure(LeaseReport report) {
@@ -89,6 +95,8 @@ record LeaseReporter(
                 Problem.of(
                     Problem.Kind.CONFLICT,
                     "only a worker can release a lease; report a failure instead"));
+      } else if (StepReports.obstacle(action, capacity) instanceof Problem problem) {
+        results[i] = new ReportResult.Rejected(problem);
       } else {
         valid.add(prepared(id, action, limiter.fit(id.job(), reports.get(i).output())));
       }
@@ -147,7 +155,10 @@ record LeaseReporter(
   private LeaseCommand.Report prepared(
       LeaseId id, LeaseReport.Action action, AttemptOutput output) {
     return switch (action) {
-      case LeaseReport.Heartbeat _, LeaseReport.Complete _ ->
+      case LeaseReport.Heartbeat _,
+          LeaseReport.Complete _,
+          LeaseReport.SaveStep _,
+          LeaseReport.Suspend _ ->
           new LeaseCommand.Report(id, action, null, output);
       case LeaseReport.Release(var delay, var checkpoint) ->
           new LeaseCommand.Report(
@@ -206,7 +217,9 @@ record LeaseReporter(
             : null;
     boolean repeated =
         switch (report.action()) {
-          case LeaseReport.Heartbeat _ -> false;
+          case LeaseReport.Heartbeat _, LeaseReport.SaveStep _ -> false;
+          case LeaseReport.Suspend _ ->
+              latest != null && latest.id().equals(id) && latest.isSuspended();
           case LeaseReport.Complete _ ->
               own != null
                   && own.result().errorType() == null

@@ -10,10 +10,13 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 
 /// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't
@@ -21,13 +24,18 @@ import java.time.Instant;
 /// nodes report both as running.
 ///
 /// @param leads whether this node is the leader
-record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLocks jobLocks) {
+record ProgressRules(
+    Instant now,
+    boolean deliveriesPaused,
+    boolean leads,
+    JobLocks jobLocks,
+    JobStore.Reader store) {
   ExecutionProgress of(SlotEntry entry, JobId id, JobStatus status) {
     return switch (entry.state()) {
       case ExecutionState.Timed(Instant at) when at.isAfter(now) ->
           entry.isFirst() ? new ExecutionProgress.NotDue(at) : new ExecutionProgress.Retrying(at);
       case ExecutionState.Timed _ -> due(entry, id);
-      case ExecutionState.Untimed.LEASED -> new ExecutionProgress.Running();
+      case ExecutionState.Untimed.LEASED -> leased(entry);
       case ExecutionState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
       case ExecutionState.Untimed.HELD -> new Waiting(Obstacle.JOB_PAUSED);
       case ExecutionState.Untimed.PARKED ->
@@ -55,6 +63,17 @@ record ProgressRules(Instant now, boolean deliveriesPaused, boolean leads, JobLo
     Queue queue = queues.queue(ticket.placement().name());
     boolean isLimited = queue != null && queue.limitsStarts();
     return isLimited ? progress : new Waiting(Obstacle.WORKER);
+  }
+
+  private ExecutionProgress leased(SlotEntry entry) {
+    StoredLease lease = store.leases().lease(entry.job(), entry.due());
+    if (lease == null || !lease.isSuspended()) {
+      return new ExecutionProgress.Running();
+    }
+    StepRecords records = StepRecords.of(store.dependencies(), entry.job(), entry.due());
+    StoredStep step = records == null ? null : records.awaited();
+    return new ExecutionProgress.Suspended(
+        step != null && step.kind() == StoredStep.Kind.CHILDREN, lease.timing().expiresAt());
   }
 
   private ExecutionProgress due(SlotEntry entry, JobId id) {

@@ -197,7 +197,7 @@ public record ReplicatedExecutionService(
 
   private ProgressRules rules(boolean leads) {
     boolean paused = reader().deliveryState() instanceof DeliveryState.Paused;
-    return new ProgressRules(clock.instant(), paused, leads, jobLocks);
+    return new ProgressRules(clock.instant(), paused, leads, jobLocks, reader());
   }
 
   private JobStore.Reader reader() {

@@ -134,9 +134,8 @@ public final class ReplicatedJobService implements JobService {
         draft.idOrigin());
   }
 
-  @Override
-  public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
-    long index = dueTimes.index();
+  /// Admits the jobs of an atomic request.
+  List<JobCommand.CreateJob> commands(List<JobDraft> drafts) {
     List<JobCommand.CreateJob> creates = new ArrayList<>(drafts.size());
     for (int i = 0; i < drafts.size(); i++) {
       try {
@@ -145,6 +144,13 @@ public final class ReplicatedJobService implements JobService {
         throw new ProblemException(refusal.problem().of(i));
       }
     }
+    return creates;
+  }
+
+  @Override
+  public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
+    long index = dueTimes.index();
+    List<JobCommand.CreateJob> creates = commands(drafts);
     checkCapacity(creates.size());
     JobCommand.CreateJobs all = new JobCommand.CreateJobs(creates, key);
     Command sent = all;
@@ -159,7 +165,7 @@ public final class ReplicatedJobService implements JobService {
     commandClient.submit(new JobCommand.UseKey(key));
   }
 
-  private void checkCapacity(int more) {
+  void checkCapacity(int more) {
     String shortage = capacity.shortage();
     if (shortage != null) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);

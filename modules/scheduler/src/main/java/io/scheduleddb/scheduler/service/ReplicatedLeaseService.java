@@ -20,7 +20,9 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.LeaseService;
+import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -32,6 +34,7 @@ import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.WorkerTransitions;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -95,7 +98,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       Invariant.check(tokens.hasKey(), "the key was applied", node);
     }
     return commandClient.submit(new LeaseCommand.TakeLeases(request, node)).leases().stream()
-        .flatMap(taken -> Stream.ofNullable(granted(taken)))
+        .flatMap(taken -> Stream.ofNullable(granted(taken, request.isResumable())))
         .toList();
   }
 
@@ -123,7 +126,7 @@ public final class ReplicatedLeaseService implements LeaseService {
 
   /// Returns null if the job has since been deleted or given another handler. Its lease then
   /// expires.
-  private @Nullable GrantedLease granted(Reply.LeasesTaken.Taken taken) {
+  private @Nullable GrantedLease granted(Reply.LeasesTaken.Taken taken, boolean isResumable) {
     StoredLease lease = taken.lease();
     Job job = taken.job() == null ? reader.job(lease.job()) : taken.job();
     if (job == null
@@ -149,7 +152,17 @@ public final class ReplicatedLeaseService implements LeaseService {
         log.has(LogFeature.EXECUTION_PHASES)
             ? ShutdownReturns.left(reader.dependencies(), job.spec(), lease)
             : 0,
-        log.has(LogFeature.ATTEMPT_OUTPUT));
+        log.has(LogFeature.ATTEMPT_OUTPUT),
+        isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null);
+  }
+
+  private StepList steps(Reply.LeasesTaken.Taken taken, Job job) {
+    // A dependent job can restart without being redelivered itself.
+    StepRecords records =
+        taken.mayBeTriggered() || job.spec().schedule() instanceof Schedule.After
+            ? StepRecords.of(reader.dependencies(), job.number(), taken.lease().due())
+            : null;
+    return records == null ? StepList.EMPTY : records.list();
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,16 @@ record ApplyContext(
   boolean hasRoom(NamespaceName name, long bytes) {
     long limit = quota(name).maxBytes();
     return limit == 0 || writer.namespaces().usage(name).total() + bytes <= limit;
+  }
+
+  /// Returns the steps of an execution, or null if it has never stored one or suspended.
+  @Nullable StepRecords steps(long job, Instant due) {
+    return StepRecords.of(dependencies(), job, due);
+  }
+
+  /// Returns whether the latest lease of an execution has ended with a suspension.
+  boolean isSuspended(SlotEntry entry) {
+    return writer.leases().isSuspended(entry);
   }
 
   TurnStore turns() {

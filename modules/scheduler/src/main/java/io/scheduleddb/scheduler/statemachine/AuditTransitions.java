@@ -39,6 +39,8 @@ final class AuditTransitions {
       case Reply.Stored _
           when command instanceof JobCommand.CreateJob create && isSummarized(create, context) ->
           count(request, create, context);
+      case Reply.ChildrenCreated children ->
+          note(request, command, new Reply.ExecutionsAdded(children.created().size()), context);
       case Reply.Rescheduled rescheduled when !rescheduled.moved() -> {}
       case Reply.ExecutionsAdded(int count) when count == 0 -> {}
       case Reply.ExecutionsAdded(int count) -> add(request, command, count, context);

@@ -164,6 +164,7 @@ public final class CalendarTransitions {
       case JobCommand.CreateJobs create -> create.jobs().stream().map(JobCommand.CreateJob::spec);
       case JobCommand.ReplaceJob replace -> Stream.of(replace.job().spec());
       case ManualRunCommand.BackfillJob _,
+          JobCommand.CreateChildren _,
           ManualRunCommand.TriggerJob _,
           CalendarCommand.PutCalendar _,
           CredentialCommand.PutSecret _,

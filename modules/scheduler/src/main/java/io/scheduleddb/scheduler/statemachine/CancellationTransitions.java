@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
@@ -17,6 +19,7 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.List;
@@ -63,7 +66,13 @@ final class CancellationTransitions {
               Problem.Kind.UNAVAILABLE,
               cancel,
               "may have been started by the previous leader; nothing was changed");
-      case Scheduled _, Waiting _, Released _, PossiblyCalling _, PossiblyCalled _, InBackoff _ ->
+      case Scheduled _,
+          Waiting _,
+          Released _,
+          PossiblyCalling _,
+          PossiblyCalled _,
+          InBackoff _,
+          Suspended _ ->
           end(job, entry, cancel, context);
     };
   }
@@ -75,20 +84,22 @@ final class CancellationTransitions {
     return switch (phase) {
       case Scheduled _, Waiting _, PossiblyCalled _ -> true;
       case Released _, InBackoff _ -> !isDelayed;
+      case Suspended _ -> entry.state() != LEASED;
       case Calling _, PossiblyCalling _, Leased _ -> false;
     };
   }
 
   /// Cancels all open executions of a job, and returns whether any stay open.
   static boolean cancelAll(
-      Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
+      Job job, @Nullable List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
     boolean open = false;
     for (SlotEntry entry : context.entries(job)) {
       boolean stays =
           switch (ExecutionPhase.of(job, entry, inFlight, context)) {
             case Calling _ -> !LegacyPhases.isListedAfterItsCall(job, entry, context);
             case PossiblyCalling _, Leased _ -> true;
-            case Scheduled _, Waiting _, Released _, PossiblyCalled _, InBackoff _ -> false;
+            case Scheduled _, Waiting _, Released _, PossiblyCalled _, InBackoff _, Suspended _ ->
+                false;
           };
       if (stays) {
         open = true;

@@ -19,6 +19,7 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 
@@ -77,7 +78,13 @@ final class DebounceTransitions {
           switch (ExecutionPhase.of(job, entry, request.inFlight(), context)) {
             case InBackoff _ -> true;
             case Released _ -> !entry.isFirst();
-            case Scheduled _, Waiting _, PossiblyCalling _, PossiblyCalled _, Calling _, Leased _ ->
+            case Scheduled _,
+                Waiting _,
+                PossiblyCalling _,
+                PossiblyCalled _,
+                Calling _,
+                Leased _,
+                Suspended _ ->
                 false;
           };
       if (isRetry) {

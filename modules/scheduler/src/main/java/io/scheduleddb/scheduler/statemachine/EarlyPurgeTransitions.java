@@ -12,6 +12,8 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +58,10 @@ public final class EarlyPurgeTransitions {
         && (next == null || due.isBefore(next))
         && due.isBefore(context.now())
         && !Uniqueness.isInWindow(job, context.now())
-        && context.entry(job, due) == null;
+        && context.entry(job, due) == null
+        // A purge would delete the records of all its children at once.
+        && !(context.steps(job.number(), due) instanceof StepRecords records
+            && Sweeps.isPending(StepSweep.Kind.DELETE_RECORDS, records, null, context));
   }
 
   private static void remove(Job job, HistoryCommand.Recorded execution, ApplyContext context) {

@@ -10,7 +10,10 @@ import java.util.function.BiConsumer;
 final class EventProcessing {
   private static final List<BiConsumer<ExecutionEvents.Ended, ApplyContext>> SUBSCRIBERS =
       List.of(
-          RedeliveryPacing::ended, NotificationTransitions::ended, DependencyTransitions::ended);
+          RedeliveryPacing::ended,
+          NotificationTransitions::ended,
+          DependencyTransitions::ended,
+          StepTransitions::ended);
 
   private EventProcessing() {}
 

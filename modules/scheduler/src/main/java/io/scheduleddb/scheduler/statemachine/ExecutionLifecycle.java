@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.delivery.ExecutionNote;
@@ -52,6 +53,12 @@ record ExecutionLifecycle(ApplyContext context) {
   ///
   /// @param resume whether its next attempt gets its last checkpoint
   int reopen(long job, Instant due, boolean resume) {
+    return reopen(job, due, resume, false);
+  }
+
+  /// @param restart whether its steps are discarded even if it could continue with them
+  int reopen(long job, Instant due, boolean resume, boolean restart) {
+    RedeliveredSteps.reopened(job, due, restart, context);
     int attempts = context.writer().redeliveries().reopen(job, due);
     String checkpoint =
         resume ? context.dependencies().note(job, due, ExecutionNote.CHECKPOINT) : null;
@@ -92,6 +99,12 @@ record ExecutionLifecycle(ApplyContext context) {
   void handOver(Job job, SlotEntry queued) {
     context.writer().remove(queued);
     restore(job, queued, queued.attempt(), LEASED);
+  }
+
+  /// Moves a suspended execution to `QUEUED`. The dispatcher doesn't have to react.
+  void requeue(Job job, SlotEntry suspended) {
+    context.writer().remove(suspended);
+    restore(job, suspended, suspended.attempt(), QUEUED);
   }
 
   /// Stores the successor of an entry that the current command has removed.

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ sealed interface ExecutionPhase {
 
   /// A worker has given back its lease.
   ///
-  /// @param hasProgress whether a checkpoint or an earlier attempt shows that work may have been
-  ///   done
+  /// @param hasProgress whether a checkpoint, a step or an earlier attempt shows that work may have
+  ///   been done
   record Released(StoredLease lease, boolean hasProgress) implements ExecutionPhase {}
 
   /// The log doesn't show whether its call is in flight, for example after a failover.
@@ -44,13 +45,17 @@ sealed interface ExecutionPhase {
   /// A worker or the receiver of a callback holds its lease.
   record Leased() implements ExecutionPhase {}
 
+  /// Its attempt is in progress without a lease: it sleeps, waits for children, or waits for a
+  /// worker to resume it.
+  record Suspended() implements ExecutionPhase {}
+
   /// An attempt has failed, and the next one hasn't started.
   record InBackoff() implements ExecutionPhase {}
 
-  /// Returns whether an attempt may be running, which must be left to end by itself.
+  /// Returns whether an attempt may be in progress, which only a cancellation may interrupt.
   default boolean mayBeRunning() {
     return switch (this) {
-      case Calling _, PossiblyCalling _, Leased _ -> true;
+      case Calling _, PossiblyCalling _, Leased _, Suspended _ -> true;
       case Scheduled _, Waiting _, Released _, PossiblyCalled _, InBackoff _ -> false;
     };
   }
@@ -60,7 +65,8 @@ sealed interface ExecutionPhase {
     return switch (this) {
       case Scheduled _, Waiting _ -> true;
       case Released released -> !released.hasProgress;
-      case Calling _, PossiblyCalling _, PossiblyCalled _, Leased _, InBackoff _ -> false;
+      case Calling _, PossiblyCalling _, PossiblyCalled _, Leased _, Suspended _, InBackoff _ ->
+          false;
     };
   }
 
@@ -70,6 +76,9 @@ sealed interface ExecutionPhase {
   ///   doesn't list them
   static ExecutionPhase of(
       Job job, SlotEntry entry, @Nullable List<Instant> inFlight, ApplyContext context) {
+    if (context.isSuspended(entry)) {
+      return new Suspended();
+    }
     if (entry.state() == LEASED) {
       return new Leased();
     }
@@ -96,7 +105,11 @@ sealed interface ExecutionPhase {
         && lease.phase() == StoredLease.Phase.RELEASED
         && lease.attempt() == entry.attempt()) {
       return new Released(
-          lease, wasTried || !entry.isFirst() || lease.progress().checkpoint() != null);
+          lease,
+          wasTried
+              || !entry.isFirst()
+              || lease.progress().checkpoint() != null
+              || StepRecords.stateOf(context.dependencies(), entry).hasProgress());
     }
     if (!entry.isFirst()) {
       return new InBackoff();

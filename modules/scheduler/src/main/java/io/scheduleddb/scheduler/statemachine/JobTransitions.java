@@ -10,6 +10,8 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Creates, cancels and deletes jobs.
 final class JobTransitions {
@@ -39,6 +41,17 @@ final class JobTransitions {
     if (job == null) {
       return Refusals.notFound(cancel.id());
     }
+    return cancel(job, cancel.reason(), cancel.inFlight(), cancel.passed(), context);
+  }
+
+  /// @param inFlight as in [ExecutionPhase#of]
+  /// @param passed the scheduled times that have passed without an entry
+  static Reply cancel(
+      Job job,
+      @Nullable String reason,
+      @Nullable List<Instant> inFlight,
+      List<Instant> passed,
+      ApplyContext context) {
     if (job.status() == JobStatus.CANCELLED) {
       return new Reply.Cancelled(job, context.hasOpen(job.number()));
     }
@@ -47,14 +60,13 @@ final class JobTransitions {
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
-    DependencyTransitions.cancelling(job, cancel.reason(), context);
-    boolean open =
-        CancellationTransitions.cancelAll(job, cancel.inFlight(), cancel.reason(), context);
+    DependencyTransitions.cancelling(job, reason, context);
+    boolean open = CancellationTransitions.cancelAll(job, inFlight, reason, context);
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !hasNext(job, open, context)) {
-      context.executions().pass(job.number(), job.nextDue(), Outcome.CANCELLED, cancel.reason());
+      context.executions().pass(job.number(), job.nextDue(), Outcome.CANCELLED, reason);
     }
-    settlePassed(job, cancel, context);
-    Job after = job.moved(JobStatus.CANCELLED, null, context.now()).because(cancel.reason());
+    settlePassed(job, reason, passed, context);
+    Job after = job.moved(JobStatus.CANCELLED, null, context.now()).because(reason);
     context.writer().update(job, after);
     return new Reply.Cancelled(after, open);
   }
@@ -68,13 +80,13 @@ final class JobTransitions {
   }
 
   /// Cancels the executions that became due during an outage and never got an entry.
-  private static void settlePassed(Job job, JobCommand.CancelJob cancel, ApplyContext context) {
+  private static void settlePassed(
+      Job job, @Nullable String reason, List<Instant> passed, ApplyContext context) {
     Instant newest = job.nextDue();
     if (newest != null && job.status() != JobStatus.PAUSED) {
-      cancel.passed().stream()
+      passed.stream()
           .filter(due -> due.isAfter(newest) && !due.isAfter(context.now()))
-          .forEach(due ->
-              context.executions().pass(job.number(), due, Outcome.CANCELLED, cancel.reason()));
+          .forEach(due -> context.executions().pass(job.number(), due, Outcome.CANCELLED, reason));
     }
   }
 
@@ -84,7 +96,9 @@ final class JobTransitions {
     if (job == null) {
       return purged ? new Reply.Deleted() : Refusals.notFound(delete.id());
     }
-    for (SlotEntry entry : context.entries(job)) {
+    List<SlotEntry> open = context.entries(job);
+    StepTransitions.deleting(job, open, context);
+    for (SlotEntry entry : open) {
       context.effects().add(new Inbox.Message.Removed(entry));
       QueueTicketTransitions.leave(entry, context);
     }

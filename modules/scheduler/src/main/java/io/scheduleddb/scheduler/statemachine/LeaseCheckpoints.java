@@ -34,6 +34,7 @@ final class LeaseCheckpoints {
   /// Ensures that what a running attempt saves from now on is cleared too.
   static void outdate(Job job, SlotEntry running, ApplyContext context) {
     if ((running.state() == LEASED || job.spec().target().lease() != null)
+        && !context.isSuspended(running)
         && usesJobPayload(job, running.due(), context)) {
       context.putNote(running, ExecutionNote.OUTDATED_PAYLOAD, "");
     }

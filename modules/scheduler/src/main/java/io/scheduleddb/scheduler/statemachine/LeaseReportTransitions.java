@@ -3,11 +3,11 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the reports of workers and callback receivers.
@@ -68,14 +69,29 @@ final class LeaseReportTransitions {
     }
     storeOutput(report, lease, context);
     return switch (report.action()) {
-      case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) -> {
-        StoredLease.Timing timing = lease.timing().beating(context.now());
-        context
-            .writer()
-            .leases()
-            .put(lease.with(timing, lease.progress().updated(fraction, message, checkpoint)));
-        yield new ReportResult.Extended(timing.expiresAt(), lease.phase().stop());
-      }
+      case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) ->
+          extend(lease, lease.progress().updated(fraction, message, checkpoint), context);
+      case LeaseReport.SaveStep(var name, var value) ->
+          withSteps(
+              lease,
+              context,
+              steps ->
+                  new ReportResult.StepSaved(
+                      steps.saveValue(name, value),
+                      null,
+                      extend(lease, lease.progress(), context)));
+      case LeaseReport.Suspend _ when lease.isOfWorker() && lease.phase().stop() != null ->
+          release(lease, Duration.ZERO, context);
+      case LeaseReport.Suspend wait ->
+          withSteps(
+              lease,
+              context,
+              steps -> {
+                Suspensions.suspend(steps, wait, context);
+                AttemptOutputs.store(
+                    lease, report.output(), AttemptOutput.SHORT_TEXT_BYTES, context);
+                return new ReportResult.Accepted(true, null, null);
+              });
       case LeaseReport.Complete(var result) -> {
         Attempt attempt = LeaseTransitions.attempt(lease, result, null, null, null, context);
         LeaseTransitions.end(lease, Phase.FAILED, attempt, SUCCESS, false, context);
@@ -88,6 +104,22 @@ final class LeaseReportTransitions {
       case LeaseReport.Release(var delay, var checkpoint) ->
           release(lease.saving(checkpoint), delay, context);
     };
+  }
+
+  private static ReportResult.Extended extend(
+      StoredLease lease, StoredLease.Progress progress, ApplyContext context) {
+    StoredLease.Timing timing = lease.timing().beating(context.now());
+    context.writer().leases().put(lease.with(timing, progress));
+    return new ReportResult.Extended(timing.expiresAt(), lease.phase().stop());
+  }
+
+  private static ReportResult withSteps(
+      StoredLease lease, ApplyContext context, Function<LeasedSteps, ReportResult> change) {
+    try {
+      return change.apply(LeasedSteps.of(lease, context));
+    } catch (ProblemException refusal) {
+      return new ReportResult.Rejected(refusal.problem());
+    }
   }
 
   private static void storeOutput(
@@ -106,6 +138,7 @@ final class LeaseReportTransitions {
           AttemptOutputs.store(lease, output, AttemptOutput.MAX_TEXT_BYTES, context);
         }
       }
+      case LeaseReport.SaveStep _, LeaseReport.Suspend _ -> {}
       case LeaseReport.Release _ ->
           AttemptOutputs.put(lease.id(), lease.attempt(), AttemptOutput.NONE, context);
     }
@@ -154,7 +187,7 @@ final class LeaseReportTransitions {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     if (ShutdownReturns.left(context.dependencies(), job.spec(), lease) == 0
-        || RetryRules.isTooOld(context.now(), job.spec().retry(), entry)) {
+        || RetryRules.isTooOld(context.now(), job.spec().retry(), entry, context.dependencies())) {
       return false;
     }
     int used =
@@ -178,19 +211,7 @@ final class LeaseReportTransitions {
       ExecutionTransitions.end(job, entry, Outcome.CANCELLED, Leases.stopReason(lease), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
-    Instant since = lease.timing().leasedAt().minus(lease.timing().waited());
-    QueueTicket ticket =
-        Objects.requireNonNullElse(
-            context.ticket(entry),
-            new QueueTicket(
-                job.number(),
-                entry.due(),
-                new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null),
-                since,
-                since,
-                Stage.RETRY,
-                false));
-    context.writer().queues().put(ticket.at(Stage.RETRY));
+    context.writer().queues().put(Leases.ticket(lease, entry, context).at(Stage.RETRY));
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
     }
@@ -210,7 +231,7 @@ final class LeaseReportTransitions {
     if (job != null && report.action() instanceof LeaseReport.Fail fail) {
       AttemptOutputs.reportedLate(report, fail.result(), context);
     }
-    if (job == null || entry == null || entry.state() == LEASED) {
+    if (job == null || entry == null || entry.state() == LEASED || context.isSuspended(entry)) {
       return UNCHANGED;
     }
     if (!id.isOfWorker() && entry.attempt() == id.attempt() && entry.state() instanceof Timed) {

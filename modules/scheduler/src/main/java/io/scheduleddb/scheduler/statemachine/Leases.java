@@ -15,12 +15,14 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.scheduler.policy.Cancellation;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Opens leases, and asks their holders to stop.
 ///
-/// Invariant: an execution is `LEASED` exactly if its [StoredLease] is open.
+/// Invariant: an execution is `LEASED` exactly if its [StoredLease] is open, or it is suspended.
 final class Leases {
   private Leases() {}
 
@@ -125,6 +127,16 @@ final class Leases {
     if (!lease.holder().queue().isEmpty()) {
       context.free(new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null));
     }
+  }
+
+  /// Returns the ticket of a leased execution. One without a key has none, so it is rebuilt.
+  static QueueTicket ticket(StoredLease lease, SlotEntry entry, ApplyContext context) {
+    Instant since = lease.timing().leasedAt().minus(lease.timing().waited());
+    QueuePlacement placement =
+        new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null);
+    return Objects.requireNonNullElse(
+        context.ticket(entry),
+        new QueueTicket(entry.job(), entry.due(), placement, since, since, Stage.LEASED, false));
   }
 
   static @Nullable String stopReason(StoredLease lease) {

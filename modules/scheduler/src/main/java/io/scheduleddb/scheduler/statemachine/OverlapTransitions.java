@@ -65,7 +65,10 @@ final class OverlapTransitions {
       // Leave the job's newest execution alone. The job hasn't advanced past it, so ending it here
       // would leave the job without a next execution.
       boolean newest = open.due().equals(job.nextDue());
-      if (open.state() == LEASED) {
+      if (newest && context.isSuspended(open)) {
+        context.executions().remove(open);
+        ExecutionTransitions.end(job, open, Outcome.CANCELLED, replace.reason(), context);
+      } else if (open.state() == LEASED && !context.isSuspended(open)) {
         Leases.replace(open, context);
       } else if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);

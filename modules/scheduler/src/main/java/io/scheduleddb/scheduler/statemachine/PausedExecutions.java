@@ -26,6 +26,7 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.Collections;
@@ -65,7 +66,7 @@ final class PausedExecutions {
             hold(job, entry, context);
           }
         }
-        case Calling _, Leased _, InBackoff _ -> {}
+        case Calling _, Leased _, Suspended _, InBackoff _ -> {}
       }
       if (!entry.cause().origin().isRedeliveryOrBackfill()) {
         previous = entry;

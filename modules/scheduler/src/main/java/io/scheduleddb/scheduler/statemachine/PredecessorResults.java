@@ -88,7 +88,10 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
   }
 
   private @Nullable String upstreamFailure(long of) {
-    return context.dependencies().firstNote(of, due, ExecutionNote.failureVia(""));
+    String prefix = ExecutionNote.failureVia("").key();
+    return context.dependencies().notes(of, due, prefix, prefix + "\u007f", 1).values().stream()
+        .findFirst()
+        .orElse(null);
   }
 
   private String error(long predecessor, Outcome outcome) {

@@ -88,7 +88,7 @@ final class QueueTicketTransitions {
     SlotEntry planned =
         context.slots().entry(context.now(), job.number(), due, 1, SlotEntry.Cause.SCHEDULE);
     QueueTicket ticket =
-        ticketFor(job, planned, null, false).with(WaitingWork.work(job, planned, context));
+        ticketFor(job, planned, null, false).with(WaitingWork.newWork(job, planned, context));
     context.executions().open(job, due, planned.cause(), QUEUED);
     QueueTicket placed = place(ticket, context);
     if (placed.isPromoted()) {
@@ -96,6 +96,25 @@ final class QueueTicketTransitions {
     } else {
       context.free(placed.placement());
     }
+  }
+
+  /// Queues a suspended execution whose wait is over. It keeps its age.
+  static void enqueueResumed(Job job, SlotEntry suspended, ApplyContext context) {
+    SlotEntry planned =
+        context
+            .slots()
+            .entry(
+                context.now(),
+                job.number(),
+                suspended.due(),
+                suspended.attempt(),
+                suspended.cause());
+    QueueTicket before = Objects.requireNonNull(context.ticket(suspended));
+    QueueTicket ticket =
+        ticketFor(job, planned, before, false).with(WaitingWork.work(job, planned, context));
+    context.executions().requeue(job, suspended);
+    context.free(place(ticket, context).placement());
+    context.free(before.placement());
   }
 
   private static QueueTicket place(QueueTicket ticket, ApplyContext context) {

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -16,6 +17,8 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Applies redeliveries, which reopen finished executions, and backfills, which create executions
@@ -36,16 +39,32 @@ public final class RedeliveryTransitions {
     if (job == null) {
       return Refusals.notFound(wanted.id());
     }
-    Problem rejectionReason = rejectionReason(job, due, context);
+    RedeliveryOptions options = wanted.options();
+    boolean restart = options.steps() == RedeliveryOptions.Steps.RESTART;
+    boolean withChildren = options.steps() == RedeliveryOptions.Steps.REDELIVER_CHILDREN;
+    Problem conflict = withChildren ? RedeliveredSteps.childrenConflict(job, due, context) : null;
+    Outcome outcome = withChildren ? context.writer().outcome(job.number(), due) : null;
+    if (withChildren
+        && conflict == null
+        && job.status() != JobStatus.CANCELLED
+        && (outcome == null || outcome == Outcome.COMPLETED)) {
+      RedeliveredSteps.redeliverChildren(job, due, context);
+      IdempotencyTransitions.note(wanted.key(), job, due, context);
+      return new Reply.Placed(job, due, Origin.REDELIVERED);
+    }
+    Problem rejectionReason =
+        conflict != null ? conflict : rejectionReason(job, due, restart, context);
     if (rejectionReason != null) {
       return new Reply.Refused(rejectionReason);
     }
-    RedeliveryOptions options = wanted.options();
     Problem obstacle = options.includesDependents() ? RepeatedRuns.repeat(job, due, context) : null;
     if (obstacle != null) {
       return new Reply.Refused(obstacle);
     }
-    int before = context.executions().reopen(job.number(), due, options.resume());
+    if (withChildren) {
+      RedeliveredSteps.redeliverChildren(job, due, context);
+    }
+    int before = context.executions().reopen(job.number(), due, options.resume(), restart);
     Cause cause = new Cause(Origin.REDELIVERED, null, before, options.reason());
     Job after = open(job, due, cause, context);
     RedeliveryPacing.fill(after, context);
@@ -62,8 +81,8 @@ public final class RedeliveryTransitions {
       // An execution that was skipped because of a predecessor runs when that is redelivered.
       if (job != null
           && same
-          && rejectionReason(job, each.due(), context) == null
           && !isSuperseded(job, each.due(), context)
+          && rejectionReason(job, each.due(), false, context) == null
           && !DependentRuns.wasSkipped(job, each.due(), context)) {
         int before = context.executions().reopen(each.job(), each.due(), wanted.resume());
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
@@ -84,8 +103,25 @@ public final class RedeliveryTransitions {
             context.now());
   }
 
+  /// Redelivers a finished child for its parent, together with its own failed children.
+  static void redeliverChild(Job child, ApplyContext context) {
+    Instant due =
+        context.hasOpen(child.number()) ? null : context.dependencies().lastEnded(child.number());
+    if (due != null) {
+      RedeliveredSteps.redeliverChildren(child, due, context);
+      int before = context.executions().reopen(child.number(), due, false);
+      Job after = child.moved(JobStatus.PENDING, due, context.now()).because(null);
+      context.writer().update(child, after);
+      Instant start = Collections.max(List.of(due, context.now())).plusMillis(1);
+      context
+          .executions()
+          .open(after, due, new Cause(Origin.REDELIVERED, null, before, null), new Timed(start));
+    }
+  }
+
   /// Returns why an execution can't be redelivered, or null if it can.
-  private static @Nullable Problem rejectionReason(Job job, Instant due, ApplyContext context) {
+  private static @Nullable Problem rejectionReason(
+      Job job, Instant due, boolean restart, ApplyContext context) {
     String which = "the execution of job \"" + job.id() + "\" at " + due;
     if (job.status() == JobStatus.CANCELLED) {
       return cancelled(job);
@@ -99,6 +135,10 @@ public final class RedeliveryTransitions {
     }
     if (due.isAfter(context.now())) {
       return Problem.of(Problem.Kind.CONFLICT, which + " isn't due yet");
+    }
+    Problem conflict = RedeliveredSteps.conflict(job, due, restart, context);
+    if (conflict != null) {
+      return conflict;
     }
     return !RedeliveryPacing.isFull(job, context)
         ? UniqueJobs.conflict(job.spec(), context)
@@ -130,6 +170,7 @@ public final class RedeliveryTransitions {
           && taken < room
           && open == null
           && UniqueJobs.conflict(job.spec(), context) == null
+          && RedeliveredSteps.conflict(job, due, false, context) == null
           && isMissing(job, due, presumed, wanted.again())
           && (!wanted.includesDependents() || RepeatedRuns.repeat(job, due, context) == null)) {
         int before = outcome == null ? 0 : context.executions().reopen(job.number(), due, false);

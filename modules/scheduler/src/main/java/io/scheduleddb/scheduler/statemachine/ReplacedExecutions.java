@@ -21,6 +21,7 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.Comparator;
@@ -45,7 +46,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
       case Scheduled _, Waiting _ -> isDue && !postpones(entry.due());
       case Released(_, boolean hasProgress) -> hasProgress || !postpones(entry.due());
       case PossiblyCalled _ -> isDue;
-      case Calling _, PossiblyCalling _, Leased _, InBackoff _ -> true;
+      case Calling _, PossiblyCalling _, Leased _, Suspended _, InBackoff _ -> true;
     };
   }
 
@@ -126,7 +127,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
   private boolean mayHaveUnrecordedCall(SlotEntry entry) {
     return switch (phase(entry)) {
       case Calling _, PossiblyCalling _, PossiblyCalled _ -> true;
-      case Scheduled _, Waiting _, Released _, Leased _, InBackoff _ -> false;
+      case Scheduled _, Waiting _, Released _, Leased _, Suspended _, InBackoff _ -> false;
     };
   }
 

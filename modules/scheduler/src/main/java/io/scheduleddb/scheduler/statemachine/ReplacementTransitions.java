@@ -49,6 +49,9 @@ final class ReplacementTransitions {
     Problem conflict =
         UniqueJobs.replacementConflict(
             job, request.job().spec(), UniqueJobs.holder(request.job().spec(), context));
+    if (conflict == null && job != null) {
+      conflict = StepTransitions.replacementConflict(job, request.job().spec(), context);
+    }
     if (conflict != null) {
       return new Reply.Refused(conflict);
     }

@@ -20,11 +20,13 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.List;
 
-/// "Retry now": ends the backoff of a job's pending retries, and the delay of a released lease.
+/// "Retry now": ends the backoff of a job's pending retries, and the delay of a released lease. If
+/// the job has neither, it ends its sleeps.
 ///
 /// Only the start time of an entry changes. The entry keeps its attempt number and its scheduled
 /// time, and therefore its `webhook-id`. Queues, concurrency keys and limits apply to it as they do
@@ -47,7 +49,14 @@ final class RetryTransitions {
         context.entries(job).stream()
             .filter(entry -> awaitsRetry(job, entry, retry, context))
             .toList();
-    if (job.status() == JobStatus.CANCELLED || waiting.isEmpty()) {
+    // A request that is meant for a retry must not end the sleeps of the job's other executions.
+    List<SlotEntry> sleeping =
+        waiting.isEmpty()
+            ? context.open(job.number()).in(LEASED).stream()
+                .filter(entry -> Suspensions.isSleeping(entry, context))
+                .toList()
+            : List.of();
+    if (job.status() == JobStatus.CANCELLED || (waiting.isEmpty() && sleeping.isEmpty())) {
       return Refusals.refused(
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry, context));
@@ -63,6 +72,7 @@ final class RetryTransitions {
     for (SlotEntry entry : movable) {
       context.executions().move(job, entry, moved(entry, context).state());
     }
+    sleeping.forEach(entry -> Suspensions.wake(job, entry, context));
     IdempotencyTransitions.note(retry.key(), job, null, context);
     return new Reply.Changed(job);
   }
@@ -74,11 +84,14 @@ final class RetryTransitions {
       case Released _ ->
           entry.state() != HELD && (!entry.isFirst() || context.has(LogFeature.EXECUTION_PHASES));
       case PossiblyCalling _ -> !entry.isFirst();
-      case Scheduled _, Waiting _, PossiblyCalled _, Calling _, Leased _ -> false;
+      case Scheduled _, Waiting _, PossiblyCalled _, Calling _, Leased _, Suspended _ -> false;
     };
   }
 
   private static String whyNot(Job job, ManualRunCommand.RetryJob retry, ApplyContext context) {
+    if (context.entries(job).stream().anyMatch(context::isSuspended)) {
+      return "it is waiting for its children, or for a worker to resume it";
+    }
     boolean leased = context.entries(job).stream().anyMatch(entry -> entry.state() == LEASED);
     if (job.status() != JobStatus.CANCELLED && (leased || !retry.inFlight().isEmpty())) {
       return "an attempt is in flight";

@@ -226,6 +226,7 @@ public final class SchedulerStateMachine implements StateMachine {
     return switch (command) {
       case JobCommand.CreateJob create -> JobTransitions.create(create, context);
       case JobCommand.CreateJobs create -> BatchTransitions.create(create, context);
+      case JobCommand.CreateChildren create -> ChildCreation.create(create, context);
       case JobCommand.UseKey use -> IdempotencyTransitions.use(use.key(), context);
       case JobCommand.CancelJob cancel -> JobTransitions.cancel(cancel, context);
       case JobCommand.DeleteJob delete -> JobTransitions.delete(delete, context);

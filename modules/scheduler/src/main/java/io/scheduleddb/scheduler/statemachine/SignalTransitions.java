@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.Objects;
@@ -61,6 +62,10 @@ final class SignalTransitions {
 
   /// Passes a signal to further dependents, and returns whether it has reached all of them.
   private static boolean advance(OutcomeSignal signal, ApplyContext context) {
+    StepSweep sweep = StepSweep.of(signal);
+    if (sweep != null) {
+      return SweepTransitions.advance(signal, sweep, context);
+    }
     DependencyStore.Writer store = context.dependencies();
     GraphNode sender = store.node(signal.job());
     long cursor = signal.cursor();

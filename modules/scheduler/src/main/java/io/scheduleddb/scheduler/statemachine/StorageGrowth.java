@@ -72,6 +72,7 @@ record StorageGrowth(
   long of(StoringCommand command) {
     return switch (command) {
       case JobCommand.CreateJob create -> StoredSize.of(create.spec());
+      case JobCommand.CreateChildren create -> create.jobs().stream().mapToLong(this::of).sum();
       case JobCommand.CreateJobs create -> create.jobs().stream().mapToLong(this::of).sum();
       case JobCommand.ReplaceJob replace -> {
         Job before = jobs.apply(replace.id());

@@ -48,6 +48,7 @@ final class StorageQuotas {
     return switch (command) {
       case JobCommand.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
       case JobCommand.CreateJobs create -> limited ? newJobs(create.jobs(), context) : null;
+      case JobCommand.CreateChildren _ -> null; // Only its transition knows which are new.
       case JobCommand.ReplaceJob replace ->
           limited && !IdempotencyTransitions.isUsed(replace.key(), context)
               ? growth(replace.id().namespace(), command, context)
@@ -179,8 +180,7 @@ final class StorageQuotas {
         : moreBytes(name, StorageGrowth.in(context.writer()).of(command), context);
   }
 
-  private static Reply.@Nullable Refused moreBytes(
-      NamespaceName name, long bytes, ApplyContext context) {
+  static Reply.@Nullable Refused moreBytes(NamespaceName name, long bytes, ApplyContext context) {
     long limit = maxBytes(name, context);
     long used = context.writer().namespaces().usage(name).total();
     if (bytes <= 0 || used + bytes <= limit) {

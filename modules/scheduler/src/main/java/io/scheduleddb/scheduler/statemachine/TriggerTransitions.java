@@ -22,6 +22,7 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.Comparator;
@@ -54,6 +55,8 @@ final class TriggerTransitions {
       return Refusals.refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is cancelled");
     }
     Problem conflict = UniqueJobs.conflict(job.spec(), context);
+    conflict =
+        conflict != null ? conflict : StepTransitions.childConflict(job, "triggered", context);
     return conflict != null ? new Reply.Refused(conflict) : place(job, trigger, context);
   }
 
@@ -150,7 +153,7 @@ final class TriggerTransitions {
       case Scheduled _, Released _ when pending.at().isAfter(soon) -> new Timed(soon);
       case Scheduled _, Waiting _, Released _, PossiblyCalled _ ->
           new Timed(pending.at().plusMillis(1));
-      case Calling _, PossiblyCalling _, Leased _, InBackoff _ ->
+      case Calling _, PossiblyCalling _, Leased _, Suspended _, InBackoff _ ->
           throw new IllegalStateException("a trigger joined a started execution: " + pending);
     };
   }

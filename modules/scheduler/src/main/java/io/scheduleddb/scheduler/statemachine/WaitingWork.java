@@ -17,7 +17,10 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +28,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Limits how long queued executions wait for a worker, under `misfire_max_age` and
-/// `worker_absence: misfire`. The deadline of a ticket is the next time at which to check it.
+/// `worker_absence: misfire`. The deadline of a ticket is the next time at which to check it, or
+/// the end of its suspension.
 final class WaitingWork {
   private static final Duration MIN_CHECK_INTERVAL = MisfireRules.GRACE.dividedBy(2);
 
@@ -40,17 +44,29 @@ final class WaitingWork {
 
   /// Returns what the ticket of a queued execution needs for a worker, or null if its job has none.
   static QueueTicket.@Nullable Work work(Job job, SlotEntry entry, ApplyContext context) {
+    StepState state =
+        job.spec().target() instanceof Target.Worker
+            ? StepRecords.stateOf(context.dependencies(), entry)
+            : null;
+    return state != null && state.hasProgress()
+        ? new QueueTicket.Work(
+            state.steps > 0 ? ResumableHandlers.marked(state.handler) : state.handler, null)
+        : newWork(job, entry, context);
+  }
+
+  /// Like [#work], for an execution that has no steps and has never been suspended.
+  static QueueTicket.@Nullable Work newWork(Job job, SlotEntry entry, ApplyContext context) {
     if (!(job.spec().target() instanceof Target.Worker worker)) {
       return null;
     }
-    return work(
+    return withDeadline(
         worker.handler(),
         maxAgeDeadline(job, entry, context),
         misfiresWithoutWorker(job, entry, context) ? context.now().plus(MisfireRules.GRACE) : null,
         context);
   }
 
-  private static QueueTicket.Work work(
+  private static QueueTicket.Work withDeadline(
       String handler, @Nullable Instant maxAge, @Nullable Instant check, ApplyContext context) {
     Instant deadline = maxAge == null || (check != null && check.isBefore(maxAge)) ? check : maxAge;
     if (deadline != null) {
@@ -133,7 +149,9 @@ final class WaitingWork {
       }
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       SlotEntry entry = context.entry(job, ticket.due());
-      if (entry != null
+      if (entry != null && context.isSuspended(entry)) {
+        Suspensions.wake(job, entry, context);
+      } else if (entry != null
           && !(entry.state() == QUEUED
               && QueuePromoter.missIfTooOld(job, entry, ticket, context))) {
         check(job, entry, ticket, command.absent(), context);
@@ -182,7 +200,7 @@ final class WaitingWork {
         .queues()
         .put(
             ticket.with(
-                work(
+                withDeadline(
                     handler,
                     maxAge != null && maxAge.isAfter(now) ? maxAge : null,
                     next,

@@ -14,9 +14,12 @@ import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,7 +65,8 @@ public final class WorkerTransitions {
         .add(new Inbox.Message.WorkerActive(request.queue(), request.worker(), request.handlers()));
     LeaseStore.Writer leases = context.writer().leases();
     List<Reply.LeasesTaken.Taken> taken = new ArrayList<>();
-    repeated(request, leases)
+    repeated(request, leases).stream()
+        .filter(lease -> request.isResumable() || context.steps(lease.job(), lease.due()) == null)
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       return new Reply.LeasesTaken(taken);
@@ -84,8 +88,12 @@ public final class WorkerTransitions {
       if (entry == null || entry.state() != QUEUED || !promoter.canStart(ticket)) {
         continue;
       }
+      boolean hasSteps =
+          ResumableHandlers.isMarked(Objects.requireNonNull(ticket.work()).handler());
       int size =
-          job.spec().length() + ExecutionInputs.bytes(context.writer().dependencies(), job, entry);
+          (hasSteps ? stepBytes(entry, context) : 0)
+              + job.spec().length()
+              + ExecutionInputs.bytes(context.writer().dependencies(), job, entry);
       if (characters > 0 && characters + size > MAX_RESPONSE_CHARACTERS) {
         break;
       }
@@ -94,7 +102,7 @@ public final class WorkerTransitions {
         characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
         taken.add(
             new Reply.LeasesTaken.Taken(
-                lease, answers ? job : null, ExecutionInputs.mayBeTriggered(entry)));
+                lease, answers ? job : null, hasSteps || ExecutionInputs.mayBeTriggered(entry)));
         for (QueueTicket next : promoter.started(ticket, context.now())) {
           if (next.work() == null) {
             context.free(next.placement());
@@ -108,6 +116,11 @@ public final class WorkerTransitions {
     QuotaLine.polled(limits, taken.size(), context);
     context.offer(request.queue());
     return new Reply.LeasesTaken(taken);
+  }
+
+  private static int stepBytes(SlotEntry entry, ApplyContext context) {
+    StepState state = StepRecords.stateOf(context.dependencies(), entry);
+    return state.valueBytes + state.steps * LeasedSteps.RECORD_BYTES;
   }
 
   /// Leases an execution. Returns null if it can no longer be leased.

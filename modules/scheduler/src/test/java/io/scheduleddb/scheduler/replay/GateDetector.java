@@ -24,7 +24,7 @@ public final class GateDetector implements Predicate<String> {
           "OneTimeOverlapTest#thePolicyTakesEffectOnlyAfterARollingUpgrade",
           "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
           "WorkerAvailabilityTest#aLeaseOffersReturnsOnlyAfterARollingUpgrade",
-          "WorkerAvailabilityTest#outputIsKeptOnlyAfterARollingUpgrade",
+          "WorkerAvailabilityTest#outputAndStepsAreOfferedOnlyAfterARollingUpgrade",
           "PhaseRulesTest#inFormat18AnyReplacementRenewsTheDeadlineOfATicket",
           "RequestRecordsTest#aGeneratedKeyLastsADayDuringARollingUpgrade",
           "QueueOrderTest#queuesTakeTurnsOnlyAfterARollingUpgrade",

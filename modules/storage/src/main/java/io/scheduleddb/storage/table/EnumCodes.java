@@ -142,6 +142,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case READY -> 5;
                 case LEASED -> 6;
                 case TURN -> 7;
+                case SUSPENDED -> 8;
                 case RETRY -> 4;
               });
 

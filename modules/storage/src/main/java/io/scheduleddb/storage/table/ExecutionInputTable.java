@@ -8,7 +8,10 @@ import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The inputs of executions: the results of predecessors, and [ExecutionNote]s, which have no
@@ -22,7 +25,7 @@ public final class ExecutionInputTable {
       CheckedTables.EXECUTION_INPUT.select() + "WHERE job = ? AND due = ? AND ";
   private static final String ONE = SELECT + "name = ?";
   private static final String RESULTS = SELECT + "outcome IS NOT NULL ORDER BY name";
-  private static final String FIRST = SELECT + "name >= ? AND name < ? ORDER BY name LIMIT 1";
+  private static final String RANGE = SELECT + "name > ? AND name < ? ORDER BY name LIMIT ?";
   private static final String RESUMABLE =
       "SELECT due FROM execution_input INDEXED BY execution_input_checkpoint"
           + " WHERE job = ? AND name = '!checkpoint' ORDER BY due";
@@ -75,14 +78,20 @@ public final class ExecutionInputTable {
     return mayHaveRows ? note(session, job, due, note) : null;
   }
 
-  public @Nullable String firstNote(long job, Instant due, ExecutionNote prefix) {
-    return session
-        .sql(FIRST)
+  public static SequencedMap<String, String> notes(
+      Session session, long job, Instant due, String after, String before, int limit) {
+    SequencedMap<String, String> notes = new LinkedHashMap<>();
+    session
+        .sql(RANGE)
         .number(job)
         .instant(due)
-        .text(prefix.key())
-        .text(prefix.key() + "\u007f")
-        .first(ExecutionInputTable::readNote);
+        .text(after)
+        .text(before)
+        .number(limit)
+        .all(row ->
+            Map.entry(row.verify(CheckedTables.EXECUTION_INPUT).skip(2).text(), row.skip(1).text()))
+        .forEach(note -> notes.put(note.getKey(), note.getValue()));
+    return notes;
   }
 
   public List<Instant> resumable(long job) {

@@ -157,7 +157,8 @@ final class ExecutionRow {
         (long) ticket.level());
   }
 
-  /// `lease_kind` is 0 for a callback and 1 for a worker, plus 2 once the lease has ended.
+  /// `lease_kind` is 0 for a callback and 1 for a worker, plus 2 once the lease has ended. It is 4
+  /// after a suspension.
   ExecutionRow withLease(StoredLease lease) {
     boolean isOpen = lease.phase().isOpen();
     ExecutionRow row =
@@ -166,7 +167,7 @@ final class ExecutionRow {
             LeaseCodec.write(lease),
             lease.holder().queue(),
             lease.holder().requestId(),
-            (lease.isOfWorker() ? 1L : 0L) + (isOpen ? 0 : 2),
+            lease.isSuspended() ? 4L : (lease.isOfWorker() ? 1L : 0L) + (isOpen ? 0 : 2),
             isOpen ? lease.timing().expiresAt().toEpochMilli() : null);
     return lease.due().equals(due()) ? new ExecutionRow(row.values, lease) : row;
   }

@@ -78,7 +78,7 @@ public final class JobSearch {
       Query.of(
           """
           SELECT job FROM slot_entry INDEXED BY slot_entry_retry
-          WHERE attempt > tried + 1 AND job >= ? ORDER BY job LIMIT 1\
+          WHERE attempt > tried + 1 AND lease_kind IS NOT 4 AND job >= ? ORDER BY job LIMIT 1\
           """);
 
   /// Finds the next job that isn't retrying. The scan has to skip only the jobs that are retrying,
@@ -88,7 +88,7 @@ public final class JobSearch {
           """
           SELECT number FROM job
           WHERE number >= ? AND NOT EXISTS (SELECT 1 FROM slot_entry e INDEXED BY slot_entry_retry
-            WHERE e.job = number AND attempt > tried + 1) ORDER BY number LIMIT 1\
+            WHERE e.job = number AND attempt > tried + 1 AND lease_kind IS NOT 4) ORDER BY number LIMIT 1\
           """);
 
   /// Finds the next job whose ID, name or URL contains a text. No index applies, so the jobs are

@@ -20,7 +20,8 @@ final class LeaseCodec {
               Phase.REPLACING,
               Phase.EXPIRED,
               Phase.FAILED,
-              Phase.RELEASED));
+              Phase.RELEASED,
+              Phase.SUSPENDED));
 
   private LeaseCodec() {}
 

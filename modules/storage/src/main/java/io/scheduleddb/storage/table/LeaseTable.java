@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String SELECT = ExecutionRows.SELECT;
   private static final String BY_JOB =
-      SELECT + "INDEXED BY lease_by_kind WHERE lease_kind IN (0, 1, 2, 3) AND job = ? ORDER BY due";
+      SELECT
+          + "INDEXED BY lease_by_kind WHERE lease_kind IN (0, 1, 2, 3, 4) AND job = ? ORDER BY due";
   private static final String OF_KIND =
       SELECT
           + "INDEXED BY lease_by_kind WHERE (job, due) > (?1, ?2) AND job <= ?3 AND lease_kind = ";

@@ -53,7 +53,7 @@ public final class SlotTable {
       "SELECT "
           + COLUMNS
           + " FROM slot_entry INDEXED BY slot_entry_retry"
-          + " WHERE job = ? AND attempt > tried + 1 ORDER BY at LIMIT 1";
+          + " WHERE job = ? AND attempt > tried + 1 AND lease_kind IS NOT 4 ORDER BY at LIMIT 1";
   private static final String ANY = "SELECT 1 FROM slot_entry WHERE slot = ? LIMIT 1";
   private static final String OPEN_BEFORE =
       "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND at NOT IN (-1, ?) AND origin < 2 LIMIT 1";

@@ -18,6 +18,7 @@ import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.api.service.SecretService;
 import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.access.AccessRights;
 import java.util.SortedSet;
 
@@ -69,6 +70,7 @@ public final class BoundServices {
         .allow(PauseService.class, new BoundPauseService(jobs, services.pauses()))
         .allow(RedeliveryService.class, new BoundRedeliveryService(jobs, services.redeliveries()))
         .allow(ExecutionService.class, new BoundExecutionService(jobs, services.executions()))
+        .allow(StepService.class, new BoundStepService(jobs, services.steps()))
         .allow(OverviewService.class, new BoundOverviewService(jobs, services.overview()))
         .allow(DeliveryService.class, new BoundDeliveryService(jobs, services.deliveries()))
         .allow(

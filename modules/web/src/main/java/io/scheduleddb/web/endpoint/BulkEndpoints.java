@@ -42,6 +42,7 @@ public final class BulkEndpoints {
           "status",
           "type",
           "label",
+          "parent",
           "queue",
           "q",
           "last_outcome",

@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.QueryParameters;
@@ -19,6 +20,7 @@ import io.scheduleddb.web.job.ExecutionDetailsWriter;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.TimeParser;
+import io.scheduleddb.web.resource.StepWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +58,10 @@ public final class ExecutionEndpoints {
     JsonBuffer out =
         new ExecutionDetailsWriter(snapshot, webhookId, details, exchange.parts().calls().logUrl())
             .open(new JsonBuffer());
+    if (details.parent() instanceof ParentLink parent) {
+      StepWriter.write(
+          parent, exchange.parts().scheduling().webhookId(parent.id(), parent.due()), out);
+    }
     if (request != null) {
       AttemptRequestWriter.write(request, out);
     }

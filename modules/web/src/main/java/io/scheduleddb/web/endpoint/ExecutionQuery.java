@@ -37,6 +37,7 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
             Stream.of(
                 "job",
                 "label",
+                "parent",
                 "queue",
                 "handler",
                 "payload",

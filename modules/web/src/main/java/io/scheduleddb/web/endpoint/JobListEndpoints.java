@@ -16,6 +16,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.service.OverviewService.DuePlace;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -37,6 +38,7 @@ public final class JobListEndpoints {
           "status",
           "type",
           "label",
+          "parent",
           "queue",
           "q",
           "handler",
@@ -206,6 +208,15 @@ public final class JobListEndpoints {
       if (labels.put(key, label.substring(colon + 1)) != null) {
         throw QueryParameters.bad("label", "contains the key " + key + " twice");
       }
+    }
+    String parent = query.one("parent");
+    if (parent != null && (!parent.matches(".+@-?\\d+") || labels.containsKey(ParentLink.LABEL))) {
+      throw QueryParameters.bad(
+          "parent", "must be the webhook_id of one execution, such as nightly@1767323046006");
+    }
+    if (parent != null) {
+      // A webhook_id that was pasted into a URL arrives without its own percent-encoding.
+      labels.put(ParentLink.LABEL, parent.replace(".", "%2E").replace("/", "%2F"));
     }
     return labels;
   }

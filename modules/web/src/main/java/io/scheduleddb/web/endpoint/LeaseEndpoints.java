@@ -69,7 +69,12 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
     if (!service.hasWork(request)) {
       return List.of();
     }
-    exchange.memory().reserve(Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
+    exchange
+        .memory()
+        .reserve(
+            request.isResumable()
+                ? RequestMemory.READING
+                : Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
     List<GrantedLease> leases =
         ClientConnection.isDisconnected() ? List.of() : service.lease(request);
     // With a request ID, the worker may be getting the same leases from another node.

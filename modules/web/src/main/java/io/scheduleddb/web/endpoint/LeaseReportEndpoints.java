@@ -15,15 +15,12 @@ import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ReportForm;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoints for the holder of a lease. The token is their only credential.
 public final class LeaseReportEndpoints {
-  private static final Problem UNKNOWN_TOKEN =
-      Problem.of(
-          Problem.Kind.LEASE_NOT_FOUND,
-          "this cluster didn't issue the token, or the lease's job has been deleted");
 
   private LeaseReportEndpoints() {}
 
@@ -79,8 +76,12 @@ public final class LeaseReportEndpoints {
   /// Returns why a report was rejected, or null if it was accepted.
   private static @Nullable Problem problem(ReportResult result) {
     return switch (result) {
-      case ReportResult.Extended _, ReportResult.Accepted _, ReportResult.Truncated _ -> null;
-      case ReportResult.UnknownToken _ -> UNKNOWN_TOKEN;
+      case ReportResult.Extended _,
+          ReportResult.Accepted _,
+          ReportResult.Truncated _,
+          ReportResult.StepSaved _ ->
+          null;
+      case ReportResult.UnknownToken _ -> ReportResult.UnknownToken.PROBLEM;
       case ReportResult.Rejected rejected -> rejected.problem();
       case ReportResult.Ended ended ->
           Problem.of(
@@ -107,6 +108,13 @@ public final class LeaseReportEndpoints {
           out.name("next_attempt_at").instant(accepted.nextAttemptAt());
         }
       }
+      case ReportResult.StepSaved saved ->
+          write(
+              saved.lease(),
+              out.name("applied")
+                  .bool(saved.applied())
+                  .name("result")
+                  .raw(Objects.requireNonNull(saved.value())));
       case ReportResult.Truncated(var accepted) ->
           write(accepted, out.name("result_truncated").bool(true));
       case ReportResult.Ended ended -> write(ended.outcome(), out);

@@ -3,7 +3,6 @@ package io.scheduleddb.web.endpoint;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.HistoryEntry;
-import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.RedeliveryService;
@@ -24,7 +23,9 @@ public final class RedeliveryEndpoints {
 
   public static ApiResponse redeliver(ApiRequest exchange) {
     String body = exchange.content().text();
-    ControlForm form = ControlForm.read(body, "reason", "resume", "include_dependents");
+    ControlForm form =
+        ControlForm.read(
+            body, "reason", "resume", "include_dependents", "restart", "failed_children");
     JobId id = exchange.id();
     JobService scheduling = exchange.parts().scheduling();
     Instant due = ExecutionEndpoints.scheduledTime(exchange);
@@ -32,12 +33,7 @@ public final class RedeliveryEndpoints {
         exchange
             .parts()
             .redeliveries()
-            .redeliver(
-                id,
-                due,
-                new RedeliveryOptions(form.reason, form.resume, form.dependents),
-                exchange.key(body),
-                exchange.ifMatch()),
+            .redeliver(id, due, form.redelivery(), exchange.key(body), exchange.ifMatch()),
         scheduling);
   }
 

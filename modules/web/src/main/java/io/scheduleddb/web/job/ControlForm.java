@@ -3,6 +3,9 @@ package io.scheduleddb.web.job;
 import static io.scheduleddb.web.json.Scalars.field;
 
 import io.scheduleddb.api.DurationParser;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schema.JobSchema;
@@ -27,33 +30,32 @@ public final class ControlForm {
   private static final Duration MAX_PAUSE = Duration.ofDays(3650);
 
   static final Map<String, FieldReader<ControlForm>> TABLE =
-      Map.of(
-          "reason",
-          field(in -> Scalars.text(in, MAX_REASON), (form, v) -> form.reason = v),
-          "overlap_policy",
-          field(
-              in -> JobValueReader.read(JobSchema.OVERLAP_POLICY.type(), in),
-              (form, v) -> form.overlap = v),
-          "from",
-          field(Scalars::instant, (form, v) -> form.from = v),
-          "to",
-          field(Scalars::instant, (form, v) -> form.to = v),
-          "until",
-          ControlForm::readUntil,
-          "misfire_policy",
-          field(
-              in -> JobValueReader.read(JobSchema.MISFIRE_POLICY.type(), in),
-              (form, v) -> form.misfire = v),
-          "payload",
-          field(
-              in -> JobValueReader.read(JobSchema.PAYLOAD.type(), in),
-              (form, v) -> form.payload = v),
-          "include_completed",
-          field(Scalars::bool, (form, v) -> form.completed = v),
-          "include_dependents",
-          field(Scalars::bool, (form, v) -> form.dependents = v),
-          "resume",
-          field(Scalars::bool, (form, v) -> form.resume = v));
+      Map.ofEntries(
+          Map.entry(
+              "reason", field(in -> Scalars.text(in, MAX_REASON), (form, v) -> form.reason = v)),
+          Map.entry(
+              "overlap_policy",
+              field(
+                  in -> JobValueReader.read(JobSchema.OVERLAP_POLICY.type(), in),
+                  (form, v) -> form.overlap = v)),
+          Map.entry("from", field(Scalars::instant, (form, v) -> form.from = v)),
+          Map.entry("to", field(Scalars::instant, (form, v) -> form.to = v)),
+          Map.entry("until", ControlForm::readUntil),
+          Map.entry(
+              "misfire_policy",
+              field(
+                  in -> JobValueReader.read(JobSchema.MISFIRE_POLICY.type(), in),
+                  (form, v) -> form.misfire = v)),
+          Map.entry(
+              "payload",
+              field(
+                  in -> JobValueReader.read(JobSchema.PAYLOAD.type(), in),
+                  (form, v) -> form.payload = v)),
+          Map.entry("include_completed", field(Scalars::bool, (form, v) -> form.completed = v)),
+          Map.entry("include_dependents", field(Scalars::bool, (form, v) -> form.dependents = v)),
+          Map.entry("resume", field(Scalars::bool, (form, v) -> form.resume = v)),
+          Map.entry("restart", field(Scalars::bool, (form, v) -> form.restart = v)),
+          Map.entry("failed_children", field(Scalars::bool, (form, v) -> form.failedChildren = v)));
 
   public @Nullable String reason;
   public @Nullable Overlap overlap;
@@ -63,6 +65,8 @@ public final class ControlForm {
   public boolean completed;
   public boolean dependents;
   public boolean resume;
+  private boolean restart;
+  private boolean failedChildren;
   public @Nullable Misfire misfire;
   public @Nullable Instant until;
 
@@ -77,6 +81,25 @@ public final class ControlForm {
     } else {
       form.until = Scalars.instant(in);
     }
+  }
+
+  /// Returns the options of a redelivery, or throws if they contradict each other.
+  public RedeliveryOptions redelivery() {
+    if (restart && (resume || failedChildren)) {
+      throw new ProblemException(
+          Problem.field(
+              "/restart",
+              "can't be true together with " + (resume ? "resume" : "failed_children")));
+    }
+    return new RedeliveryOptions(
+        reason,
+        resume,
+        dependents,
+        restart
+            ? RedeliveryOptions.Steps.RESTART
+            : failedChildren
+                ? RedeliveryOptions.Steps.REDELIVER_CHILDREN
+                : RedeliveryOptions.Steps.KEEP);
   }
 
   /// Parses a body that may contain only the given fields.

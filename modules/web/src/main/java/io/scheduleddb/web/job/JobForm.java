@@ -6,6 +6,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.IntervalParser;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Accumulates the fields of a `POST /jobs` body during parsing.
@@ -208,6 +210,25 @@ public final class JobForm {
       values.set(JobSchema.CRON_EXPRESSION, null);
       times.remove(JobSchema.LAST_DATE);
     }
+  }
+
+  /// Builds the draft of a child job, which is due now unless it has a time.
+  JobDraft childDraft(FieldErrors errors) {
+    Stream.concat(
+            JobSchema.SCHEDULES.stream(),
+            Stream.of(JobSchema.ID, JobSchema.UNIQUE_KEY, JobSchema.MAX_DELAY))
+        .filter(field -> field != JobSchema.TIMESTAMP && field != JobSchema.DELAY && isSet(field))
+        .forEach(field ->
+            errors.add(
+                "/" + field,
+                "isn't allowed for a child, which runs once and is identified by its key"));
+    if (values.get(JobSchema.LABELS, Map.of()).containsKey(ParentLink.LABEL)) {
+      errors.add("/labels/" + ParentLink.LABEL, "is set by the server");
+    }
+    if (JobSchema.SCHEDULES.stream().noneMatch(this::isSet)) {
+      values.set(JobSchema.DELAY, Duration.ZERO);
+    }
+    return draft("", null, errors);
   }
 
   /// Reads the job of a test call, which needs no schedule.

@@ -4,6 +4,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
 import java.time.Duration;
@@ -12,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +39,18 @@ public record QueueDiagnosis(
   /// Writes the members `handlers` and `obstacles`.
   public void write(JsonBuffer out) {
     out.name("handlers").open('[');
+    Map<String, Integer> byName = new TreeMap<>();
     constraints
         .demand()
         .byHandler()
-        .forEach((handler, waiting) -> {
-          out.open('{').name("handler").text(handler).name("waiting").number(waiting);
-          out.name("workers")
-              .number(offering(handler).map(WorkerStatus::name).distinct().count())
-              .close('}');
-        });
+        .forEach((handler, waiting) ->
+            byName.merge(ResumableHandlers.plain(handler), waiting, Integer::sum));
+    byName.forEach((handler, waiting) -> {
+      out.open('{').name("handler").text(handler).name("waiting").number(waiting);
+      out.name("workers")
+          .number(offering(handler).map(WorkerStatus::name).distinct().count())
+          .close('}');
+    });
     out.close(']').name("obstacles").open('[');
     for (Obstacle obstacle : obstacles()) {
       out.open('{').name("code").text(obstacle.code).name("text").text(obstacle.text);
@@ -73,13 +79,25 @@ public record QueueDiagnosis(
     QueueDemand demand = constraints.demand();
     demand
         .byHandler()
-        .forEach((handler, waiting) -> {
-          String start = jobsWait(waiting) + " for the handler \"" + handler + "\", ";
-          if (offering(handler).findAny().isEmpty() && !hasSilentHolder()) {
-            all.add(new Obstacle("no_worker", start + "which no worker offers", handler, waiting));
-          } else if (!isLimited && demand.isReady(handler)) {
+        .forEach((offered, waiting) -> {
+          String handler = ResumableHandlers.plain(offered);
+          boolean hasSteps = ResumableHandlers.isMarked(offered);
+          String start =
+              jobsWait(waiting)
+                  + (hasSteps ? " to be resumed by" : " for")
+                  + " the handler \""
+                  + handler
+                  + "\", ";
+          if (offering(offered).findAny().isEmpty() && !hasSilentHolder()) {
             all.add(
-                new Obstacle("workers_busy", start + describeWorkers(handler), handler, waiting));
+                new Obstacle(
+                    "no_worker",
+                    start + "which no worker offers" + (hasSteps ? " with support for steps" : ""),
+                    handler,
+                    waiting));
+          } else if (!isLimited && demand.isReady(offered)) {
+            all.add(
+                new Obstacle("workers_busy", start + describeWorkers(offered), handler, waiting));
           }
         });
     if (demand.behindKeys() > 0) {

@@ -8,6 +8,7 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,9 @@ public record LeaseWriter(JobService jobs) {
     out.name("shutdown_returns").number(lease.shutdownReturns());
     if (lease.acceptsOutput()) {
       out.name("max_log_bytes").number(AttemptOutput.MAX_TEXT_BYTES);
+    }
+    if (lease.steps() != null) {
+      StepWriter.write(lease.steps(), out);
     }
     if (lease.after() != null) {
       out.name("after").raw(lease.after());
@@ -69,7 +73,7 @@ public record LeaseWriter(JobService jobs) {
   public static void write(WorkerStatus worker, JsonBuffer out) {
     text("worker", worker.name().isEmpty() ? null : worker.name(), out.open('{'));
     out.name("handlers").open('[');
-    worker.handlers().forEach(out::text);
+    worker.handlers().stream().map(ResumableHandlers::plain).distinct().forEach(out::text);
     out.close(']').name("leased").number(worker.leased());
     out.name("last_seen").instant(worker.lastSeen()).close('}');
   }

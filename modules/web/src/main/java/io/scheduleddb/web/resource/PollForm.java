@@ -4,6 +4,7 @@ import static io.scheduleddb.web.json.Scalars.field;
 
 import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
@@ -42,6 +43,8 @@ public final class PollForm {
               "wait",
               field(
                   in -> Scalars.duration(in, Duration.ZERO, MAX_WAIT), (form, v) -> form.wait = v),
+              "resumable",
+              field(Scalars::bool, (form, v) -> form.isResumable = v),
               "request_id",
               field(in -> Scalars.word(in, MAX_NAME_LENGTH), (form, v) -> form.requestId = v)),
           Set.of());
@@ -49,6 +52,7 @@ public final class PollForm {
   private @Nullable String worker;
   private @Nullable List<String> handlers;
   private int max = 1;
+  private boolean isResumable;
   private Duration wait = DEFAULT_WAIT;
   private @Nullable String requestId;
 
@@ -74,7 +78,9 @@ public final class PollForm {
 
   /// @param queue the qualified name of the queue
   public LeaseRequest request(String queue) {
-    return new LeaseRequest(queue, Objects.requireNonNull(handlers), worker, max, requestId);
+    List<String> names = Objects.requireNonNull(handlers);
+    return new LeaseRequest(
+        queue, isResumable ? ResumableHandlers.offered(names) : names, worker, max, requestId);
   }
 
   /// Returns how long to wait for work.

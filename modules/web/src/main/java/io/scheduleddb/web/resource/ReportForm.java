@@ -7,6 +7,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.web.json.CompactJson;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
@@ -17,6 +18,7 @@ import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,7 +40,9 @@ public final class ReportForm {
     COMPLETE("result result_truncated log"),
     FAIL(
         "error final shutdown rate_limited retry_after result result_truncated checkpoint log stack_trace"),
-    RELEASE("delay checkpoint");
+    RELEASE("delay checkpoint"),
+    STEP("name result"),
+    SUSPEND("name delay until children timeout checkpoint log");
 
     private final String fields;
 
@@ -73,7 +77,19 @@ public final class ReportForm {
           Map.entry("shutdown", field(Scalars::bool, (form, v) -> form.isShutdown = v)),
           Map.entry("rate_limited", field(Scalars::bool, (form, v) -> form.isRateLimited = v)),
           Map.entry("retry_after", field(ReportForm::delay, (form, v) -> form.retryAfter = v)),
-          Map.entry("delay", field(ReportForm::delay, (form, v) -> form.delay = v)));
+          Map.entry("name", field(SuspendFields::readName, (form, v) -> form.name = v)),
+          Map.entry("children", field(SuspendFields::readName, (form, v) -> form.children = v)),
+          Map.entry("until", field(Scalars::instant, (form, v) -> form.until = v)),
+          Map.entry(
+              "timeout",
+              field(
+                  in -> Scalars.duration(in, Duration.ofSeconds(1), StepLimits.MAX_LIFETIME),
+                  (form, v) -> form.timeout = v)),
+          Map.entry(
+              "delay",
+              field(
+                  in -> Scalars.duration(in, Duration.ZERO, StepLimits.MAX_LIFETIME),
+                  (form, v) -> form.delay = v)));
 
   static {
     for (Kind kind : Kind.values()) {
@@ -110,7 +126,11 @@ public final class ReportForm {
   private boolean isShutdown;
   private boolean isRateLimited;
   private @Nullable Duration retryAfter;
-  private Duration delay = Duration.ZERO;
+  private @Nullable Duration delay;
+  private @Nullable String name;
+  private @Nullable String children;
+  private @Nullable Instant until;
+  private @Nullable Duration timeout;
   private @Nullable Problem problem;
 
   private ReportForm() {}
@@ -120,12 +140,12 @@ public final class ReportForm {
     ReportForm form = new ReportForm();
     form.token = token;
     form.kind = kind;
+    FieldErrors errors = new FieldErrors();
     if (!body.isEmpty()) {
-      FieldErrors errors = new FieldErrors();
       Objects.requireNonNull(READERS.get(kind)).readBody(body, form, errors);
-      form.checkTogether(errors);
-      errors.refuse();
     }
+    form.checkTogether(errors);
+    errors.refuse();
     return form;
   }
 
@@ -158,6 +178,13 @@ public final class ReportForm {
   }
 
   private void checkTogether(FieldErrors errors) {
+    if (kind == Kind.STEP) {
+      errors.require("name", name);
+    } else if (kind == Kind.SUSPEND && errors.problem() == null) {
+      suspension().check(errors);
+    } else if (kind == Kind.RELEASE && delay != null && delay.compareTo(MAX_DELAY) > 0) {
+      errors.add("/delay", "must be at most 30 days, not " + delay);
+    }
     if (resultTruncated && result != null) {
       errors.add("/result_truncated", "can't be true together with result");
     }
@@ -217,8 +244,12 @@ public final class ReportForm {
     return Utf8Text.head(text, LeaseReport.MAX_EXCERPT_BYTES);
   }
 
+  private SuspendFields suspension() {
+    return new SuspendFields(name, delay, until, children, timeout, checkpoint);
+  }
+
   private AttemptOutput attemptOutput() {
-    int bytes = Utf8Text.size(result);
+    int bytes = kind == Kind.STEP ? 0 : Utf8Text.size(result);
     String whole =
         resultTruncated || bytes > AttemptOutput.MAX_RESULT_BYTES
             ? AttemptOutput.TRUNCATED
@@ -244,7 +275,12 @@ public final class ReportForm {
           case FAIL ->
               new LeaseReport.Fail(
                   error, isFinal, retryAfter, excerpt, checkpoint, isShutdown, isRateLimited);
-          case RELEASE -> new LeaseReport.Release(delay, checkpoint);
+          case RELEASE ->
+              new LeaseReport.Release(Objects.requireNonNullElse(delay, Duration.ZERO), checkpoint);
+          case STEP ->
+              new LeaseReport.SaveStep(
+                  Objects.requireNonNull(name), Objects.requireNonNullElse(result, "null"));
+          case SUSPEND -> suspension().action();
         },
         attemptOutput());
   }

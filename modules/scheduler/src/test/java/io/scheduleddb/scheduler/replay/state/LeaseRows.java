@@ -68,6 +68,7 @@ final class LeaseRows {
   static Fields fields(ReportResult result) {
     Fields fields = new Fields();
     return switch (result) {
+      case ReportResult.StepSaved saved -> fields(saved.lease()).add("applied", saved.applied());
       case ReportResult.Truncated _ ->
           throw new AssertionError("only the service returns " + result);
       case ReportResult.Extended it ->
@@ -91,6 +92,7 @@ final class LeaseRows {
 
   private static String text(StoredLease.Phase phase) {
     return switch (phase) {
+      case SUSPENDED -> "suspended";
       case OPEN -> "open";
       case CANCELLING -> "cancelling";
       case REPLACING -> "replacing";

@@ -66,6 +66,7 @@ final class QueueRows {
 
   private static String text(QueueTicket.Stage stage) {
     return switch (stage) {
+      case SUSPENDED -> "suspended";
       case AHEAD -> "upcoming";
       case KEY -> "awaits_key";
       case QUEUE -> "awaits_queue";

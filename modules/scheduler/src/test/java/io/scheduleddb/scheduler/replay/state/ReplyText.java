@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.replay.state;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
 import java.util.List;
 import java.util.function.Function;
@@ -16,6 +17,8 @@ public final class ReplyText {
       case Reply.StoredAll it -> list("stored_all", it.jobs(), ReplyText::of);
       case Reply.Cancelled it ->
           text("cancelled", JobRows.fields(it.job()).add("in_flight", it.inFlight()));
+      case Reply.ChildrenCreated it ->
+          list("children " + it.created() + " of " + it.total(), it.ids(), JobId::value);
       case Reply.Deleted _ -> "deleted";
       case Reply.Changed it -> text("changed", JobRows.fields(it.job()));
       case Reply.Placed it ->

@@ -22,6 +22,7 @@ public enum HistoryKind {
   ORDERED_LEASES(20, 9, setup -> new LeaseHistory(setup, true).play()),
   QUEUE_ORDER(20, 13, setup -> new QueueOrderHistory(setup).play()),
   REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
+  RESUMABLE(20, 14, setup -> new ResumableHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());
 

@@ -80,7 +80,8 @@ final class CheckpointsFollowPayloads extends LeasePromise {
           case LeaseReport.Heartbeat it -> it.checkpoint();
           case LeaseReport.Fail it -> it.checkpoint();
           case LeaseReport.Release it -> it.checkpoint();
-          case LeaseReport.Complete _ -> null;
+          case LeaseReport.Snooze snooze -> snooze.checkpoint();
+          case LeaseReport.SaveStep _, LeaseReport.Suspend _, LeaseReport.Complete _ -> null;
         };
     String payload = leasedWith.get(report.lease());
     if (checkpoint != null && payload != null) {

@@ -223,6 +223,8 @@ public final class LeaseRecorder {
   private void update(SeenLease lease, LeaseReport.Action action, ReportResult result) {
     String checkpoint = null;
     switch (action) {
+      case LeaseReport.SaveStep _, LeaseReport.Suspend _ ->
+          throw new IllegalStateException("only StepRecorder follows " + action);
       case LeaseReport.Heartbeat heartbeat -> {
         lease.lastSignOfLife = model.now;
         checkpoint = heartbeat.checkpoint();

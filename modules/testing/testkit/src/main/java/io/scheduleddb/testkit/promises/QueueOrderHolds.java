@@ -119,7 +119,7 @@ final class QueueOrderHolds extends Promise {
       case KEY, TURN ->
           Objects.equals(placement.key(), starts.placement().key())
               && waiting.since().isBefore(starts.since());
-      case AHEAD, ADMITTED, RETRY, READY, LEASED -> false;
+      case AHEAD, ADMITTED, RETRY, READY, LEASED, SUSPENDED -> false;
     };
   }
 

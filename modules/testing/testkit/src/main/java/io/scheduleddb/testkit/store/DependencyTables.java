@@ -12,10 +12,12 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.DependencyStore;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -144,5 +146,19 @@ final class DependencyTables implements DependencyStore.Reader {
     return signals.values().stream()
         .min(Comparator.comparingLong(OutcomeSignal::index))
         .orElse(null);
+  }
+
+  @Override
+  public SequencedMap<String, String> notes(
+      long job, Instant due, String after, String before, int limit) {
+    SequencedMap<String, String> notes = new LinkedHashMap<>();
+    inputs
+        .subMap(Input.of(job, due, after), false, Input.of(job, due, before), false)
+        .entrySet()
+        .stream()
+        .limit(limit)
+        .forEach(each ->
+            notes.put(each.getKey().name(), Objects.requireNonNull(each.getValue().text())));
+    return notes;
   }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.testkit.store.DependencyTables.Content;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -211,15 +213,6 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   }
 
   @Override
-  public @Nullable String firstNote(long job, Instant due, ExecutionNote prefix) {
-    return rows().inputs(job, due, due).entrySet().stream()
-        .filter(each -> each.getKey().name().startsWith(prefix.key()))
-        .findFirst()
-        .map(each -> each.getValue().text())
-        .orElse(null);
-  }
-
-  @Override
   public List<Instant> resumable(long job) {
     return rows().inputs(job, Instant.MIN, Instant.MAX).keySet().stream()
         .filter(input -> input.name().equals(ExecutionNote.CHECKPOINT.key()))
@@ -239,5 +232,20 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   public @Nullable String lastResponse(long job, Instant due) {
     Map.Entry<Tables.Try, Attempt> last = tables.attempts(job, due, due).lastEntry();
     return last == null ? null : last.getValue().result().excerpt();
+  }
+
+  @Override
+  public SequencedMap<String, String> notes(
+      long job, Instant due, String after, String before, int limit) {
+    return rows().notes(job, due, after, before, limit);
+  }
+
+  @Override
+  public List<Long> labeled(String key, String value, long after, int limit) {
+    return tables.jobs.tailMap(after, false).values().stream()
+        .filter(job -> value.equals(job.spec().labels().get(key)))
+        .map(Job::number)
+        .limit(limit)
+        .toList();
   }
 }

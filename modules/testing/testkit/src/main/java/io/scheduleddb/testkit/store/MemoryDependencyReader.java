@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
 import java.time.Instant;
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the committed dependencies.
@@ -63,5 +64,11 @@ record MemoryDependencyReader(MemoryJobStore store) implements DependencyStore.R
   @Override
   public @Nullable OutcomeSignal firstSignal() {
     return store.<@Nullable OutcomeSignal>committed(tables -> tables.dependencies.firstSignal());
+  }
+
+  @Override
+  public SequencedMap<String, String> notes(
+      long job, Instant due, String after, String before, int limit) {
+    return store.committed(tables -> tables.dependencies.notes(job, due, after, before, limit));
   }
 }

@@ -34,7 +34,7 @@ final class MemoryPurge {
         .filter(job -> job.status().isFinal() && job.updatedAt().isBefore(before))
         .filter(job ->
             Tables.of(job.number(), tables.leases).values().stream()
-                .noneMatch(lease -> lease.phase().isOpen()))
+                .noneMatch(lease -> lease.phase().isOpen() || lease.isSuspended()))
         .sorted(OLDEST)
         .toList()
         .forEach(this::finished);

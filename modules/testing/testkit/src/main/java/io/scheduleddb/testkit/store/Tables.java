@@ -215,6 +215,9 @@ final class Tables {
   @Nullable SlotEntry nextRetry(long job) {
     return of(job, pending).values().stream()
         .filter(entry -> !entry.isFirst())
+        .filter(entry ->
+            !(leases.get(new ExecutionKey(job, entry.due())) instanceof StoredLease lease
+                && lease.isSuspended()))
         .min(Comparator.naturalOrder())
         .orElse(null);
   }

@@ -1,0 +1,26 @@
+package io.scheduleddb.api.step;
+
+import org.jspecify.annotations.Nullable;
+
+/// The children that an execution has created under one name.
+///
+/// @param sealed whether the parent has waited for it, after which it gets no further children
+/// @param resolved the counts with which the wait ended, or null if it hasn't ended
+/// @param round how often a redelivery of the parent has reopened the wait
+public record ChildGroup(
+    boolean sealed, ChildCounts current, @Nullable ChildCounts resolved, int round) {
+  public static final ChildGroup EMPTY = new ChildGroup(false, ChildCounts.NONE, null, 0);
+
+  /// Returns the counts that the parent sees.
+  public ChildCounts counts() {
+    return resolved == null ? current : resolved;
+  }
+
+  public boolean timedOut() {
+    return resolved != null && resolved.open() > 0;
+  }
+
+  public ChildGroup with(ChildCounts counts) {
+    return new ChildGroup(sealed, counts, resolved, round);
+  }
+}

@@ -1,0 +1,26 @@
+package io.scheduleddb.api.step;
+
+import java.time.Duration;
+
+/// The limits of a resumable execution. The state machine enforces most, so a change needs a new
+/// log format.
+public final class StepLimits {
+  /// Sleeps and groups count as steps.
+  public static final int MAX_STEPS = 1_000;
+
+  public static final int MAX_NAME_LENGTH = 128;
+  public static final int MAX_VALUE_BYTES = 256 << 10;
+  public static final int MAX_TOTAL_VALUE_BYTES = 1 << 20;
+  public static final int MAX_CHILDREN_PER_REQUEST = 1_000;
+  public static final int MAX_CHILDREN = 100_000;
+  public static final int MAX_DEPTH = 5;
+  public static final int MAX_TOTAL_CHILD_RESULT_BYTES = 16 << 20;
+
+  /// No wait ends later than this after the lease that first stored a step or suspended.
+  public static final Duration MAX_LIFETIME = Duration.ofDays(366);
+
+  public static final Duration MIN_SNOOZE = Duration.ofSeconds(1);
+  public static final Duration DEFAULT_GROUP_TIMEOUT = Duration.ofHours(24);
+
+  private StepLimits() {}
+}

@@ -1,0 +1,112 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.StepService;
+import io.scheduleddb.api.step.ChildResult;
+import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reads steps, and creates and lists children.
+public record ReplicatedStepService(
+    CommandClient commandClient, LeaseTokens tokens, ReplicatedJobService jobs)
+    implements StepService {
+  private static final int MAX_PAGE_RESULT_BYTES = 512 << 10;
+
+  @Override
+  public StepList steps(ExecutionService.Snapshot execution) {
+    StepRecords records = records(execution.job(), execution.execution().due());
+    return records == null ? StepList.EMPTY : records.list();
+  }
+
+  @Override
+  public Reply.ChildrenCreated createChildren(
+      String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts) {
+    LeaseId lease = openLease(token);
+    JobId parent = job(lease).id();
+    if (!parent.namespace().equals(namespace)) {
+      throw new ProblemException(
+          Problem.Kind.FORBIDDEN,
+          "children are in the namespace of their parent, so the path must begin with /namespaces/"
+              + parent.namespace());
+    }
+    List<JobCommand.CreateJob> creates = jobs.commands(List.copyOf(drafts.values()));
+    StepRecords records = records(lease.job(), lease.due());
+    StoredStep step = records == null ? null : records.step(group);
+    long added =
+        drafts.keySet().stream()
+            .filter(key -> records == null || step == null || records.child(step, key) == null)
+            .count();
+    jobs.checkCapacity((int) added);
+    return commandClient.submit(
+        new JobCommand.CreateChildren(lease, parent, group, List.copyOf(drafts.keySet()), creates));
+  }
+
+  @Override
+  public JobService.Page<ChildResult> children(
+      String token, String group, String after, int limit) {
+    LeaseId lease = openLease(token);
+    StepRecords records = records(lease.job(), lease.due());
+    StoredStep step = records == null ? null : records.step(group);
+    if (records == null || step == null || step.kind() != StoredStep.Kind.CHILDREN) {
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND, "the execution has no group \"" + group + "\"");
+    }
+    List<ChildResult> page = new ArrayList<>();
+    Iterator<ChildResult> children = records.children(step, after, limit + 1).iterator();
+    for (int bytes = 0;
+        children.hasNext() && page.size() < limit && bytes < MAX_PAGE_RESULT_BYTES; ) {
+      page.add(children.next());
+      bytes += Utf8Text.size(page.getLast().result());
+    }
+    return new JobService.Page<>(page, children.hasNext());
+  }
+
+  private LeaseId openLease(String token) {
+    if (tokens.hasKey() ? tokens.verify(token) != null : LeaseTokens.isWellFormed(token)) {
+      commandClient.catchUp(Consistency.LINEARIZABLE);
+    }
+    LeaseId id = tokens.verify(token);
+    if (id == null) {
+      throw new ProblemException(ReportResult.UnknownToken.PROBLEM);
+    }
+    StoredLease lease = commandClient.reader().leases().lease(job(id).number(), id.due());
+    if (lease == null || !lease.phase().isOpen() || !lease.id().equals(id)) {
+      throw new ProblemException(Problem.Kind.LEASE_ENDED, "the lease has ended");
+    }
+    return id;
+  }
+
+  private Job job(LeaseId lease) {
+    Job job = commandClient.reader().job(lease.job());
+    if (job == null) {
+      throw new ProblemException(ReportResult.UnknownToken.PROBLEM);
+    }
+    return job;
+  }
+
+  private @Nullable StepRecords records(long job, Instant due) {
+    return StepRecords.of(commandClient.reader().dependencies(), job, due);
+  }
+}

@@ -1,0 +1,160 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobMetadata;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.step.ChildCounts;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.step.ChildRecord;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/// Creates the children of a leased execution.
+final class ChildCreation {
+  private ChildCreation() {}
+
+  static Reply create(JobCommand.CreateChildren command, ApplyContext context) {
+    StoredLease lease = Leases.open(command.lease(), context);
+    if (lease == null) {
+      return Refusals.refused(Problem.Kind.LEASE_ENDED, "the lease has ended");
+    }
+    if (lease.phase().stop() != null) {
+      return Refusals.refused(
+          Problem.Kind.CONFLICT, "the execution is being cancelled, so it can't create children");
+    }
+    try {
+      return create(command, LeasedSteps.of(lease, context), context);
+    } catch (ProblemException refusal) {
+      return new Reply.Refused(refusal.problem());
+    }
+  }
+
+  private static Reply create(
+      JobCommand.CreateChildren command, LeasedSteps steps, ApplyContext context) {
+    StepRecords records = steps.records();
+    StoredStep group = steps.step(command.group(), StoredStep.Kind.CHILDREN);
+    List<JobId> ids = new ArrayList<>();
+    SortedMap<Integer, JobSpec> added = new TreeMap<>();
+    for (String key : command.keys()) {
+      ChildRecord known = records.child(group, key);
+      if (known == null && group.group().sealed()) {
+        throw LeasedSteps.conflict(
+            "group \"%s\" has been awaited, so it can't get the new key \"%s\""
+                .formatted(group.name(), key));
+      }
+      JobId id = known == null ? newId(steps, group, key) : known.id();
+      if (known == null) {
+        added.put(ids.size(), asChild(command.jobs().get(ids.size()).spec(), id, steps));
+      }
+      ids.add(id);
+    }
+    ChildCounts counts = group.group().current().plus(added.size());
+    if (!added.isEmpty()) {
+      ParentLink own = StepRecords.parentOf(context.dependencies(), steps.job());
+      int depth = own == null ? 1 : own.depth() + 1;
+      admit(added.values(), depth, steps);
+      added.forEach((index, spec) -> {
+        String key = command.keys().get(index);
+        Job child = NewJobs.store(command.jobs().get(index).with(spec), context).job();
+        StepRecords.link(
+            context.dependencies(),
+            child.number(),
+            new ParentLink(
+                records.job(),
+                steps.job().id(),
+                records.due(),
+                records.state().generation,
+                group.name(),
+                key,
+                depth,
+                context.position().index()));
+        records.putChild(context.dependencies(), group, key, ChildRecord.open(spec.id()));
+      });
+      steps.save(group.with(counts));
+    }
+    return new Reply.ChildrenCreated(ids, new TreeSet<>(added.keySet()), counts.total());
+  }
+
+  /// Checks the limits, and counts the children toward them.
+  private static void admit(Collection<JobSpec> children, int depth, LeasedSteps steps) {
+    StepState state = steps.records().state();
+    state.children += children.size();
+    state.openChildren += children.size();
+    LeasedSteps.checkLimit(depth, StepLimits.MAX_DEPTH, "levels of children");
+    LeasedSteps.checkLimit(state.children, StepLimits.MAX_CHILDREN, "children");
+    steps.checkQuota(
+        children.stream().mapToLong(spec -> StoredSize.of(spec) + LeasedSteps.RECORD_BYTES).sum());
+    LeasedSteps.check(
+        NamespaceLimits.rejectionReason(
+            steps.job().id().namespace(), children.size(), steps.context()));
+  }
+
+  /// Derives an ID that is the same if the child is created again after a restore.
+  private static JobId newId(LeasedSteps steps, StoredStep group, String key) {
+    Job parent = steps.job();
+    String identity =
+        String.join(
+            "\0",
+            WebhookIds.of(parent.id(), steps.lease().due()),
+            parent.createdAt().toString(),
+            Integer.toString(steps.records().state().restarts),
+            group.name(),
+            key);
+    for (long salt = 0; ; salt += steps.context().position().index()) {
+      ByteBuffer hash =
+          ByteBuffer.wrap(
+              sha256().digest((salt + "\0" + identity).getBytes(StandardCharsets.UTF_8)));
+      UUID name = new UUID(hash.getLong(), hash.getLong());
+      JobId id = new JobId(parent.id().namespace().qualify(name.toString()));
+      if (steps.context().writer().job(id) == null) {
+        return id;
+      }
+    }
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  private static JobSpec asChild(JobSpec spec, JobId id, LeasedSteps steps) {
+    SortedMap<String, String> labels = new TreeMap<>(spec.labels());
+    labels.put(ParentLink.LABEL, WebhookIds.of(steps.job().id(), steps.lease().due()));
+    return new JobSpec(
+        id,
+        spec.schedule(),
+        spec.bounds(),
+        spec.policies(),
+        spec.target(),
+        spec.retry(),
+        new JobMetadata(spec.metadata().name(), spec.description(), labels),
+        spec.jitter(),
+        spec.exclude(),
+        spec.placement(),
+        spec.notifications());
+  }
+}

@@ -1,0 +1,74 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.AttemptOutput;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.step.ChildRecord;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a parent's records of its children current, in the transaction that changes a child.
+final class ChildOutcomes {
+  private ChildOutcomes() {}
+
+  /// Records that a job has ended or, if `outcome` is null, has been reopened.
+  ///
+  /// @return the records of its parent, or null if it has none
+  static @Nullable StepRecords changed(
+      Job child, Instant due, @Nullable Outcome outcome, ApplyContext context) {
+    ParentLink link = StepRecords.parentOf(context.dependencies(), child);
+    StepRecords records = link == null ? null : context.steps(link.job(), link.due());
+    if (link == null || records == null || records.state().generation != link.generation()) {
+      return null;
+    }
+    if (outcome == null) {
+      StepRecords.link(
+          context.dependencies(), child.number(), link.reopenedAt(context.position().index()));
+    }
+    records.state().openChildren += outcome == null ? 1 : -1;
+    StoredStep step = records.state().isCompleted ? null : records.step(link.group());
+    ChildRecord known = step == null ? null : records.child(step, link.key());
+    // The parent may have used the result of a completed child, so that result stays.
+    if (step != null && known != null && !(step.isDone() && known.outcome() == Outcome.COMPLETED)) {
+      records.putChild(
+          context.dependencies(), step, link.key(), known.changed(outcome, step.group()));
+      records.putStep(
+          context.dependencies(),
+          step.with(step.group().current().moved(known.outcome(), outcome)));
+      String result =
+          outcome == Outcome.COMPLETED
+              ? AttemptOutputs.lastResult(child.number(), due, context)
+              : null;
+      if (result != null || known.outcome() == Outcome.COMPLETED) {
+        copy(result, link, step, records, context);
+      }
+    }
+    records.save(context.dependencies());
+    return records;
+  }
+
+  private static void copy(
+      @Nullable String result,
+      ParentLink link,
+      StoredStep group,
+      StepRecords records,
+      ApplyContext context) {
+    StepState state = records.state();
+    state.childResultBytes -= Utf8Text.size(records.childResult(group, link.key()));
+    int bytes = Utf8Text.size(result);
+    boolean fits =
+        state.childResultBytes + bytes <= StepLimits.MAX_TOTAL_CHILD_RESULT_BYTES
+            && (bytes <= LeaseReport.MAX_EXCERPT_BYTES
+                || context.hasRoom(link.id().namespace(), bytes));
+    String copy = fits || result == null ? result : AttemptOutput.OMITTED;
+    state.childResultBytes += Utf8Text.size(copy);
+    records.putChildResult(context.dependencies(), group, link.key(), copy);
+  }
+}

@@ -1,0 +1,122 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
+import io.scheduleddb.scheduler.step.StepSweep;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What a redelivery does to the steps and children of an execution.
+final class RedeliveredSteps {
+  /// How many stored steps count as one step of [SignalTransitions] when they are read.
+  private static final int READS_PER_STEP = 16;
+
+  private RedeliveredSteps() {}
+
+  /// Returns why a finished execution can't run again, or null if it can.
+  static @Nullable Problem conflict(Job job, Instant due, boolean restart, ApplyContext context) {
+    StepRecords records = context.steps(job.number(), due);
+    return records != null
+            && (restart || mustRestart(job, records.state()))
+            && records.state().openChildren > 0
+        ? Problem.of(
+            Problem.Kind.CONFLICT,
+            "the execution can't start over, because %d of its children are open; cancel them, or let them finish"
+                .formatted(records.state().openChildren))
+        : null;
+  }
+
+  private static boolean mustRestart(Job job, StepState state) {
+    return state.isCompleted
+        || !state.handler.equals(JobSchema.HANDLER.of(job.spec()))
+        || job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
+  }
+
+  /// Called whenever an outcome is removed.
+  static void reopened(long number, Instant due, boolean restart, ApplyContext context) {
+    Job job = Objects.requireNonNull(context.writer().job(number));
+    var _ = ChildOutcomes.changed(job, due, null, context);
+    StepRecords records = context.steps(number, due);
+    if (records != null && (restart || mustRestart(job, records.state()))) {
+      restart(job, records, context);
+    } else if (records != null) {
+      StoredStep last = records.step(records.state().lastStep);
+      if (last != null
+          && last.kind() == StoredStep.Kind.CHILDREN
+          && !last.group().counts().isComplete()) {
+        records.putStep(context.dependencies(), last.reopened());
+      }
+      records.state().startedAt = null;
+      records.save(context.dependencies());
+    }
+  }
+
+  private static void restart(Job job, StepRecords before, ApplyContext context) {
+    StepRecords after =
+        new StepRecords(context.dependencies(), before.job(), before.due(), new StepState());
+    after.state().generation = Math.max(context.position().index(), before.state().generation + 1);
+    after.state().restarts = before.state().restarts + 1;
+    after.state().handler = Objects.toString(JobSchema.HANDLER.of(job.spec()), "");
+    after.save(context.dependencies());
+    Sweeps.stopRedelivering(after, context);
+    Sweeps.begin(StepSweep.Kind.DELETE_RECORDS, job, after, null, context);
+  }
+
+  /// Returns the last group that has, or ended with, children that didn't complete; null if none
+  /// has.
+  static @Nullable StoredStep incompleteGroup(StepRecords records, ApplyContext context) {
+    context.events().steps -= records.state().steps / READS_PER_STEP;
+    return records.steps().reversed().stream()
+        .filter(step -> step.group().counts().unsuccessful() > 0 || step.group().timedOut())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// Redelivers the unsuccessful children of a group. Its parent then waits for them again, unless
+  /// it has completed.
+  static void redeliverChildren(Job job, Instant due, ApplyContext context) {
+    StepRecords records = context.steps(job.number(), due);
+    StoredStep group = records == null ? null : incompleteGroup(records, context);
+    if (records != null && group != null) {
+      if (group.isDone() && !records.state().isCompleted) {
+        records.putStep(context.dependencies(), group.reopened());
+      }
+      Sweeps.begin(StepSweep.Kind.REDELIVER, job, records, group, context);
+    }
+  }
+
+  /// Returns why [#redeliverChildren] isn't possible, or null if it is.
+  static @Nullable Problem childrenConflict(Job job, Instant due, ApplyContext context) {
+    StepRecords records = context.steps(job.number(), due);
+    StoredStep group = records == null ? null : incompleteGroup(records, context);
+    if (records == null || group == null) {
+      return Problem.of(
+          Problem.Kind.CONFLICT,
+          "the execution of job \"%s\" at %s has no failed children".formatted(job.id(), due));
+    }
+    if (group.isDone() && context.entry(job, due) != null) {
+      return Problem.of(
+          Problem.Kind.CONFLICT,
+          "the execution has continued after group \"%s\"; repeat the request when it has finished"
+              .formatted(group.name()));
+    }
+    if (!records.state().isCompleted && mustRestart(job, records.state())) {
+      return Problem.of(
+          Problem.Kind.CONFLICT,
+          "the job's handler or delivery has changed, so the execution can only restart");
+    }
+    boolean isCancelling =
+        Sweeps.isPending(StepSweep.Kind.CANCEL, records, null, context)
+            || Sweeps.isPending(StepSweep.Kind.CANCEL, records, group, context);
+    return isCancelling
+        ? Problem.of(
+            Problem.Kind.UNAVAILABLE, "the children are still being cancelled; nothing was changed")
+        : null;
+  }
+}

@@ -1,0 +1,90 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
+import io.scheduleddb.scheduler.step.StepSweep;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the end of an execution, and operations on its job, do to its parent, steps and children.
+final class StepTransitions {
+  private StepTransitions() {}
+
+  static void ended(ExecutionEvents.Ended event, ApplyContext context) {
+    Job job = context.writer().job(event.job());
+    if (job != null) {
+      endSteps(job, event.due(), event.outcome(), context);
+      notifyParent(job, event.due(), event.outcome(), context);
+    }
+  }
+
+  /// Treats the open executions of a job as cancelled. Called before the job is deleted.
+  static void deleting(Job job, List<SlotEntry> open, ApplyContext context) {
+    open.forEach(entry -> endSteps(job, entry.due(), Outcome.CANCELLED, context));
+    if (!open.isEmpty() || !job.status().isFinal()) {
+      notifyParent(job, context.now(), Outcome.CANCELLED, context);
+    }
+  }
+
+  private static void notifyParent(Job job, Instant due, Outcome outcome, ApplyContext context) {
+    StepRecords parent = ChildOutcomes.changed(job, due, outcome, context);
+    if (parent != null) {
+      Suspensions.wakeIfChildrenEnded(parent, context);
+    }
+  }
+
+  private static void endSteps(Job job, Instant due, Outcome outcome, ApplyContext context) {
+    StepRecords records =
+        job.spec().target() instanceof Target.Worker ? context.steps(job.number(), due) : null;
+    if (records == null) {
+      return;
+    }
+    StepState state = records.state();
+    state.awaitsLastStep = false;
+    state.isCompleted = outcome == Outcome.COMPLETED;
+    records.save(context.dependencies());
+    if (state.isCompleted && state.valueBytes + state.children > 0) {
+      Sweeps.begin(StepSweep.Kind.DELETE_RECORDS, job, records, null, context);
+    } else if (outcome == Outcome.CANCELLED && state.children > 0) {
+      Sweeps.begin(StepSweep.Kind.CANCEL, job, records, null, context);
+    }
+  }
+
+  /// Returns why a job can't be replaced by `spec`, or null if it can.
+  static @Nullable Problem replacementConflict(Job job, JobSpec spec, ApplyContext context) {
+    String handler = JobSchema.HANDLER.of(job.spec());
+    boolean staysResumable =
+        handler == null
+            || (handler.equals(JobSchema.HANDLER.of(spec))
+                && spec.policies().delivery() == job.spec().policies().delivery());
+    for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : context.entries(job)) {
+      if (StepRecords.stateOf(context.dependencies(), entry).hasProgress()) {
+        return Problem.of(
+            Problem.Kind.CONFLICT,
+            "the handler and delivery of job \"%s\" can't change, because its execution at %s has steps or has been suspended; cancel that execution, or let it finish"
+                .formatted(job.id(), entry.due()));
+      }
+    }
+    return childConflict(job, "changed", context);
+  }
+
+  /// Returns a problem if the job is a child, whose parent counts on its having one execution.
+  static @Nullable Problem childConflict(Job job, String operation, ApplyContext context) {
+    ParentLink link = StepRecords.parentOf(context.dependencies(), job);
+    return link == null
+        ? null
+        : Problem.of(
+            Problem.Kind.CONFLICT,
+            "job \"%s\" is a child job, so it can't be %s; retry, redeliver or cancel it instead"
+                .formatted(job.id(), operation));
+  }
+}

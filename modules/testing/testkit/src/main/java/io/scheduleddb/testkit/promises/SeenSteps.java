@@ -1,0 +1,58 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.step.ChildCounts;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What the log has acknowledged for one execution since its last restart.
+final class SeenSteps {
+  final long job;
+  final Instant due;
+  final Map<String, String> values = new TreeMap<>();
+  final Map<String, Map<String, JobId>> groups = new TreeMap<>();
+
+  /// The deadline of each wait that has begun.
+  final Map<String, Instant> deadlines = new TreeMap<>();
+
+  /// The counts of each group, as a lease first showed them after the wait.
+  final Map<String, ChildCounts> resolved = new TreeMap<>();
+
+  /// The open lease, or null.
+  @Nullable LeaseId lease;
+
+  boolean hasSuspended;
+  boolean isCompleted;
+
+  /// A suspension.
+  ///
+  /// @param group null for a sleep or snooze
+  record Wait(
+      SeenSteps execution,
+      LeaseId lease,
+      Instant until,
+      @Nullable String group,
+      boolean isSnooze) {}
+
+  SeenSteps(long job, Instant due) {
+    this.job = job;
+    this.due = due;
+  }
+
+  boolean hasSteps() {
+    return !values.isEmpty() || !groups.isEmpty() || !deadlines.isEmpty();
+  }
+
+  Stream<JobId> children() {
+    return groups.values().stream().flatMap(group -> group.values().stream());
+  }
+
+  @Override
+  public String toString() {
+    return "job " + job + " at " + due;
+  }
+}

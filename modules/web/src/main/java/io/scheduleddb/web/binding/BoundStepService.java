@@ -1,0 +1,34 @@
+package io.scheduleddb.web.binding;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.StepService;
+import io.scheduleddb.api.step.ChildResult;
+import io.scheduleddb.api.step.StepList;
+import java.util.List;
+import java.util.SequencedMap;
+
+/// A [StepService] for a key that is restricted to some jobs. A snapshot comes from a restricted
+/// service, and a token authorizes reading its own children.
+record BoundStepService(BoundJobs jobs, StepService all) implements StepService {
+  @Override
+  public StepList steps(ExecutionService.Snapshot execution) {
+    return all.steps(execution);
+  }
+
+  @Override
+  public Reply.ChildrenCreated createChildren(
+      String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts) {
+    jobs.requireEach(List.copyOf(drafts.values()));
+    return all.createChildren(token, namespace, group, drafts);
+  }
+
+  @Override
+  public JobService.Page<ChildResult> children(
+      String token, String group, String after, int limit) {
+    return all.children(token, group, after, limit);
+  }
+}
