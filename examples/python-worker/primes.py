@@ -6,6 +6,7 @@ from worker import Job, work
 
 
 def count_primes(job: Job) -> dict[str, int]:
+    job.log(f"starting with {job.data}")
     limit = job.data["below"]
     start, count = job.checkpoint or (2, 0)
     for number in range(start, limit):

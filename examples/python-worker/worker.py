@@ -8,6 +8,7 @@ import socket
 import sys
 import threading
 import time
+import traceback
 import urllib.error
 import urllib.request
 import uuid
@@ -19,6 +20,8 @@ NODES = os.environ.get("SCHEDULED_DB_URL", "http://localhost:8080").split(",")
 KEY = os.environ.get("SCHEDULED_DB_KEY")
 HEARTBEAT_SECONDS = 1.5  # less than a third of the shortest heartbeat_timeout
 WAIT_SECONDS = 5  # also the longest time that an idle worker takes to stop
+MAX_RESULT_BYTES = 65_536
+MAX_TRACE_BYTES = 8000
 
 stopping = threading.Event()
 
@@ -49,6 +52,30 @@ def post(path: str, body: Json, give_up: Callable[[], bool] = lambda: False, tim
     return {}
 
 
+def describe(error: BaseException) -> tuple[str, str]:
+    """Returns one line and a stack trace. Each cause gets a share of the space.
+
+    >>> error = RuntimeError("no report")
+    >>> error.__cause__ = OSError("disk full")
+    >>> describe(error)[0]
+    "RuntimeError('no report'); caused by OSError('disk full')"
+    """
+    chain = [error]
+    while len(chain) < 20:
+        last = chain[-1]
+        cause = last.__cause__ if last.__suppress_context__ else last.__context__
+        if cause is None or cause in chain:
+            break
+        chain.append(cause)
+    sections = []
+    for each in chain:
+        frames = "".join(reversed(traceback.format_tb(each.__traceback__)))  # innermost first
+        text = f"{each!r:.1000}\n{frames}".encode(errors="replace")[: MAX_TRACE_BYTES // len(chain) - 12]
+        sections.append(text.decode(errors="ignore").rstrip())
+    summary = "; caused by ".join(f"{each!r:.480}" for each in [error, *chain[1:][-1:]])
+    return summary, "\nCaused by: ".join(sections)
+
+
 class Job:
     """A leased job. `stop` is set when the job is cancelled or the lease has ended."""
 
@@ -59,6 +86,13 @@ class Job:
         self._path = f"/leases/{lease['token']}"
         self._done = threading.Event()
         self._status: Json = {}
+        self._max_log: int = lease.get("max_log_bytes", 0)  # 0 if the server doesn't accept logs
+        self._log = ""
+
+    def log(self, line: str) -> None:
+        """Adds a line to the attempt's log, of which the history keeps the end."""
+        if self._max_log:
+            self._log = (f"{self._log}\n{line}" if self._log else line)[-self._max_log :]
 
     def report(self, progress: float, checkpoint: Any = None) -> None:
         """Sets the progress and the checkpoint that the next heartbeat sends.
@@ -82,19 +116,30 @@ class Job:
         threading.Thread(target=self._send_heartbeats, daemon=True).start()
         try:
             action, report = "complete", {"result": handler(self)}
-            json.dumps(report, allow_nan=False)  # A result that isn't JSON is a failure.
+            encoded = json.dumps(report["result"], allow_nan=False)  # A result that isn't JSON is a failure.
+            if len(encoded) > 8 * MAX_RESULT_BYTES:
+                report["result"] = encoded[: MAX_RESULT_BYTES + 1]  # fits in a request, and is still flagged
         except Exception as error:
-            action, report = "fail", {"error": repr(error), "checkpoint": self._status.get("checkpoint")}
+            summary, trace = describe(error)
+            action, report = "fail", {"error": summary, "checkpoint": self._status.get("checkpoint")}
+            report["stack_trace"] = trace if self._max_log else None
+        report["log"] = self._log or None
         try:
-            post(f"{self._path}/{action}", {name: value for name, value in report.items() if value is not None})
+            body = {name: value for name, value in report.items() if value is not None}
+            if post(f"{self._path}/{action}", body).get("result_truncated"):
+                print("The result was too large; callers and dependent jobs can't read it", file=sys.stderr)
         except Rejected as error:
             print(f"The outcome was not accepted: {error}", file=sys.stderr)
         self._done.set()
 
     def _send_heartbeats(self) -> None:
+        sent = ""
         try:
             while not self._done.wait(HEARTBEAT_SECONDS):
-                if "stop" in post(f"{self._path}/heartbeat", self._status, self._done.is_set):
+                log = self._log[-4096:]
+                body = self._status if log == sent else {**self._status, "log": log}
+                sent = log
+                if "stop" in post(f"{self._path}/heartbeat", body, self._done.is_set):
                     self.stop.set()
         except Rejected as error:
             print(f"A heartbeat was not accepted: {error}", file=sys.stderr)

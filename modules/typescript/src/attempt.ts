@@ -1,19 +1,30 @@
 import { setMaxListeners } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
-import { ApiError, InvalidRequestError, messageOf } from './errors.js';
+import { format } from 'node:util';
+import { AttemptLog } from './attempt-log.js';
+import { messageOf } from './errors.js';
+import { failureFields, reduced, shortenedMessage } from './failure-report.js';
 import { decode, encode } from './json.js';
 import { withSignal } from './lazy-signal.js';
-import type { LeaseReporter, Report } from './lease-reporter.js';
-import { type Handler, HandlerAbandonedError, JobFailure, JobStoppedError, type LeasedJob } from './leased-job.js';
+import { isInvalid, isLeaseLost, type LeaseReporter, type Report } from './lease-reporter.js';
+import {
+  type Handler,
+  HandlerAbandonedError,
+  JobFailure,
+  JobStoppedError,
+  type LeasedJob,
+  type Middleware,
+} from './leased-job.js';
+import { callAround } from './middleware.js';
+import { ResultTooLargeError, shortenedResult } from './results.js';
 import { abortable, startTimer } from './timing.js';
 import { pause } from './transport.js';
+import type { EventListeners } from './worker-events.js';
 
 const PROGRESS_DELAY_MS = 1000;
 const MAX_CHECKPOINT_BYTES = 4096;
-const MAX_MESSAGE_CHARACTERS = 1024;
-/** The server keeps only the first kilobyte of a result, so a longer one can be truncated. */
-const MAX_RESULT_CHARACTERS = 16_384;
+
 /** The lease began before it arrived here, so the server can report its timeout slightly early. */
 const TRANSIT_MS = 250;
 /**
@@ -21,7 +32,6 @@ const TRANSIT_MS = 250;
  * outcome is `timeout` instead of depending on a race.
  */
 const EXPIRY_WAIT_MS = 3000;
-const DEFAULT_RATE_LIMIT_DELAY = '30s';
 
 /** The error of an attempt that an earlier handler keeps from starting. */
 export const STILL_RUNNING = 'not started: an abandoned handler of this job is still running in the worker';
@@ -29,7 +39,7 @@ export const STILL_RUNNING = 'not started: an abandoned handler of this job is s
 /** The attempts whose handlers haven't ended, in all workers and clients, by cluster and execution. */
 const RUNNING = new Map<string, Map<string, Attempt>>();
 
-export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'saveCheckpoint'>;
+export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'log' | 'saveCheckpoint'>;
 
 export interface AttemptContext {
   reporter: LeaseReporter;
@@ -38,6 +48,10 @@ export interface AttemptContext {
   stopTimeoutMs: number;
   /** Whether the server takes the execution back after a shutdown without counting the attempt. */
   hasShutdownReturns: boolean;
+  /** Whether to send logs and stack traces. */
+  sendsDetails: boolean;
+  middleware: readonly Middleware[];
+  events?: EventListeners;
   onAbandon?(): void;
   /** Is called when the handler has ended, before its outcome is reported. */
   onEnd?(): void;
@@ -63,8 +77,11 @@ export class Attempt {
   #hasEnded = false;
   #status: Pick<Report, 'progress' | 'message'> = {};
   #hasNewStatus = false;
+  readonly #log: AttemptLog | undefined;
+  #sentLog: string | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
+  #isLost = false;
   /** The last checkpoint request. Each waits for its predecessor, so that an older one can't overwrite a newer one. */
   #saving: Promise<unknown> = Promise.resolve();
   /** Has been passed to `onError`, and isn't passed again if the handler throws it. */
@@ -74,9 +91,14 @@ export class Attempt {
   constructor(token: string, facts: JobFacts, context: AttemptContext) {
     this.#token = token;
     this.#context = context;
+    this.#log = context.sendsDetails ? new AttemptLog() : undefined;
     this.#job = withSignal(
       Object.assign(facts, {
         progress: (fraction: number, message?: string) => this.#progress(fraction, message),
+        log: (...values: unknown[]) => {
+          this.#log?.add(format(...values));
+          this.#statusChanged();
+        },
         saveCheckpoint: (checkpoint: unknown) => this.#observed(this.#save(checkpoint)),
       }),
       this.#stop,
@@ -144,9 +166,18 @@ export class Attempt {
     if (giveUp.aborted) {
       this.endHeartbeats();
     }
+    this.#reportHang();
     onAbandon?.();
+    this.#context.events?.emit('abandoned', this.#job);
     const message = `The handler in attempt ${attempt} of ${webhookId} ignored its stop signal and was abandoned`;
     onError(new HandlerAbandonedError(message, { cause: this.#stopError }), this.#job);
+  }
+
+  /** Sends the log of an abandoned handler once its lease has ended. Any earlier, the report would start a retry. */
+  #reportHang(): void {
+    if (this.#isLost && this.abandonedForMs >= 0 && !this.#hasEnded && this.#log?.brief()) {
+      this.#context.reporter.send(this.#failure(this.#stopError)).catch(() => {});
+    }
   }
 
   /** Lets the lease expire, and no longer keeps the process alive. */
@@ -170,79 +201,85 @@ export class Attempt {
 
   /** Resolves when the outcome has been reported or the attempt has timed out, and never rejects. */
   async run(handler: Handler): Promise<void> {
-    const report = await this.#outcome(handler);
+    this.#context.events?.emit('started', this.#job);
+    const [report, value] = await this.#outcome(handler);
     this.#end();
     await this.#saving;
     this.#context.onEnd?.();
     if (report.action === 'fail' && this.#stopError?.timedOut) {
       const { giveUp } = this.#context;
       this.endHeartbeats();
-      void pause(EXPIRY_WAIT_MS, giveUp).then(() => (giveUp.aborted ? undefined : this.#report(report)));
+      void pause(EXPIRY_WAIT_MS, giveUp).then(() => (giveUp.aborted ? undefined : this.#report(report, value)));
     } else {
-      await this.#report(report);
+      await this.#report(report, value);
     }
   }
 
-  async #report(report: Report): Promise<void> {
+  /** @param value what the handler has returned or thrown */
+  async #report(report: Report, value?: unknown): Promise<void> {
     this.endHeartbeats();
-    const { reporter, giveUp } = this.#context;
+    const { reporter, giveUp, onError, events } = this.#context;
     try {
-      await reporter.deliver(report, giveUp).catch((error: unknown): Promise<unknown> => {
-        if (!(error instanceof InvalidRequestError)) {
-          throw error;
-        }
-        // An invalid detail, such as `retryAfter`, must not leave the attempt without an outcome.
-        this.#context.onError(error, this.#job);
-        if (report.rate_limited) {
-          // A 1.1 server rejects only this field.
-          return this.#report({ ...report, rate_limited: undefined });
-        }
-        const { token, action, error: text, final, shutdown } = report;
-        return reporter.deliver({ token, action, error: text, final, shutdown }, giveUp);
-      });
+      if ((await reporter.deliver(report, giveUp)).result_truncated) {
+        onError(
+          new ResultTooLargeError(
+            "The result was too large and has been truncated; callers and dependent jobs can't read it",
+          ),
+          this.#job,
+        );
+      }
+      if (report.action !== 'release') {
+        events?.emit(report.action === 'fail' ? 'failed' : 'completed', this.#job, value);
+      }
     } catch (error) {
       const isKnown = this.#stopError?.reason === 'lease_lost' && isLeaseLost(error);
       if (!isKnown || report.action === 'complete') {
-        this.#context.onError(error, this.#job);
+        onError(error, this.#job);
+      }
+      // An invalid detail, such as `retryAfter`, must not leave the attempt without an outcome.
+      const simpler = isInvalid(error) && reduced(report);
+      if (simpler) {
+        await this.#report(simpler, value);
+      } else if (report.action !== 'release') {
+        events?.emit('failed', this.#job, report.action === 'fail' ? value : error);
       }
     }
   }
 
-  async #outcome(handler: Handler): Promise<Report> {
+  /** Calls the middleware from this index on, and then the handler. */
+  #call(index: number, handler: Handler): unknown {
+    const middleware = this.#context.middleware[index];
+    return middleware ? callAround(middleware, this.#job, () => this.#call(index + 1, handler)) : handler(this.#job);
+  }
+
+  async #outcome(handler: Handler): Promise<[Report, unknown]> {
     try {
-      const result = this.#result(await handler(this.#job));
-      return { token: this.#token, action: 'complete', result };
+      const value = await this.#call(0, handler);
+      return [{ token: this.#token, action: 'complete', result: this.#result(value), log: this.#log?.brief() }, value];
     } catch (error) {
       const isReported = error !== undefined && error === this.#checkpointError;
       if (!(error instanceof JobFailure) && !this.isStopped && !isReported) {
         this.#context.onError(error, this.#job);
       }
-      const options = error instanceof JobFailure ? error.options : {};
-      const { final, rateLimited, result } = options;
-      const retryAfter = options.retryAfter ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
-      const isShutdown = this.#stopError?.reason === 'shutdown' && !final && retryAfter === undefined;
-      const text = cut(
-        (isShutdown && !(error instanceof JobFailure) ? 'the worker shut down: ' : '') + messageOf(error),
-      );
-      const shutdown = (isShutdown && this.#context.hasShutdownReturns) || undefined;
-      return {
-        token: this.#token,
-        action: 'fail',
-        error: text,
-        shutdown,
-        final,
-        retry_after: retryAfter,
-        rate_limited: rateLimited === true || undefined,
-        result: this.#result(result),
-      };
+      return [this.#failure(error), error];
     }
+  }
+
+  #failure(error: unknown): Report {
+    return {
+      token: this.#token,
+      action: 'fail',
+      ...failureFields(error, this.#stopError?.reason === 'shutdown', this.#context.hasShutdownReturns),
+      // The stack of the stop signal shows only this worker's timer.
+      ...this.#log?.details(error === this.#stopError ? undefined : error),
+      result: error instanceof JobFailure ? this.#result(error.options.result) : undefined,
+    };
   }
 
   /** Omits a result that isn't JSON. The work is done, so failing the attempt would only repeat it. */
   #result(value: unknown): unknown {
     try {
-      const json = encode(value);
-      return json.length > MAX_RESULT_CHARACTERS ? json.slice(0, MAX_RESULT_CHARACTERS).toWellFormed() : value;
+      return shortenedResult(value);
     } catch (cause) {
       this.#context.onError(new TypeError(`The result was not stored: ${messageOf(cause)}`, { cause }), this.#job);
       return undefined;
@@ -253,7 +290,14 @@ export class Attempt {
     if (!(fraction >= 0 && fraction <= 1)) {
       throw new RangeError(`The progress is ${fraction}; expected a number from 0 to 1`);
     }
-    this.#status = { progress: fraction, message: message === undefined ? this.#status.message : cut(message) };
+    this.#status = {
+      progress: fraction,
+      message: message === undefined ? this.#status.message : shortenedMessage(message),
+    };
+    this.#statusChanged();
+  }
+
+  #statusChanged(): void {
     // No timer is set while a heartbeat is in flight. That heartbeat schedules the next one.
     if (!this.#hasNewStatus && this.#timer) {
       this.#schedule(Math.min(PROGRESS_DELAY_MS, this.#context.heartbeatIntervalMs));
@@ -300,7 +344,11 @@ export class Attempt {
     this.#hasNewStatus = false;
     let isUrgent = false;
     try {
-      await this.#beat(this.#status, (report) => reporter.send(report));
+      const log = this.#log?.brief();
+      await this.#beat({ ...this.#status, log: log === this.#sentLog ? undefined : log }, (report) =>
+        reporter.send(report),
+      );
+      this.#sentLog = log;
     } catch (error) {
       isUrgent = true;
       if (!this.#isOver) {
@@ -325,6 +373,8 @@ export class Attempt {
       if (isLeaseLost(error) && !this.#isOver) {
         this.endHeartbeats();
         this.stop('lease_lost');
+        this.#isLost = true;
+        this.#reportHang();
       }
       throw error;
     }
@@ -335,12 +385,4 @@ function runningIn({ cluster }: LeaseReporter): Map<string, Attempt> {
   const attempts = RUNNING.get(cluster) ?? new Map<string, Attempt>();
   RUNNING.set(cluster, attempts);
   return attempts;
-}
-
-function isLeaseLost(error: unknown): boolean {
-  return error instanceof ApiError && error.type.startsWith('/problems/lease-');
-}
-
-function cut(text: string): string {
-  return String(text).slice(0, MAX_MESSAGE_CHARACTERS).toWellFormed();
 }

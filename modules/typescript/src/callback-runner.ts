@@ -1,6 +1,6 @@
 import { Attempt, type JobFacts, STILL_RUNNING } from './attempt.js';
 import { ScheduledDbError } from './errors.js';
-import { errorListener, type HandlerOptions, stopTimeoutOf } from './handler-options.js';
+import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
 import { decode } from './json.js';
 import type { LeaseReporter } from './lease-reporter.js';
 import type { Handler } from './leased-job.js';
@@ -55,6 +55,8 @@ export class CallbackRunner {
       workTimeoutMs: Infinity,
       stopTimeoutMs: stopTimeoutOf(options),
       hasShutdownReturns: false,
+      sendsDetails: true,
+      middleware: middlewareOf(options),
       reporter: this.#reporter,
       heartbeatIntervalMs: inRange('heartbeatIntervalMs', heartbeatIntervalMs, 1, MAX_TIMEOUT_MS),
       onError: errorListener(options),
@@ -80,6 +82,7 @@ function factsOf(call: WebhookCall): JobFacts {
   return {
     // In a `webhook-id`, dots and the slash after a namespace are percent-encoded.
     id: call.id.replace(/^.*%2F|@.*$/g, '').replaceAll('%2E', '.'),
+    handler: '',
     webhookId: call.id,
     scheduledAt: new Date(envelope?.scheduled_at ?? call.header('scheduled-time') ?? ''),
     attempt: envelope?.attempt ?? Number(call.header('scheduled-attempt')),

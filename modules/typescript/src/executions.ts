@@ -1,5 +1,6 @@
 import { type IdempotentOptions, once, path, type RequestOptions } from './request.js';
 import { type Listing, Resource } from './resource.js';
+import { guardResult } from './results.js';
 import type * as Api from './schemas.js';
 import { pause, WAIT_MS } from './transport.js';
 
@@ -20,7 +21,12 @@ export class Executions extends Resource {
 
   /** Returns an execution with its attempts and the request that it sends. */
   async get(id: ExecutionId, options?: RequestOptions): Promise<Api.ExecutionDetails> {
-    return this.transport.send('GET', routeOf(id), options);
+    return guarded(await this.transport.send('GET', routeOf(id), options));
+  }
+
+  /** Returns an execution with the details of one attempt, for which `get` has returned `details_omitted`. */
+  async getAttempt(id: ExecutionId, attempt: number, options?: RequestOptions): Promise<Api.ExecutionDetails> {
+    return guarded(await this.transport.send('GET', routeOf(id), { ...options, query: { attempt } }));
   }
 
   /** Waits until an execution has an outcome. To limit the wait, pass a signal such as `AbortSignal.timeout(ms)`. */
@@ -29,7 +35,7 @@ export class Executions extends Resource {
     for (;;) {
       const execution = await this.transport.send<Api.ExecutionDetails>('GET', routeOf(id), request);
       if (execution.outcome) {
-        return execution;
+        return guarded(execution);
       }
       // A node that is stopping responds at once.
       await pause(REPEAT_PAUSE_MS, options?.signal);
@@ -68,6 +74,11 @@ export class Executions extends Resource {
     const repeatable = filter.dry_run === true;
     return this.transport.send('POST', '/executions/retry', { ...options, query: filter, repeatable });
   }
+}
+
+function guarded(execution: Api.ExecutionDetails): Api.ExecutionDetails {
+  execution.attempts.forEach(guardResult);
+  return guardResult(execution);
 }
 
 function routeOf({ job_id, scheduled_at }: ExecutionId): string {

@@ -25,14 +25,17 @@ export {
   JobFailure,
   JobStoppedError,
   type LeasedJob,
+  type Middleware,
 } from './leased-job.js';
 export type { Leases } from './leases.js';
 export type { NamedResources, Queues } from './named-resources.js';
 export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './request.js';
 export type { Listing, Page } from './resource.js';
+export { ResultTooLargeError } from './results.js';
 export type * from './schemas.js';
 export type { VerificationKey } from './signatures.js';
 export type { ClientOptions } from './transport.js';
 export { type RequestHeaders, WebhookCall } from './webhook-call.js';
 export { type VerifierOptions, WebhookVerifier } from './webhook-verifier.js';
 export type { Worker, WorkerOptions } from './worker.js';
+export type { WorkerEvents } from './worker-events.js';

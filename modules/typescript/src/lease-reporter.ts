@@ -28,6 +28,15 @@ export function isTemporary(error: unknown): boolean {
   return error instanceof ApiError ? error.status >= 500 || error.status === 429 : error instanceof UnavailableError;
 }
 
+/** Returns whether the server has rejected the content or the size of a request. */
+export function isInvalid(error: unknown): boolean {
+  return error instanceof ApiError && [400, 413].includes(error.status);
+}
+
+export function isLeaseLost(error: unknown): boolean {
+  return error instanceof ApiError && error.type.startsWith('/problems/lease-');
+}
+
 /** Sends the heartbeats and outcomes of leases. Concurrent reports share a request, and all are safe to repeat. */
 export class LeaseReporter {
   readonly #transport: Transport;
@@ -63,7 +72,16 @@ export class LeaseReporter {
   }
 
   send(report: Report): Promise<ReportResult> {
-    return new Promise((resolve, reject) => this.#batcher.add({ json: encode(report, true), resolve, reject }));
+    const sent = new Promise<ReportResult>((resolve, reject) =>
+      this.#batcher.add({ json: encode(report, true), resolve, reject }),
+    );
+    if (report.log === undefined && report.stack_trace === undefined) {
+      return sent;
+    }
+    // A 1.1 server rejects these fields, and the call of a callback job doesn't reveal the server's release.
+    return sent.catch((error: unknown) =>
+      isInvalid(error) ? this.send({ ...report, log: undefined, stack_trace: undefined }) : Promise.reject(error),
+    );
   }
 
   /** Repeats a report while the cluster is unavailable, until `signal` is aborted. Leases outlast such an outage. */
@@ -90,7 +108,7 @@ export class LeaseReporter {
         result.problem ? reject(apiError(result.problem)) : resolve(result);
       });
     } catch (error) {
-      if (reports.length > 1 && error instanceof ApiError && [400, 413].includes(error.status)) {
+      if (reports.length > 1 && isInvalid(error)) {
         // One invalid report must not fail the others.
         await Promise.all(reports.map((each) => this.#sendBatch([each])));
       } else {

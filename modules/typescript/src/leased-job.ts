@@ -4,6 +4,8 @@ import type { Predecessor } from './schemas.js';
 /** One attempt of a job, as its handler sees it. The types of the payload and the checkpoint are not checked. */
 export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly id: string;
+  /** The name of the job's handler, or an empty string for a callback. */
+  readonly handler: string;
   /** Identifies the execution. It is the same for all attempts, so use it to detect duplicates. */
   readonly webhookId: string;
   readonly scheduledAt: Date;
@@ -15,13 +17,15 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly data: Data;
   /** The last checkpoint of an earlier attempt. */
   readonly checkpoint: Checkpoint | undefined;
-  /** The outcomes and results of the jobs that this job depends on. */
+  /** The outcomes and results of the jobs that this job depends on. Reading a result that was too large throws. */
   readonly after: Predecessor[];
   readonly traceparent: string | undefined;
   /** Is aborted with a `JobStoppedError` when the handler should stop. */
   readonly signal: AbortSignal;
   /** Reports progress from 0 to 1, without waiting. The latest value is sent within a second. */
   progress(fraction: number, message?: string): void;
+  /** Adds a line to the attempt's log, formatted as by `console.log`. A failure keeps the last 16 KB, a success 1 KB. */
+  log(...values: unknown[]): void;
   /** Stores up to 4,096 bytes of JSON for the next attempt. Rejects if the lease has ended. Awaiting is optional. */
   saveCheckpoint(checkpoint: Checkpoint): Promise<void>;
 }
@@ -31,6 +35,12 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
  * the attempt. It is declared as a method so that a handler can name a narrower type for its payload.
  */
 export type Handler = { handle(job: LeasedJob): unknown }['handle'];
+
+/**
+ * Runs around every handler. `next` runs the remaining middleware and the handler, and resolves to the result. Returning
+ * `undefined` keeps that result.
+ */
+export type Middleware = (job: LeasedJob, next: () => Promise<unknown>) => unknown;
 
 export interface FailureOptions {
   /** Ends the execution, even if attempts remain. */

@@ -1,5 +1,6 @@
 import { ScheduledDbError } from './errors.js';
 import { decode } from './json.js';
+import { guardResult } from './results.js';
 import type { Envelope, Notification } from './schemas.js';
 
 /** The headers of a Fetch `Request`, or those of a request in Node.js or Express. */
@@ -42,7 +43,9 @@ export class WebhookCall {
 
   /** Parses the default body, which has the job's payload as `data`. `T` is not checked. */
   envelope<T = unknown>(): Envelope & { data: T } {
-    return this.#object('an envelope', 'job_id', 'attempt', 'data');
+    const envelope = this.#object<Envelope & { data: T }>('an envelope', 'job_id', 'attempt', 'data');
+    envelope.after?.forEach(guardResult);
+    return envelope;
   }
 
   /** Parses a notification in the default format. */

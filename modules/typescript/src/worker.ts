@@ -4,14 +4,16 @@ import { hostname } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
 import { Attempt, type JobFacts } from './attempt.js';
-import { errorListener, type HandlerOptions, stopTimeoutOf } from './handler-options.js';
+import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
 import { checkedName, handlersOf } from './handlers.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
-import type { Handler, LeasedJob } from './leased-job.js';
+import type { Handler, LeasedJob, Middleware } from './leased-job.js';
 import { inRange, path } from './request.js';
+import { guardResult } from './results.js';
 import type * as Api from './schemas.js';
 import { milliseconds, within } from './timing.js';
 import { MAX_TIMEOUT_MS, pause, type Transport, WAIT_MS } from './transport.js';
+import { EventListeners, type WorkerEvents } from './worker-events.js';
 
 const MAX_LEASES_PER_POLL = 100;
 /** Further attempts whose outcomes are unconfirmed keep their slots, so that no backlog of reports builds up. */
@@ -43,6 +45,8 @@ export class Worker {
   readonly #shutdownTimeoutMs: number;
   readonly #onError: (error: unknown, job?: LeasedJob) => void;
   readonly #stopTimeoutMs: number;
+  readonly #middleware: Middleware[];
+  readonly #events: EventListeners;
   readonly #abandoned: AbandonedHandlers;
   /** The attempts that are neither reported nor abandoned, with a promise for when they are. */
   readonly #running = new Map<Attempt, Promise<void>>();
@@ -76,11 +80,25 @@ export class Worker {
     this.#stopTimeoutMs = stopTimeoutOf(options);
     this.#abandoned = new AbandonedHandlers(this.#concurrency);
     this.#onError = errorListener(options);
+    this.#middleware = middlewareOf(options);
+    this.#events = new EventListeners(this.#onError);
     setMaxListeners(0, this.#giveUp.signal);
     this.ready = new Promise((resolve) => {
       this.#becomeReady = resolve;
     });
     this.#polling = this.#pollUntilStopped();
+  }
+
+  /** Adds a listener. The worker doesn't wait for it, and passes its errors to `onError`. */
+  on<E extends keyof WorkerEvents>(event: E, listener: (...values: WorkerEvents[E]) => unknown): this {
+    this.#events.of(event).add(listener);
+    return this;
+  }
+
+  /** Removes a listener. */
+  off<E extends keyof WorkerEvents>(event: E, listener: (...values: WorkerEvents[E]) => unknown): this {
+    this.#events.of(event).delete(listener);
+    return this;
   }
 
   /** The handlers that have ignored their signal and are still running, oldest first. */
@@ -190,6 +208,9 @@ export class Worker {
       workTimeoutMs: milliseconds(lease.work_timeout),
       stopTimeoutMs: this.#stopTimeoutMs,
       hasShutdownReturns: (lease.shutdown_returns ?? 0) > 0,
+      sendsDetails: lease.max_log_bytes !== undefined,
+      middleware: this.#middleware,
+      events: this.#events,
       onAbandon: () => {
         this.#abandoned.add(attempt, lease.handler);
         freeSlot();
@@ -221,13 +242,14 @@ export class Worker {
 function factsOf(lease: Api.GrantedLease): JobFacts {
   return {
     id: lease.job_id,
+    handler: lease.handler,
     webhookId: lease.webhook_id,
     scheduledAt: new Date(lease.scheduled_at),
     attempt: lease.attempt,
     fence: lease.fence,
     data: lease.data,
     checkpoint: lease.checkpoint ?? undefined,
-    after: lease.after ?? [],
+    after: lease.after?.map(guardResult) ?? [],
     traceparent: lease.traceparent,
   };
 }

@@ -1,4 +1,4 @@
-// Installs the packed SDK in a new project outside the checkout, and runs the examples in docs/typescript.md there.
+// Installs the packed SDK in a new project outside the checkout, and runs the manual's examples there.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -11,9 +11,10 @@ import { TestNode } from '../src/testing.js';
 import { PACKAGE } from './support/openapi.js';
 import { until } from './support/until.js';
 
-const page = readFileSync(`${PACKAGE}../../docs/typescript.md`, 'utf8');
-const blocks = (language: string) =>
-  [...page.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map((match) => match[1] as string);
+const read = (name: string) => readFileSync(`${PACKAGE}../../docs/${name}.md`, 'utf8');
+const page = read('typescript');
+const blocks = (language: string, text = page) =>
+  [...text.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map((match) => match[1] as string);
 
 describe('the package', () => {
   const project = mkdtempSync(join(tmpdir(), 'scheduled-db-'));
@@ -33,6 +34,7 @@ describe('the package', () => {
     assert.ok(page.includes(archive), archive);
     await run('npm', 'install', '--offline', '--no-audit', `./${archive}`);
     assert.deepEqual(readdirSync(join(project, 'node_modules')), ['.package-lock.json', 'scheduled-db']);
+    symlinkSync(`${PACKAGE}../../node_modules/@opentelemetry`, join(project, 'node_modules/@opentelemetry'));
   });
   after(() => rmSync(project, { recursive: true }));
 
@@ -61,9 +63,42 @@ describe('the package', () => {
     assert.match(await run('node', '--test-reporter=tap', 'report.test.mjs'), /^# pass 1$/m);
   });
 
+  it("runs the OpenTelemetry recipe, which continues the job's trace", async (t) => {
+    const node = await TestNode.start();
+    t.after(() => node.stop());
+    await node.client.jobs.create({ delay: '0s', queue: 'q', handler: 'mail' });
+    write('traced.mjs', blocks('js', read('observing-handlers'))[0] ?? '');
+    write(
+      'spans.mjs',
+      `import { trace } from '@opentelemetry/api';
+      import { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-node';
+      import { ScheduledDb } from 'scheduled-db';
+      import { traced } from './traced.mjs';
+      const spans = new InMemorySpanExporter();
+      new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(spans)] }).register();
+      async function mail() {
+        await null;
+        trace.getTracer('app').startSpan('smtp').end();
+        throw new Error('down');
+      }
+      // A test node has no tracing.
+      const traceparent = '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01';
+      /** @type {import('scheduled-db').Middleware[]} */
+      const middleware = [(job, next) => traced({ ...job, traceparent }, next)];
+      const worker = new ScheduledDb('${node.url}').work('q', { mail }, { middleware });
+      worker.on('failed', () => {
+        for (const span of spans.getFinishedSpans()) {
+          console.log(span.name, span.status.code, traceparent.includes(span.spanContext().traceId));
+        }
+        worker.stop();
+      });`,
+    );
+    assert.equal(await run('node', 'spans.mjs'), 'smtp 0 true\njob mail 2 true\n');
+  });
+
   it('has types with which the examples compile in strict mode', async () => {
     symlinkSync(`${PACKAGE}../../node_modules/@types`, join(project, 'node_modules/@types'));
-    blocks('ts').forEach((code, index) => write(`example-${index}.ts`, code));
+    blocks('ts', page + read('observing-handlers')).forEach((code, index) => write(`example-${index}.ts`, code));
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
     write('tsconfig.json', JSON.stringify({ compilerOptions }));
     await run(`${PACKAGE}../../node_modules/.bin/tsc`);

@@ -142,7 +142,7 @@ describe('workers and callbacks', () => {
     await node().work('q', handlers, { onError: (error) => errors.push(error) });
     const outcomes = await Promise.all(Object.keys(handlers).map(async (id) => (await finished(id)).outcome));
     assert.deepEqual(outcomes, ['completed', 'completed', 'failed', 'failed']);
-    assert.equal(errors.length, 3);
+    assert.equal(errors.length, 4);
   });
 
   it('a rate limit holds the queue, and uses no attempt', async () => {

@@ -5,6 +5,7 @@ commands:
   obey:
     run: |
       echo checkpoint page 3 >&3
+      echo waiting for the lock
       timeout 300 sh -c '
         trap "echo $SCHEDULED_JOB_ID $SCHEDULED_ATTEMPT stopped >> events; exit" TERM
         echo "$SCHEDULED_JOB_ID $SCHEDULED_ATTEMPT started" >> events

@@ -11,6 +11,7 @@ const handlers = {
   quick: (job) => record(job, 'started'),
   async obey(job) {
     await job.saveCheckpoint('page 3');
+    job.log('waiting for the lock');
     record(job, 'started');
     await sleep(300_000, undefined, { signal: job.signal }).finally(() => record(job, 'stopped'));
   },
@@ -21,7 +22,10 @@ const handlers = {
     }
     throw new Error('released');
   },
-  flood() {
+  flood(job) {
+    for (let i = 1; i <= 500; i++) {
+      job.log(i);
+    }
     console.log('x'.repeat(1 << 20));
     throw new Error(`FATAL: disk full${' '.repeat(1 << 20)}`);
   },

@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,11 @@ public final class CallbackRunner implements AutoCloseable {
     verifier = builder.verifier;
     pool =
         new HandlerPool(
-            builder.requests.independent(), builder.concurrency, builder.threads, slots::release);
+            builder.requests.independent(),
+            builder.concurrency,
+            builder.threads,
+            builder.interceptors,
+            slots::release);
   }
 
   /**
@@ -123,6 +128,7 @@ public final class CallbackRunner implements AutoCloseable {
   /** Configures a runner. Each setter returns the same instance. */
   public static final class Builder {
     private final Requests requests;
+    private final List<HandlerInterceptor> interceptors = new ArrayList<>();
     private int concurrency = 10;
     private Duration heartbeatInterval = Duration.ofSeconds(2);
     private Duration shutdownTimeout = Duration.ofSeconds(20);
@@ -136,6 +142,12 @@ public final class CallbackRunner implements AutoCloseable {
     /** Accepts only calls with a valid signature. */
     public Builder verifier(WebhookVerifier verifier) {
       this.verifier = verifier;
+      return this;
+    }
+
+    /** Adds an interceptor for all handlers. The first one added is the outermost. */
+    public Builder intercept(HandlerInterceptor interceptor) {
+      interceptors.add(interceptor);
       return this;
     }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class HandlerPool {
 
   private final int concurrency;
   private final Runnable freeSlot;
+  private final List<HandlerInterceptor> interceptors;
   private final RunningExecutions executions;
   private final AbandonedHandlers abandoned;
   private final ScheduledExecutorService timer =
@@ -67,7 +69,13 @@ final class HandlerPool {
    *     not block
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The task runs until the timer is shut down.
-  HandlerPool(Requests requests, int concurrency, ThreadFactory factory, Runnable freeSlot) {
+  HandlerPool(
+      Requests requests,
+      int concurrency,
+      ThreadFactory factory,
+      List<HandlerInterceptor> interceptors,
+      Runnable freeSlot) {
+    this.interceptors = List.copyOf(interceptors);
     this.concurrency = concurrency;
     this.freeSlot = freeSlot;
     executions = new RunningExecutions(requests.nodes());
@@ -138,7 +146,7 @@ final class HandlerPool {
       if (!state.begin()) {
         job.throwIfStopped();
       }
-      handler.handle(job);
+      call(0, job, handler);
     } catch (Throwable e) {
       // An Error is reported too. Otherwise the job would wait until its lease expires.
       failure = e;
@@ -155,7 +163,10 @@ final class HandlerPool {
           "The handler was stopped after it had committed its work in " + job,
           failure);
     } else if (failure != null) {
-      boolean isExpected = state.stopReason() != null || failure instanceof JobFailedException;
+      boolean isExpected =
+          state.stopReason() != null
+              || (failure instanceof JobFailedException e
+                  && (!e.isPermanent() || ErrorText.isOnlyMessage(e)));
       BackgroundLog.log(
           isExpected ? Level.DEBUG : Level.WARNING, "The handler failed in " + job, failure);
     }
@@ -166,11 +177,20 @@ final class HandlerPool {
     running.remove(state);
     executions.remove(job.webhookId());
     updateCapacity(abandoned.remove(state, job.jobId()));
-    Runnable send = () -> reports.add(report, job.webhookId(), () -> held.remove(state));
+    Runnable send = () -> reports.add(report, job, () -> held.remove(state));
     if (report.isFailure() && state.isTimedOut() && !timer.isShutdown()) {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
     } else if (!state.isCompletedEarly()) {
       send.run();
+    }
+  }
+
+  /** Calls the interceptors from this index on, and then the handler. */
+  private void call(int index, JobContext job, WorkHandler handler) throws Exception {
+    if (index == interceptors.size()) {
+      handler.handle(job);
+    } else {
+      interceptors.get(index).intercept(job, passed -> call(index + 1, passed, handler));
     }
   }
 
@@ -179,7 +199,11 @@ final class HandlerPool {
       boolean isOverdue = state.abandonIfOverdue();
       LeaseReport completion = state.takeEarlyCompletion();
       if (completion != null) {
-        reports.add(completion, job.webhookId(), () -> held.remove(state));
+        reports.add(completion, job, () -> held.remove(state));
+      }
+      LeaseReport hang = state.takeHangReport();
+      if (hang != null) {
+        reports.add(hang, job, () -> {});
       }
       if (isOverdue) {
         abandon(job, state);
@@ -204,7 +228,7 @@ final class HandlerPool {
                 job,
                 job.isTimedOut() ? "work_timeout" : EnumNames.of(reason),
                 freesSlot ? "" : ". Too many are abandoned to free its slot; restart the process"),
-        state.stack());
+        state.stack("The handler's current stack"));
     updateCapacity(freesSlot);
   }
 

@@ -111,8 +111,14 @@ public interface JobContext {
   }
 
   /**
-   * Sets the result, which is reported when the handler ends. The history keeps up to 1 KB of it,
-   * and dependent jobs receive that.
+   * Adds a line to the attempt's log. The history keeps up to the last 16 KB for a failure or a
+   * timeout, and 1 KB for a success.
+   */
+  default void log(String line) {}
+
+  /**
+   * Sets the result, which is reported when the handler ends. Callers and dependent jobs receive up
+   * to 64 KB of JSON. A larger result is flagged as truncated, and the worker logs a warning.
    */
   void result(Object value);
 
@@ -128,6 +134,14 @@ public interface JobContext {
    * attempt.
    */
   default void completeIfStopped(boolean enabled) {}
+
+  /**
+   * Names the thread to which the handler has passed its work, so that a timeout records that
+   * thread's stack.
+   *
+   * @param thread null for the handler's own thread
+   */
+  default void workThread(@Nullable Thread thread) {}
 
   /** Returns why the handler should stop. Its thread is interrupted when the reason is set. */
   Optional<StopReason> stopReason();

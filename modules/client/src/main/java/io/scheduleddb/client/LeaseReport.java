@@ -15,8 +15,10 @@ final class LeaseReport {
   private static final int MAX_CHECKPOINT_BYTES = 4096;
   private static final int MAX_MESSAGE_LENGTH = 1024;
 
-  /** The server keeps less than this of a result or an error, and records that it was cut. */
+  /** The server keeps less than this of an error. */
   private static final int MAX_TEXT_LENGTH = 8192;
+
+  private static final int MAX_RESULT_BYTES = 65_536;
 
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
@@ -46,8 +48,7 @@ final class LeaseReport {
           .with("rate_limited", failure.isRateLimited() ? true : null)
           .with("retry_after", failure.retryDelay().map(Object::toString).orElse(null));
     }
-    String cause = error.getCause() == null ? "" : "; caused by " + error.getCause();
-    return report.with("error", cut(error + cause, MAX_TEXT_LENGTH));
+    return report.with("error", ErrorText.summary(error));
   }
 
   static ApiRequest request(List<LeaseReport> reports) {
@@ -62,6 +63,24 @@ final class LeaseReport {
       fields.put(name, value);
     }
     return this;
+  }
+
+  /**
+   * Removes the log and the stack trace, which a 1.1 server rejects, and returns whether there were
+   * any.
+   */
+  boolean dropDetails() {
+    return fields.keySet().removeAll(List.of("log", "stack_trace"));
+  }
+
+  /** Replaces a long result with a flag, for a server or proxy that accepts only small requests. */
+  boolean flagLongResult() {
+    if (JsonWriter.write(fields.get("result")).length() <= MAX_MESSAGE_LENGTH) {
+      return false;
+    }
+    fields.remove("result");
+    fields.put("result_truncated", true);
+    return true;
   }
 
   /** Removes the field that a 1.1 server rejects, and returns whether it was set. */
@@ -107,10 +126,13 @@ final class LeaseReport {
     return cut(message, MAX_MESSAGE_LENGTH);
   }
 
-  /** Replaces a result that is far too large with the start of its text. */
+  /**
+   * Replaces a result that is far too large with the start of its text. That still exceeds the
+   * limit, so the server flags it instead of storing a string.
+   */
   static @Nullable Object shortenedResult(@Nullable Object json) {
     String text = json instanceof String string ? string : JsonWriter.write(json);
-    return text.length() > MAX_TEXT_LENGTH ? cut(text, MAX_TEXT_LENGTH) : json;
+    return text.length() > 2 * MAX_RESULT_BYTES ? cut(text, MAX_RESULT_BYTES + 2) : json;
   }
 
   private static String cut(String text, int length) {

@@ -26,13 +26,19 @@ final class LeaseState {
   private final long stopTimeoutNanos;
   private final boolean hasShutdownReturns;
   private final long startedAt = System.nanoTime();
+
+  /** Null if the server doesn't accept logs and stack traces. */
+  private final @Nullable AttemptDetails details;
+
   private long stoppedAt;
+  private boolean isHangReported;
   private boolean isAbandoned;
   private boolean completesIfStopped;
   private boolean isCompletedEarly;
   private String token;
   private long lastHeartbeat = System.nanoTime();
   private @Nullable Thread thread;
+  private @Nullable Thread workThread;
   private @Nullable StopReason stopReason;
   private boolean isLost;
   private @Nullable Double progress;
@@ -51,6 +57,7 @@ final class LeaseState {
         lease.duration("work_timeout").map(Duration::toNanos).orElse(Long.MAX_VALUE);
     this.stopTimeoutNanos = TimeUnit.NANOSECONDS.convert(stopTimeout);
     this.hasShutdownReturns = lease.integer("shutdown_returns").orElse(0L) > 0;
+    this.details = lease.value("max_log_bytes") == null ? null : new AttemptDetails();
     this.intervalNanos = heartbeatInterval.toNanos();
   }
 
@@ -81,13 +88,38 @@ final class LeaseState {
     if ((failure == null && !isInterrupted)
         || (completesIfStopped && stopReason != null)
         || isCompletedEarly) {
-      return LeaseReport.complete(token).with("result", result);
+      return completion();
     }
     Throwable cause =
         failure != null
             ? failure
             : new InterruptedException("the handler returned with its interrupt flag set");
-    return failureReport(cause).with("result", result).with("checkpoint", checkpoint);
+    LeaseReport report = failureReport(cause).with("result", result).with("checkpoint", checkpoint);
+    return details == null ? report : details.addTo(report, cause);
+  }
+
+  private LeaseReport completion() {
+    return LeaseReport.complete(token)
+        .with("result", result)
+        .with("log", details == null ? null : details.briefLog());
+  }
+
+  /**
+   * Returns a report once, which says where an abandoned handler hangs. It waits for the end of the
+   * lease, because it would otherwise start a retry while the work is running.
+   */
+  synchronized @Nullable LeaseReport takeHangReport() {
+    if (!isAbandoned
+        || !isLost
+        || isHangReported
+        || isCompletedEarly
+        || thread == null
+        || details == null) {
+      return null;
+    }
+    isHangReported = true;
+    return details.addTo(
+        LeaseReport.fail(token, new JobFailedException("the handler was abandoned")), null);
   }
 
   synchronized void completeIfStopped(boolean enabled) {
@@ -102,7 +134,7 @@ final class LeaseState {
     long margin = Math.min(REPORT_MARGIN_NANOS, workTimeoutNanos / 4);
     isCompletedEarly =
         isAbandoned || isLost || System.nanoTime() - startedAt >= workTimeoutNanos - margin;
-    return isCompletedEarly ? LeaseReport.complete(token).with("result", result) : null;
+    return isCompletedEarly ? completion() : null;
   }
 
   synchronized boolean isCompletedEarly() {
@@ -118,7 +150,7 @@ final class LeaseState {
     Throwable reported =
         failure instanceof JobFailedException
             ? failure
-            : new JobFailedException("the worker shut down: " + failure);
+            : new JobFailedException("the worker shut down: " + ErrorText.summary(failure));
     return LeaseReport.fail(token, reported).with("shutdown", hasShutdownReturns ? true : null);
   }
 
@@ -127,6 +159,9 @@ final class LeaseState {
       stopReason = reason;
       stoppedAt = System.nanoTime();
       if (thread != null) {
+        if (details != null && reason == StopReason.LEASE_LOST) {
+          details.stoppedAt(stack("The handler's stack when its lease ended"));
+        }
         thread.interrupt();
       }
     }
@@ -168,10 +203,12 @@ final class LeaseState {
   }
 
   /** Returns an exception whose stack trace shows what the handler is doing. */
-  synchronized Throwable stack() {
-    Throwable stack = new Throwable("the handler's current stack");
-    stack.setStackTrace(thread == null ? new StackTraceElement[0] : thread.getStackTrace());
-    return stack;
+  synchronized Throwable stack(String heading) {
+    return new HandlerStack(heading, workThread == null ? thread : workThread);
+  }
+
+  synchronized void workThread(@Nullable Thread other) {
+    workThread = other;
   }
 
   /** Returns the next heartbeat, or null if none is due. */
@@ -189,6 +226,7 @@ final class LeaseState {
         LeaseReport.heartbeat(token)
             .with("progress", progress)
             .with("message", message)
+            .with("log", details == null ? null : details.takeLog(isUnconfirmed))
             .with("checkpoint", hasNewCheckpoint || isUnconfirmed ? checkpoint : null);
     lastHeartbeat = now;
     hasNewProgress = false;
@@ -209,6 +247,13 @@ final class LeaseState {
   synchronized void message(String text) {
     message = text;
     hasNewProgress = true;
+  }
+
+  synchronized void log(String line) {
+    if (details != null) {
+      details.log(line);
+      hasNewProgress = true;
+    }
   }
 
   synchronized void saveCheckpoint(@Nullable Object json) {

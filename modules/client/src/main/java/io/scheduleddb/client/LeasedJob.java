@@ -123,6 +123,16 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
+  public void log(String line) {
+    state.log(String.valueOf(line));
+  }
+
+  @Override
+  public void workThread(@Nullable Thread thread) {
+    state.workThread(thread);
+  }
+
+  @Override
   public void result(Object value) {
     state.result(LeaseReport.shortenedResult(Payloads.encode(value, codec)));
   }
@@ -150,6 +160,13 @@ final class LeasedJob implements JobContext {
   /** Describes the attempt without its token. */
   @Override
   public String toString() {
-    return "attempt " + attempt() + " of " + webhookId();
+    return "attempt "
+        + attempt()
+        + " of "
+        + webhookId()
+        + " (job "
+        + jobId()
+        + (handler().isEmpty() ? "" : ", handler " + handler())
+        + ")";
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,10 +74,16 @@ public final class Leases {
    * @param result the result that the history and dependent jobs get, or null
    */
   public void complete(String lease, @Nullable Object result) {
-    send(
-        LeaseReport.complete(CallbackCall.token(lease))
-            .with(
-                "result", LeaseReport.shortenedResult(Payloads.encode(result, requests.codec()))));
+    JsonObject response =
+        send(
+            LeaseReport.complete(CallbackCall.token(lease))
+                .with(
+                    "result",
+                    LeaseReport.shortenedResult(Payloads.encode(result, requests.codec()))));
+    if (Results.isTruncated(response)) {
+      BackgroundLog.log(
+          Level.WARNING, "The result of a lease was too large and has been truncated");
+    }
   }
 
   /**
@@ -85,7 +92,16 @@ public final class Leases {
    * @param error the cause; a {@link JobFailedException} controls the retry
    */
   public void fail(String lease, Throwable error) {
-    send(LeaseReport.fail(CallbackCall.token(lease), error));
+    LeaseReport report =
+        new AttemptDetails().addTo(LeaseReport.fail(CallbackCall.token(lease), error), error);
+    try {
+      send(report);
+    } catch (ApiException e) {
+      if (e.status() != 400 || !report.dropDetails()) {
+        throw e;
+      }
+      send(report);
+    }
   }
 
   private JsonObject send(LeaseReport report) {

@@ -22,9 +22,13 @@ public final class Predecessor extends ApiObject {
         .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
   }
 
-  /** Returns the result: a map, a list, a string, a number, a boolean, or null if there is none. */
+  /**
+   * Returns the result: a map, a list, a string, a number, a boolean, or null if there is none.
+   *
+   * @throws IllegalStateException if the result was truncated or omitted
+   */
   public @Nullable Object result() {
-    return json().value("result");
+    return Results.read(json());
   }
 
   /**
@@ -36,9 +40,14 @@ public final class Predecessor extends ApiObject {
     return Payloads.decode(result(), type, codec);
   }
 
+  /** Returns whether the result was too large to store. The limit is 64 KB of JSON. */
+  public boolean isResultTruncated() {
+    return Results.isTruncated(json());
+  }
+
   /** Returns whether the result was left out, because all results together were too large. */
   public boolean isResultOmitted() {
-    return json().bool("result_omitted").orElse(false);
+    return Results.isOmitted(json());
   }
 
   /** Returns why the predecessor or a job before it failed, or empty if none did. */

@@ -39,7 +39,7 @@ final class ReportQueue {
    * @param execution names the execution in log messages
    * @param whenAnswered runs when a node has accepted or rejected the report
    */
-  private record Entry(LeaseReport report, String execution, Runnable whenAnswered) {}
+  private record Entry(LeaseReport report, Object execution, Runnable whenAnswered) {}
 
   /**
    * Creates the queue.
@@ -57,7 +57,7 @@ final class ReportQueue {
     thread.start();
   }
 
-  synchronized void add(LeaseReport report, String execution, Runnable whenAnswered) {
+  synchronized void add(LeaseReport report, Object execution, Runnable whenAnswered) {
     waiting.add(new Entry(report, execution, whenAnswered));
     unanswered++;
     if (waiting.size() == 1 || !expectsMore.getAsBoolean()) {
@@ -131,7 +131,7 @@ final class ReportQueue {
   }
 
   private static void warnIfNotKept(Entry entry, JsonObject result) {
-    String execution = entry.execution;
+    Object execution = entry.execution;
     if (ReportSender.status(result) != 200) {
       // An attempt whose lease has ended has already failed, so nothing is lost.
       boolean isExpected = entry.report.isFailure() && ReportSender.isLeaseLost(result);
@@ -140,7 +140,10 @@ final class ReportQueue {
           "The outcome of " + execution + " was not recorded: " + ReportSender.problem(result));
     } else if (Boolean.TRUE.equals(result.value("result_truncated"))) {
       BackgroundLog.log(
-          Level.WARNING, "The result of " + execution + " was too large and has been truncated");
+          Level.WARNING,
+          "The result of "
+              + execution
+              + " was too large and has been truncated; callers and dependent jobs can't read it");
     }
   }
 }

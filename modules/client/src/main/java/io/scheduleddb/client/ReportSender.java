@@ -70,23 +70,37 @@ final class ReportSender {
   private List<JsonObject> sendBatch(List<LeaseReport> batch, Duration timeLimit) {
     List<JsonObject> results = new ArrayList<>(request(batch, timeLimit));
     for (int i = 0; i < batch.size(); i++) {
-      if (status(results.get(i)) == 400 && batch.get(i).dropRateLimited()) {
-        BackgroundLog.log(
-            Level.WARNING,
-            "A rate limit is reported as an ordinary failure: " + problem(results.get(i)));
-        results.set(i, request(batch.subList(i, i + 1), timeLimit).get(0));
-      }
-      JsonObject result = results.get(i);
-      if (status(result) == 400 && batch.get(i).dropOptionalFields()) {
-        BackgroundLog.log(
-            Level.WARNING,
-            "A lease report was rejected, and is resent without its result, progress and"
-                + " checkpoint: "
-                + problem(result));
+      while (repair(batch.get(i), results.get(i))) {
         results.set(i, request(batch.subList(i, i + 1), timeLimit).get(0));
       }
     }
     return results;
+  }
+
+  /**
+   * Reduces a rejected report to one that the server may accept, and returns whether it has
+   * changed.
+   */
+  private static boolean repair(LeaseReport report, JsonObject result) {
+    if (status(result) != 400) {
+      return false;
+    }
+    if (report.dropDetails() || report.flagLongResult()) {
+      return true;
+    }
+    if (report.dropRateLimited()) {
+      BackgroundLog.log(
+          Level.WARNING, "A rate limit is reported as an ordinary failure: " + problem(result));
+      return true;
+    }
+    if (report.dropOptionalFields()) {
+      BackgroundLog.log(
+          Level.WARNING,
+          "A lease report was rejected, and is resent without its result, progress and checkpoint: "
+              + problem(result));
+      return true;
+    }
+    return false;
   }
 
   private List<JsonObject> request(List<LeaseReport> batch, Duration timeLimit) {

@@ -64,4 +64,9 @@ public interface RequestOption {
   static RequestOption includeDependents() {
     return request -> request.field("include_dependents", true);
   }
+
+  /** Makes {@link Executions#get} include the stack trace, log and result of this attempt. */
+  static RequestOption attempt(int number) {
+    return request -> request.parameter("attempt", number);
+  }
 }

@@ -49,7 +49,11 @@ public final class Worker implements AutoCloseable {
     slots = new HandlerSlots(concurrency, Math.min(MAX_LEASES_PER_POLL, concurrency / count));
     pool =
         new HandlerPool(
-            builder.clusterWide.independent(), concurrency, builder.threads, () -> slots.give(1));
+            builder.clusterWide.independent(),
+            concurrency,
+            builder.threads,
+            builder.interceptors,
+            () -> slots.give(1));
     status = new ConnectionStatus("Polling the queue \"" + settings.queue() + "\"");
     shutdownTimeout = builder.shutdownTimeout;
     Requests requests = builder.requests.independent();
@@ -145,6 +149,7 @@ public final class Worker implements AutoCloseable {
     private final Requests clusterWide;
     private final String queue;
     private final Map<String, WorkHandler> handlers = new LinkedHashMap<>();
+    private final List<HandlerInterceptor> interceptors = new ArrayList<>();
     private String name = defaultName();
     private int concurrency = 10;
     private Duration heartbeatInterval = Duration.ofSeconds(5);
@@ -205,6 +210,12 @@ public final class Worker implements AutoCloseable {
     /** Adds a handler that receives the payload as an object; see {@link WorkHandler#of}. */
     public <T> Builder handle(String name, Class<T> payloadType, WorkHandler.Typed<T> handler) {
       return handle(name, WorkHandler.of(payloadType, handler));
+    }
+
+    /** Adds an interceptor for all handlers. The first one added is the outermost. */
+    public Builder intercept(HandlerInterceptor interceptor) {
+      interceptors.add(interceptor);
+      return this;
     }
 
     /** Sets the maximum number of handlers that run at once. The default is 10. */

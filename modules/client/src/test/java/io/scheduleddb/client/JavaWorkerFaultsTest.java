@@ -330,7 +330,8 @@ class JavaWorkerFaultsTest {
                   throw new StackOverflowError();
                 })
             .start();
-    assertEquals("java.lang.StackOverflowError", next("fail").value("error"));
+    String error = next("fail").string("error").orElseThrow();
+    assertTrue(error.startsWith("java.lang.StackOverflowError at "), error);
   }
 
   @Test
@@ -369,5 +370,22 @@ class JavaWorkerFaultsTest {
     assertEquals(id, polls.take().value("request_id"));
     pollResponses.add(leases());
     closing.join();
+  }
+
+  @Test
+  void keepsTheResultIfAServerRejectsTheLog() throws Exception {
+    result = report -> report.value("log") == null ? OK : "{\"status\":400}";
+    offer("a", 0, ",\"max_log_bytes\":16384");
+    worker =
+        builder()
+            .handle(
+                "h",
+                job -> {
+                  job.log("line");
+                  job.result("x");
+                })
+            .start();
+    assertEquals("line", next("complete").value("log"));
+    assertEquals(Set.of("token", "action", "result"), next("complete").asMap().keySet());
   }
 }

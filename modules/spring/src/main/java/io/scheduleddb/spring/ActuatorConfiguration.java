@@ -1,6 +1,7 @@
 package io.scheduleddb.spring;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.outbox.Outbox;
 import org.springframework.beans.factory.ObjectProvider;
@@ -10,8 +11,15 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-/** Adds metrics and a health indicator if the application has the libraries for them. */
+/**
+ * Adds a logging context, observations, metrics and a health indicator if the application has the
+ * libraries for them.
+ */
 @Configuration(proxyBeanMethods = false)
 final class ActuatorConfiguration {
   private static final String HEALTH_ENABLED = "management.health.scheduled-db.enabled";
@@ -26,6 +34,26 @@ final class ActuatorConfiguration {
       ScheduledDbProperties properties) {
     return new StarterHealth(
         client, worker, declarations, hidden, outbox.getIfUnique(), properties.health().strict());
+  }
+
+  @Bean
+  @Order(Ordered.HIGHEST_PRECEDENCE + 1)
+  @ConditionalOnClass(name = "org.slf4j.MDC")
+  ThreadContext scheduledDbMdc() {
+    return new HandlerMdc();
+  }
+
+  @Bean
+  @Order(Ordered.HIGHEST_PRECEDENCE + 2)
+  ThreadContext scheduledDbObservations(ObjectProvider<ObservationRegistry> registries) {
+    return new HandlerObservations(registries.getIfUnique(() -> ObservationRegistry.NOOP));
+  }
+
+  /** As a fallback, this doesn't compete with Spring's holder where an application injects one. */
+  @Bean
+  @Fallback
+  ScheduledTaskHolder scheduledDbTasks(EmbeddedWorker worker, ScheduledDbClient client) {
+    return new ListedTasks(worker, client);
   }
 
   @Configuration(proxyBeanMethods = false)

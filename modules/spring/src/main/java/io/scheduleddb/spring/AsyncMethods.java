@@ -1,5 +1,9 @@
 package io.scheduleddb.spring;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +16,11 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.Pointcuts;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Carries the {@link MethodAttempt} of an {@code @Async} method to the executor's thread, with one
@@ -28,6 +34,14 @@ final class AsyncMethods implements BeanPostProcessor {
           new AnnotationMatchingPointcut(null, JobHandler.class, true),
           new AnnotationMatchingPointcut(null, ScheduledJob.class, true));
 
+  private final Supplier<List<ThreadContext>> contexts;
+
+  private record Handoff(MethodAttempt attempt, List<ThreadContext.Captured> contexts) {}
+
+  AsyncMethods(ObjectProvider<ThreadContext> contexts) {
+    this.contexts = SingletonSupplier.of(() -> contexts.orderedStream().toList());
+  }
+
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
     if (bean instanceof Advised proxy && !proxy.isFrozen()) {
@@ -36,7 +50,7 @@ final class AsyncMethods implements BeanPostProcessor {
         if (advisors[i] instanceof AsyncAnnotationAdvisor
             && AopUtils.canApply(ANNOTATED, AopUtils.getTargetClass(bean))) {
           proxy.addAdvisor(i + 1, advisor(AsyncMethods::afterHandoff));
-          proxy.addAdvisor(i, advisor(AsyncMethods::beforeHandoff));
+          proxy.addAdvisor(i, advisor(this::beforeHandoff));
         }
       }
     }
@@ -47,13 +61,16 @@ final class AsyncMethods implements BeanPostProcessor {
     return new DefaultPointcutAdvisor(ANNOTATED, interceptor);
   }
 
-  private static @Nullable Object beforeHandoff(MethodInvocation call) throws Throwable {
+  private @Nullable Object beforeHandoff(MethodInvocation call) throws Throwable {
     MethodAttempt attempt = MethodAttempt.current();
     Object target = call.getThis();
     if (attempt != null && target != null) {
       Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(target));
       if (attempt.isOf(ClassUtils.getQualifiedMethodName(call.getMethod(), type))) {
-        ((ProxyMethodInvocation) call).setUserAttribute(ATTEMPT, attempt);
+        ((ProxyMethodInvocation) call)
+            .setUserAttribute(
+                ATTEMPT,
+                new Handoff(attempt, contexts.get().stream().map(ThreadContext::capture).toList()));
       }
     }
     return call.proceed();
@@ -61,9 +78,16 @@ final class AsyncMethods implements BeanPostProcessor {
 
   /** Stays on the worker's thread if only other methods of the bean are asynchronous. */
   private static @Nullable Object afterHandoff(MethodInvocation call) throws Throwable {
-    return ((ProxyMethodInvocation) call).getUserAttribute(ATTEMPT) instanceof MethodAttempt attempt
-            && !attempt.equals(MethodAttempt.current())
-        ? attempt.proceedAsync(call)
-        : call.proceed();
+    if (!(((ProxyMethodInvocation) call).getUserAttribute(ATTEMPT) instanceof Handoff handoff)
+        || handoff.attempt.equals(MethodAttempt.current())) {
+      return call.proceed();
+    }
+    Deque<Runnable> unbind = new ArrayDeque<>();
+    try {
+      handoff.contexts.forEach(each -> unbind.push(each.bind()));
+      return handoff.attempt.proceedAsync(call);
+    } finally {
+      unbind.forEach(Runnable::run);
+    }
   }
 }

@@ -1,9 +1,11 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.AbandonedHandler;
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,6 +31,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
   private final Map<String, WorkHandler> handlers = new TreeMap<>();
   private volatile @Nullable Worker worker;
   private volatile @Nullable Thread synchronizer;
+  private volatile List<ListedTasks.Entry> scheduledMethods = List.of();
   private volatile String workerName = "";
 
   EmbeddedWorker(
@@ -54,6 +57,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
     if (properties.enabled()) {
       declarations.declare(
           DeclaredJobs.of(methods.jobs(), methods.disabled(), client.payloadCodec()));
+      scheduledMethods = methods.scheduled();
       beans.getBean(HiddenMethods.class).watch(beans);
     }
     handlers.putAll(methods.handlers());
@@ -78,6 +82,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
               .stopTimeout(properties.stopTimeout())
               .shutdownTimeout(properties.shutdownTimeout());
       handlers.forEach(builder::handle);
+      beans.getBeanProvider(HandlerInterceptor.class).orderedStream().forEach(builder::intercept);
       worker = builder.start();
       declarations.use(worker);
       LOG.info(
@@ -124,5 +129,9 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
   /** Returns the worker, or empty if the application runs no handlers. */
   Optional<Worker> worker() {
     return Optional.ofNullable(worker);
+  }
+
+  List<ListedTasks.Entry> scheduledMethods() {
+    return scheduledMethods;
   }
 }

@@ -4,6 +4,7 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.WorkHandler;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +32,7 @@ final class JobMethods {
   private final ApplicationQueue queue;
   private final Map<String, WorkHandler> handlers = new TreeMap<>();
   private final Map<String, NewJob> jobs = new TreeMap<>();
+  private final List<ListedTasks.Entry> scheduled = new ArrayList<>();
   private final Set<String> disabled = new TreeSet<>();
 
   private JobMethods(ConfigurableListableBeanFactory beans, ApplicationQueue queue) {
@@ -71,6 +73,10 @@ final class JobMethods {
     return disabled;
   }
 
+  List<ListedTasks.Entry> scheduled() {
+    return scheduled;
+  }
+
   private void addBean(String bean, Class<?> type) {
     forEach(
         type,
@@ -93,6 +99,9 @@ final class JobMethods {
               .ifPresentOrElse(
                   job -> {
                     add(id, handler(bean, type, method, /* allowsPayload= */ false));
+                    scheduled.add(
+                        new ListedTasks.Entry(
+                            id, type.getName() + "." + method.getName(), attributes));
                     jobs.put(id, job.id(id).queue(queue.name()).handler(id));
                   },
                   () -> disabled.add(id));

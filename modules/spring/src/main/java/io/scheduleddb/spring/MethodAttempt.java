@@ -81,6 +81,7 @@ final class MethodAttempt {
 
   private synchronized void setAsyncThread(@Nullable Thread thread) {
     asyncThread = thread;
+    job.workThread(thread);
   }
 
   /** Interrupts the executor's thread, and returns false if none is running the method. */

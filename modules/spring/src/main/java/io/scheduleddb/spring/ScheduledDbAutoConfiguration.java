@@ -22,8 +22,8 @@ public final class ScheduledDbAutoConfiguration {
   ScheduledDbAutoConfiguration() {}
 
   @Bean
-  static AsyncMethods scheduledDbAsyncMethods() {
-    return new AsyncMethods();
+  static AsyncMethods scheduledDbAsyncMethods(ObjectProvider<ThreadContext> contexts) {
+    return new AsyncMethods(contexts);
   }
 
   @Bean

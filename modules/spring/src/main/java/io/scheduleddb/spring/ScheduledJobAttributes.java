@@ -6,12 +6,18 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.FixedDelayTask;
+import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.StringUtils;
 
 /** Validates the attributes of a {@link ScheduledJob} and converts them to a job. */
@@ -61,6 +67,26 @@ final class ScheduledJobAttributes {
             fixedRate.isEmpty()
                 ? NewJob.fixedDelay(duration("fixedDelay", fixedDelay))
                 : NewJob.every(duration("fixedRate", fixedRate)).set("anchor", ANCHOR)));
+  }
+
+  /**
+   * Describes the schedule in Spring's terms. The task never runs, because its registrar has no
+   * scheduler.
+   */
+  ScheduledTask task(Runnable target) {
+    ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
+    String cron = placeholders.apply(annotation.cron());
+    if (!cron.isEmpty()) {
+      return Objects.requireNonNull(registrar.scheduleCronTask(new CronTask(target, cron)));
+    }
+    String fixedRate = placeholders.apply(annotation.fixedRate());
+    String fixedDelay = placeholders.apply(annotation.fixedDelay());
+    return Objects.requireNonNull(
+        fixedRate.isEmpty()
+            ? registrar.scheduleFixedDelayTask(
+                new FixedDelayTask(target, duration("fixedDelay", fixedDelay), Duration.ZERO))
+            : registrar.scheduleFixedRateTask(
+                new FixedRateTask(target, duration("fixedRate", fixedRate), Duration.ZERO)));
   }
 
   private static ZoneId zone(String name) {

@@ -7,6 +7,9 @@ import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.outbox.OutboxStatus;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
@@ -63,9 +66,10 @@ final class StarterMeters implements HandlerDecorator, SmartInitializingSingleto
     if (registry == null) {
       return handler;
     }
-    Timer completed = timer(registry, name, "completed");
-    Timer failed = timer(registry, name, "failed");
-    Timer stopped = timer(registry, name, "stopped");
+    Map<HandlerOutcome, Timer> timers = new EnumMap<>(HandlerOutcome.class);
+    for (HandlerOutcome outcome : HandlerOutcome.values()) {
+      timers.put(outcome, timer(registry, name, outcome.tag()));
+    }
     return job -> {
       long start = System.nanoTime();
       boolean isCompleted = false;
@@ -75,8 +79,8 @@ final class StarterMeters implements HandlerDecorator, SmartInitializingSingleto
         isCompleted = true;
       } finally {
         running.decrementAndGet();
-        Timer failure = job.stopReason().isPresent() ? stopped : failed;
-        (isCompleted ? completed : failure).record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+        Objects.requireNonNull(timers.get(HandlerOutcome.of(job, isCompleted)))
+            .record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
       }
     };
   }

@@ -1,10 +1,13 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.ScheduledDbClient;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Ties the transactions of annotated methods to their attempts, if the application has any. */
@@ -19,8 +22,8 @@ final class TransactionConfiguration {
   }
 
   @Bean
-  HandlerDecorator scheduledDbCheckpoints(ScheduledDbClient client) {
-    return (name, handler) ->
-        job -> handler.handle(new TransactionalJobContext(job, client.payloadCodec()));
+  @Order(Ordered.HIGHEST_PRECEDENCE)
+  HandlerInterceptor scheduledDbCheckpoints(ScheduledDbClient client) {
+    return (job, next) -> next.handle(new TransactionalJobContext(job, client.payloadCodec()));
   }
 }

@@ -126,6 +126,16 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public void log(String line) {
+    job.log(line);
+  }
+
+  @Override
+  public void workThread(@Nullable Thread thread) {
+    job.workThread(thread);
+  }
+
+  @Override
   public void result(Object value) {
     job.result(value);
   }

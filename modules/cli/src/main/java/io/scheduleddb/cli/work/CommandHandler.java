@@ -33,6 +33,8 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
       run(job);
     } catch (JobFailedException e) {
       output.say(id + ": " + e.getMessage());
+      // The worker's own stack says nothing about the command.
+      e.setStackTrace(new StackTraceElement[0]);
       throw e;
     }
     output.say(id + ": exit code 0");

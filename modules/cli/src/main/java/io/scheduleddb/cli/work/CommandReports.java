@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// checkpoints and result of its job. Reports have their own descriptor so that no text in the
 /// output can be mistaken for one. Thread-safe.
 final class CommandReports {
-  /// The server keeps this much of a result.
+  /// The default result fits in an attempt's `response_excerpt`. The log has more of the output.
   private static final int MAX_RESULT_BYTES = 1_024;
 
   private static final int ESCAPE_BYTES = 6;
@@ -44,6 +44,7 @@ final class CommandReports {
       return;
     }
     log.accept(line);
+    job.log(line);
     tail.append(line).append('\n').delete(0, Math.max(0, tail.length() - MAX_RESULT_BYTES));
     if (!hasMessages) {
       job.progress(line);
@@ -124,7 +125,7 @@ final class CommandReports {
     job.resultJson(succeeded && result != null ? result : summary(exitCode));
   }
 
-  /// Returns the exit code and as much of the end of the output as the server keeps.
+  /// Returns the exit code and as much of the end of the output as fits.
   private String summary(int exitCode) {
     String output = tail.toString().stripTrailing();
     String prefix = "{\"exit_code\":" + exitCode + ",\"output\":";

@@ -46,7 +46,7 @@ public class ContractHandlers {
             .handle("quick", handlers::quick)
             .handle("obey", handlers::obey)
             .handle("hang", handlers::hang)
-            .handle("flood", _ -> handlers.flood())
+            .handle("flood", handlers::flood)
             .handle("await", _ -> handlers.await())
             .handle("health", handlers::health)
             .handle("saturate", handlers::saturate)
@@ -71,6 +71,7 @@ public class ContractHandlers {
   @JobHandler("obey")
   public void obey(JobContext job) throws Exception {
     job.saveCheckpoint("page 3");
+    job.log("waiting for the lock");
     record(job, "started");
     try {
       new CountDownLatch(1).await();
@@ -91,7 +92,10 @@ public class ContractHandlers {
 
   /// Fails, and makes the worker print more than a pipe holds.
   @JobHandler("flood")
-  public void flood() {
+  public void flood(JobContext job) {
+    for (int i = 1; i <= 500; i++) {
+      job.log("" + i);
+    }
     throw new IllegalStateException("FATAL: disk full" + " ".repeat(1 << 20));
   }
 

@@ -152,6 +152,12 @@ class WorkerContractIT {
       } finally {
         worker.proxy.isCutOff = false;
       }
+      Await.LONG.untilValue(
+          "the late report is kept",
+          () -> assertOutcome(Outcome.TIMEOUT, id).attempts().getFirst(),
+          attempt ->
+              attempt.log().contains("waiting for the lock")
+                  && attempt.stackTrace().isEmpty() == worker.isShell());
     });
   }
 
@@ -255,6 +261,10 @@ class WorkerContractIT {
         Execution failed =
             assertOutcome(Outcome.FAILED, create(attempts(1, worker.job("loud" + i, "flood"))));
         assertTrue(failed.toString().contains("FATAL: disk full"), failed::toString);
+        Execution.Attempt attempt = failed.attempts().getFirst();
+        assertTrue(attempt.log().containsAll(List.of("1", "500")), failed::toString);
+        assertEquals(!worker.isShell(), attempt.stackTrace().toString().contains("flood"));
+        assertEquals(worker.isShell(), attempt.errorMessage().orElseThrow().equals("exit code 1"));
       }
       complete(worker.job("quiet", "quick"));
     });

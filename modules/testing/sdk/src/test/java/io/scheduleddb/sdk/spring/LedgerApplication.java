@@ -1,5 +1,7 @@
 package io.scheduleddb.sdk.spring;
 
+import io.micrometer.observation.ObservationRegistry;
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.spring.JobHandler;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
+import org.slf4j.MDC;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -52,6 +55,22 @@ class LedgerApplication {
   @Bean
   JpaTransactionManager transactionManager(EntityManagerFactory factory) {
     return new JpaTransactionManager(factory);
+  }
+
+  @Bean
+  ObservationRegistry observations() {
+    ObservationRegistry registry = ObservationRegistry.create();
+    registry.observationConfig().observationHandler(_ -> true);
+    return registry;
+  }
+
+  @Bean
+  HandlerInterceptor tenant() {
+    return (job, next) -> {
+      try (var _ = MDC.putCloseable("tenant", "owner of " + MDC.get("jobId"))) {
+        next.handle(job);
+      }
+    };
   }
 
   static class Ledger {

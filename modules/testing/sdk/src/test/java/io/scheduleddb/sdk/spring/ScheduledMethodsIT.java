@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
 import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 class ScheduledMethodsIT extends ShopTestBase {
   @Test
@@ -31,6 +33,13 @@ class ScheduledMethodsIT extends ShopTestBase {
             .filter(each -> !each.equals("sweep 2027-03-01T00:00:00Z"))
             .toList());
     assertEquals(orders.events().size() - 2, sweeps.count() - before);
+    assertEquals(
+        sweeps.count(),
+        meters
+            .get("scheduled.db.attempt")
+            .tags("handler", "sweep", "outcome", "completed")
+            .timer()
+            .count());
   }
 
   @Test
@@ -41,5 +50,15 @@ class ScheduledMethodsIT extends ShopTestBase {
     Await.LONG.untilValue(
         "the application is healthy", () -> HealthProbe.of(context), it -> it.startsWith("UP"));
     assertTrue(HealthProbe.of(context).contains("jobsSynchronized=true"));
+  }
+
+  @Test
+  void actuatorListsTheEnabledMethods(@Autowired List<ScheduledTaskHolder> holders) {
+    var tasks = new ScheduledTasksEndpoint(holders).scheduledTasks();
+    String type = ShopApplication.Orders.class.getName();
+    assertEquals(
+        List.of(type + ".report"),
+        tasks.getCron().stream().map(task -> task.getRunnable().getTarget()).toList());
+    assertEquals(type + ".sweep", tasks.getFixedRate().getFirst().getRunnable().getTarget());
   }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobFilter;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.MDC;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -438,5 +441,32 @@ abstract class TransactionScenarios {
         });
     awaitCompleted("job");
     assertEquals(List.of(1, 4, 4), positions);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "async"})
+  void aMethodRunsInItsInterceptorsAndItsObservation(String handler) throws Exception {
+    List<Observation.Context> observed = new CopyOnWriteArrayList<>();
+    List<String> logged = new CopyOnWriteArrayList<>();
+    submit(
+        "a.b",
+        job(handler),
+        job -> {
+          observed.add(
+              context.getBean(ObservationRegistry.class).getCurrentObservation().getContext());
+          logged.add(MDC.get("tenant") + " " + MDC.get("jobAttempt"));
+          if (job.attempt() == 1) {
+            throw new IllegalStateException("down");
+          }
+        });
+    awaitCompleted("a.b");
+    assertEquals(List.of("owner of a.b 1", "owner of a.b 2"), logged);
+    assertEquals(
+        List.of("failed java.lang.IllegalStateException: down", "completed null"),
+        observed.stream().map(TransactionScenarios::ending).toList());
+  }
+
+  private static String ending(Observation.Context observed) {
+    return observed.getLowCardinalityKeyValue("outcome").getValue() + " " + observed.getError();
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.client.AfterOutcome;
 import io.scheduleddb.client.Execution;
 import io.scheduleddb.client.ExecutionFilter;
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobFilter;
@@ -22,6 +23,7 @@ import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.ChildProgram;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodePlace;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,8 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -58,7 +62,9 @@ class JavaWorkerIT {
     Await.LONG.until(
         id + " has finished",
         () -> NODE.client().jobs().executions(id).anyMatch(each -> each.outcome().isPresent()));
-    return NODE.client().jobs().executions(id).findFirst().orElseThrow();
+    return NODE.client()
+        .executions()
+        .get(id, NODE.client().jobs().executions(id).findFirst().orElseThrow().webhookId());
   }
 
   @Test
@@ -259,5 +265,81 @@ class JavaWorkerIT {
             .executions()
             .list(filter.outcome(Outcome.CANCELLED).errorContains("emptied"))
             .count());
+  }
+
+  @Test
+  void aFailureKeepsItsCausesAndTheLogOfItsInterceptors() throws Exception {
+    Map<String, String> mdc = new ConcurrentHashMap<>();
+    NODE.startWorker(
+        NODE.client()
+            .worker("q")
+            .name("w1")
+            .intercept(HandlerInterceptor.mdc(mdc::put, mdc::remove))
+            .intercept((job, next) -> {
+              job.log("before " + mdc.get("jobId"));
+              next.handle(job);
+            })
+            .handle(
+                "h",
+                job -> {
+                  job.log("two\nlines");
+                  throw new IllegalStateException(
+                      "top", new RuntimeException("middle", new IOException("root")));
+                }));
+    NODE.client().jobs().create(job("a.b").payload(7).atMostOnce());
+
+    Execution.Attempt attempt = finished("a.b").attempts().getFirst();
+    assertEquals(List.of("before a.b", "two", "lines"), attempt.log());
+    assertTrue(
+        attempt.stackTrace().contains("Caused by: java.io.IOException: root"), attempt::toString);
+    assertTrue(attempt.errorMessage().orElseThrow().endsWith("root"));
+    assertEquals("w1 h", attempt.worker().orElseThrow() + " " + attempt.handler().orElseThrow());
+    assertEquals(7L, finished("a.b").input().orElseThrow().value("payload"));
+    assertEquals(Map.of(), mdc);
+  }
+
+  @Test
+  void aHandlerThatNeverEndsLeavesTheStackAtWhichItHangs() throws Exception {
+    Semaphore lock = new Semaphore(0);
+    Worker worker =
+        NODE.startWorker(
+            NODE.client()
+                .worker("q")
+                .stopTimeout(Duration.ofMillis(1))
+                .handle("h", _ -> lock.acquireUninterruptibly()));
+    NODE.client().jobs().create(job("hung").atMostOnce().workTimeout(Duration.ofSeconds(1)));
+    try {
+      Await.LONG.until("the handler is abandoned", () -> !worker.abandonedHandlers().isEmpty());
+      NODE.advance(Duration.ofMinutes(1));
+      Await.LONG.untilValue(
+          "the stack is stored",
+          () -> finished("hung").attempts().getFirst().stackTrace().toString(),
+          stack -> stack.contains("acquireUninterruptibly"));
+    } finally {
+      lock.release();
+    }
+  }
+
+  @Test
+  void aResultIsIntactOrCannotBeRead() throws Exception {
+    start(job ->
+        job.result(
+            job.predecessors().isEmpty()
+                ? List.of("x".repeat(job.payload(Integer.class)))
+                : job.predecessors().getFirst().result()));
+    for (int size : List.of(65_532, 65_533, 2_000_000)) {
+      NODE.client().jobs().create(job("a" + size).payload(size));
+      NODE.client()
+          .jobs()
+          .create(NewJob.after("a" + size).id("b" + size).queue("q").handler("h").atMostOnce());
+    }
+    NODE.advance(Duration.ofSeconds(1));
+
+    assertEquals(List.of("x".repeat(65_532)), finished("b65532").result());
+    for (int size : List.of(65_533, 2_000_000)) {
+      assertEquals(Optional.of(Outcome.COMPLETED), finished("a" + size).outcome());
+      assertThrows(IllegalStateException.class, finished("a" + size)::result);
+      assertTrue(finished("b" + size).toString().contains("too large to store"));
+    }
   }
 }

@@ -1,0 +1,56 @@
+package io.scheduleddb.client;
+
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Runs around every handler, on the handler's thread. Add one with {@link
+ * Worker.Builder#intercept}, or define it as a Spring bean.
+ *
+ * <pre>{@code
+ * HandlerInterceptor timing = (job, next) -> {
+ *   long start = System.nanoTime();
+ *   try {
+ *     next.handle(job);
+ *   } finally {
+ *     System.out.println(job.handler() + " took " + (System.nanoTime() - start) + " ns");
+ *   }
+ * };
+ * }</pre>
+ */
+@FunctionalInterface
+public interface HandlerInterceptor {
+  /**
+   * Runs one attempt. As with a handler, returning completes the execution.
+   *
+   * @param next the remaining interceptors and the handler
+   * @throws Exception to fail the attempt
+   */
+  void intercept(JobContext job, WorkHandler next) throws Exception;
+
+  /**
+   * Returns an interceptor that puts {@code jobId}, {@code jobHandler}, {@code jobExecution} and
+   * {@code jobAttempt} in a logging context. For SLF4J, call {@code mdc(MDC::put, MDC::remove)}.
+   */
+  static HandlerInterceptor mdc(BiConsumer<String, String> put, Consumer<String> remove) {
+    return (job, next) -> {
+      Map<String, String> fields =
+          Map.of(
+              "jobId",
+              job.jobId(),
+              "jobHandler",
+              job.handler(),
+              "jobExecution",
+              job.webhookId(),
+              "jobAttempt",
+              Integer.toString(job.attempt()));
+      fields.forEach(put);
+      try {
+        next.handle(job);
+      } finally {
+        fields.keySet().forEach(remove);
+      }
+    };
+  }
+}

@@ -1,0 +1,55 @@
+package io.scheduleddb.spring;
+
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.ReceiverContext;
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.WorkHandler;
+
+/** Runs each attempt in a Micrometer observation, which continues the trace of its job. */
+final class HandlerObservations implements ThreadContext {
+  private final ObservationRegistry registry;
+
+  HandlerObservations(ObservationRegistry registry) {
+    this.registry = registry;
+  }
+
+  @Override
+  public void intercept(JobContext job, WorkHandler next) throws Exception {
+    if (registry.isNoop()) {
+      next.handle(job);
+      return;
+    }
+    Observation observation =
+        Observation.createNotStarted("scheduled.db.attempt", () -> contextOf(job), registry)
+            .contextualName("job " + job.handler())
+            .lowCardinalityKeyValue("handler", job.handler())
+            .lowCardinalityKeyValue("outcome", "unknown")
+            .highCardinalityKeyValue("job.id", job.jobId())
+            .highCardinalityKeyValue("job.execution", job.webhookId())
+            .highCardinalityKeyValue("job.attempt", Integer.toString(job.attempt()));
+    observation.observeChecked(() -> {
+      boolean hasReturned = false;
+      try {
+        next.handle(job);
+        hasReturned = true;
+      } finally {
+        observation.lowCardinalityKeyValue("outcome", HandlerOutcome.of(job, hasReturned).tag());
+      }
+    });
+  }
+
+  private static ReceiverContext<JobContext> contextOf(JobContext job) {
+    ReceiverContext<JobContext> context =
+        new ReceiverContext<>((carrier, key) ->
+            key.equals("traceparent") ? carrier.traceparent().orElse(null) : null);
+    context.setCarrier(job);
+    return context;
+  }
+
+  @Override
+  public Captured capture() {
+    Observation current = registry.getCurrentObservation();
+    return () -> current == null ? () -> {} : current.openScope()::close;
+  }
+}

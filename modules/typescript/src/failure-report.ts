@@ -1,0 +1,44 @@
+import { summaryOf } from './error-text.js';
+import { messageOf } from './errors.js';
+import { encode } from './json.js';
+import type { Report } from './lease-reporter.js';
+import { JobFailure } from './leased-job.js';
+
+const MAX_MESSAGE_CHARACTERS = 1024;
+const DEFAULT_RATE_LIMIT_DELAY = '30s';
+
+/** Returns the fields of a failure that say what happened, and what happens next. */
+export function failureFields(error: unknown, isShuttingDown: boolean, hasShutdownReturns: boolean): Partial<Report> {
+  const options = error instanceof JobFailure ? error.options : {};
+  const { final, rateLimited } = options;
+  const retryAfter = options.retryAfter ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
+  const isShutdown = isShuttingDown && !final && retryAfter === undefined;
+  const prefix = isShutdown ? 'the worker shut down: ' : '';
+  return {
+    error: shortenedMessage(error instanceof JobFailure ? messageOf(error) : prefix + summaryOf(error)),
+    shutdown: (isShutdown && hasShutdownReturns) || undefined,
+    final,
+    retry_after: retryAfter,
+    rate_limited: rateLimited === true || undefined,
+  };
+}
+
+/** Reduces a rejected report to one that the server may accept, or returns undefined if nothing is left to drop. */
+export function reduced(report: Report): Report | undefined {
+  if (report.rate_limited) {
+    // A 1.1 server rejects only this field.
+    return { ...report, rate_limited: undefined };
+  }
+  if (encode(report.result).length > MAX_MESSAGE_CHARACTERS) {
+    // The server, or a proxy, may accept only small requests.
+    return { ...report, result: undefined, result_truncated: true };
+  }
+  const { token, action, error, final, shutdown, log, stack_trace, ...rest } = report;
+  return Object.values(rest).some((value) => value !== undefined)
+    ? { token, action, error, final, shutdown, log, stack_trace }
+    : undefined;
+}
+
+export function shortenedMessage(text: string): string {
+  return String(text).slice(0, MAX_MESSAGE_CHARACTERS).toWellFormed();
+}
