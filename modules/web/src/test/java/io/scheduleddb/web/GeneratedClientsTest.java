@@ -69,7 +69,8 @@ class GeneratedClientsTest {
       KeyRequest.labels KeyRequest.namespaces KeyRequest.queues KeyRequest.scopes
       NoticeRule.headers NotificationTestRequest.headers SimulationRequest.outages
       CompleteRequest.result FailRequest.checkpoint FailRequest.result HeartbeatRequest.checkpoint
-      LeaseReport.checkpoint LeaseReport.result ReleaseRequest.checkpoint\
+      LeaseReport.checkpoint LeaseReport.result ReleaseRequest.checkpoint
+      StepRequest.result SuspendRequest.checkpoint\
       """;
 
   /// All schemas, each with its location in the file. The elements of a list share one location.
