@@ -103,7 +103,7 @@
         <version>3.6.1</version>
         <executions>
           <execution>
-            <!-- Runs the example that is itself a test, together with the code that it tests. -->
+            <!-- Runs the examples that are tests, together with the code that they test. -->
             <id>examples</id>
             <goals>
               <goal>add-test-source</goal>
@@ -112,6 +112,8 @@
               <sources>
                 <source>${maven.multiModuleProjectDirectory}/examples/month-in-a-second/src/main/java</source>
                 <source>${maven.multiModuleProjectDirectory}/examples/month-in-a-second/src/test/java</source>
+                <source>${maven.multiModuleProjectDirectory}/examples/onboarding/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/examples/onboarding/src/test/java</source>
               </sources>
             </configuration>
           </execution>

@@ -4,10 +4,11 @@ import { clearTimeout, setTimeout } from 'node:timers';
 import { format } from 'node:util';
 import { AttemptLog } from './attempt-log.js';
 import { messageOf } from './errors.js';
-import { failureFields, reduced, shortenedMessage } from './failure-report.js';
+import { failureFields, shortenedMessage } from './failure-report.js';
 import { decode, encode } from './json.js';
 import { withSignal } from './lazy-signal.js';
-import { isInvalid, isLeaseLost, type LeaseReporter, type Report } from './lease-reporter.js';
+import { isLeaseLost, type LeaseReporter, type Report, type ReportResult } from './lease-reporter.js';
+import { LeaseSteps, type Resumable, resumable } from './lease-steps.js';
 import {
   type Handler,
   HandlerAbandonedError,
@@ -17,10 +18,11 @@ import {
   type Middleware,
 } from './leased-job.js';
 import { callAround } from './middleware.js';
-import { ResultTooLargeError, shortenedResult } from './results.js';
+import { type DeliveryContext, deliverOutcome } from './outcome-delivery.js';
+import { shortenedResult } from './results.js';
+import type { LeaseOrigin } from './step-requests.js';
 import { abortable, startTimer } from './timing.js';
 import { pause } from './transport.js';
-import type { EventListeners } from './worker-events.js';
 
 const PROGRESS_DELAY_MS = 1000;
 const MAX_CHECKPOINT_BYTES = 4096;
@@ -39,10 +41,9 @@ export const STILL_RUNNING = 'not started: an abandoned handler of this job is s
 /** The attempts whose handlers haven't ended, in all workers and clients, by cluster and execution. */
 const RUNNING = new Map<string, Map<string, Attempt>>();
 
-export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'log' | 'saveCheckpoint'>;
+export type JobFacts = Omit<LeasedJob, 'signal' | 'progress' | 'log' | 'saveCheckpoint' | keyof Resumable>;
 
-export interface AttemptContext {
-  reporter: LeaseReporter;
+export interface AttemptContext extends DeliveryContext {
   heartbeatIntervalMs: number;
   workTimeoutMs: number;
   stopTimeoutMs: number;
@@ -51,13 +52,10 @@ export interface AttemptContext {
   /** Whether to send logs and stack traces. */
   sendsDetails: boolean;
   middleware: readonly Middleware[];
-  events?: EventListeners;
+  origin?: LeaseOrigin;
   onAbandon?(): void;
   /** Is called when the handler has ended, before its outcome is reported. */
   onEnd?(): void;
-  onError(error: unknown, job: LeasedJob): void;
-  /** Is aborted when reports should no longer be repeated. */
-  giveUp: AbortSignal;
 }
 
 /** Runs a handler under its lease: sends heartbeats while it runs, and then reports its outcome. */
@@ -82,6 +80,7 @@ export class Attempt {
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
   #isLost = false;
+  #steps: LeaseSteps | undefined;
   /** The last checkpoint request. Each waits for its predecessor, so that an older one can't overwrite a newer one. */
   #saving: Promise<unknown> = Promise.resolve();
   /** Has been passed to `onError`, and isn't passed again if the handler throws it. */
@@ -93,14 +92,18 @@ export class Attempt {
     this.#context = context;
     this.#log = context.sendsDetails ? new AttemptLog() : undefined;
     this.#job = withSignal(
-      Object.assign(facts, {
-        progress: (fraction: number, message?: string) => this.#progress(fraction, message),
-        log: (...values: unknown[]) => {
-          this.#log?.add(format(...values));
-          this.#statusChanged();
+      Object.assign(
+        facts,
+        resumable(() => this.#openSteps()),
+        {
+          progress: (fraction: number, message?: string) => this.#progress(fraction, message),
+          log: (...values: unknown[]) => {
+            this.#log?.add(format(...values));
+            this.#statusChanged();
+          },
+          saveCheckpoint: (checkpoint: unknown) => this.#observed(this.#save(checkpoint)),
         },
-        saveCheckpoint: (checkpoint: unknown) => this.#observed(this.#save(checkpoint)),
-      }),
+      ),
       this.#stop,
     );
     this.#fence = facts.fence;
@@ -215,46 +218,50 @@ export class Attempt {
     }
   }
 
-  /** @param value what the handler has returned or thrown */
-  async #report(report: Report, value?: unknown): Promise<void> {
+  #report(report: Report, value?: unknown): Promise<void> {
     this.endHeartbeats();
-    const { reporter, giveUp, onError, events } = this.#context;
-    try {
-      if ((await reporter.deliver(report, giveUp)).result_truncated) {
-        onError(
-          new ResultTooLargeError(
-            "The result was too large and has been truncated; callers and dependent jobs can't read it",
-          ),
-          this.#job,
-        );
-      }
-      if (report.action !== 'release') {
-        events?.emit(report.action === 'fail' ? 'failed' : 'completed', this.#job, value);
-      }
-    } catch (error) {
-      const isKnown = this.#stopError?.reason === 'lease_lost' && isLeaseLost(error);
-      if (!isKnown || report.action === 'complete') {
-        onError(error, this.#job);
-      }
-      // An invalid detail, such as `retryAfter`, must not leave the attempt without an outcome.
-      const simpler = isInvalid(error) && reduced(report);
-      if (simpler) {
-        await this.#report(simpler, value);
-      } else if (report.action !== 'release') {
-        events?.emit('failed', this.#job, report.action === 'fail' ? value : error);
-      }
-    }
+    return deliverOutcome(this.#context, this.#job, report, value);
   }
 
   /** Calls the middleware from this index on, and then the handler. */
-  #call(index: number, handler: Handler): unknown {
+  async #call(index: number, handler: Handler): Promise<unknown> {
     const middleware = this.#context.middleware[index];
-    return middleware ? callAround(middleware, this.#job, () => this.#call(index + 1, handler)) : handler(this.#job);
+    let value: unknown;
+    try {
+      value = await (middleware
+        ? callAround(middleware, this.#job, () => this.#call(index + 1, handler))
+        : handler(this.#job));
+    } catch (error) {
+      return this.#steps ? this.#steps.settle({ error }) : Promise.reject(error);
+    }
+    return this.#steps ? this.#steps.settle().then(() => value) : value;
+  }
+
+  #openSteps(): LeaseSteps {
+    const { origin, reporter, giveUp, onError } = this.#context;
+    if (!origin || this.#hasEnded) {
+      throw new JobFailure(
+        origin ? 'the handler has already ended' : "a callback can't use steps or waits; use a worker job",
+        { final: true },
+      );
+    }
+    this.#steps ??= new LeaseSteps({
+      ...origin,
+      job: this.#job,
+      deliver: (fields) => this.#untilTimeout(this.#beat(fields, (report) => reporter.deliver(report, giveUp))),
+      onLeaseLost: () => this.stop('lease_lost'),
+      onError: (error) => onError(error, this.#job),
+    });
+    return this.#steps;
   }
 
   async #outcome(handler: Handler): Promise<[Report, unknown]> {
     try {
       const value = await this.#call(0, handler);
+      const suspension = this.#steps?.pass.suspension;
+      if (suspension) {
+        return [{ ...suspension, token: this.#token, action: 'suspend', log: this.#log?.brief() }, undefined];
+      }
       return [{ token: this.#token, action: 'complete', result: this.#result(value), log: this.#log?.brief() }, value];
     } catch (error) {
       const isReported = error !== undefined && error === this.#checkpointError;
@@ -328,9 +335,13 @@ export class Attempt {
     const { reporter, giveUp } = this.#context;
     const saved = this.#saving.then(() => this.#beat(fields, (report) => reporter.deliver(report, giveUp)));
     this.#saving = saved.catch(() => {});
-    // During an outage, the handler would otherwise wait here beyond its work timeout.
+    await this.#untilTimeout(saved);
+  }
+
+  /** During an outage, the handler would otherwise wait for a request beyond its work timeout. */
+  #untilTimeout<T>(request: Promise<T>): Promise<T> {
     setMaxListeners(0, this.#timeout.signal);
-    await abortable(saved, this.#timeout.signal);
+    return abortable(request, this.#timeout.signal);
   }
 
   #schedule(delayMs: number): void {
@@ -358,14 +369,15 @@ export class Attempt {
     this.#schedule(Math.min(heartbeatIntervalMs, isUrgent || this.#hasNewStatus ? PROGRESS_DELAY_MS : Infinity));
   }
 
-  /** Sends a heartbeat, and stops the handler if the response calls for that. */
-  async #beat(fields: Partial<Report>, send: LeaseReporter['send']): Promise<void> {
+  /** Sends a heartbeat or a step, and stops the handler if the response calls for that. */
+  async #beat(fields: Partial<Report>, send: LeaseReporter['send']): Promise<ReportResult> {
     const token = this.#token;
     try {
-      const { stop } = await send({ token, action: 'heartbeat', ...fields });
-      if (stop) {
-        this.stop(stop);
+      const result = await send({ token, action: 'heartbeat', ...fields });
+      if (result.stop) {
+        this.stop(result.stop);
       }
+      return result;
     } catch (error) {
       if (token !== this.#token) {
         return this.#beat(fields, send);

@@ -29,6 +29,11 @@ export class Executions extends Resource {
     return guarded(await this.transport.send('GET', routeOf(id), { ...options, query: { attempt } }));
   }
 
+  /** Returns the steps, sleeps and groups of children of an execution, oldest first. */
+  async steps(id: ExecutionId, options?: RequestOptions): Promise<Api.Step[]> {
+    return (await this.transport.send<Api.ExecutionSteps>('GET', `${routeOf(id)}/steps`, options)).steps;
+  }
+
   /** Waits until an execution has an outcome. To limit the wait, pass a signal such as `AbortSignal.timeout(ms)`. */
   async wait(id: ExecutionId, options?: RequestOptions): Promise<Api.ExecutionDetails> {
     const request = { ...options, query: { wait: `${WAIT_MS / 1000}s` }, waitMs: WAIT_MS };
@@ -49,7 +54,7 @@ export class Executions extends Resource {
 
   /** Runs a finished execution again. */
   redeliver(id: ExecutionId, body?: Api.ReasonRequest, options?: IdempotentOptions): Promise<Api.Placed>;
-  /** Runs a finished execution again, from its checkpoint or with its dependents. */
+  /** Runs a finished execution again, with options for its checkpoint, steps, children and dependents. */
   redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed>;
   async redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed> {
     return this.act(`${routeOf(id)}/redeliver`, body, once(options, this.transport.timeoutMs));

@@ -32,6 +32,14 @@ export type { NamedResources, Queues } from './named-resources.js';
 export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './request.js';
 export type { Listing, Page } from './resource.js';
 export { ResultTooLargeError } from './results.js';
+export {
+  type ChildGroup,
+  type ChildJob,
+  type ChildrenOptions,
+  JobSuspension,
+  type StepContext,
+  type Stored,
+} from './resumable.js';
 export type * from './schemas.js';
 export type { VerificationKey } from './signatures.js';
 export type { ClientOptions } from './transport.js';

@@ -33,6 +33,11 @@ export function isInvalid(error: unknown): boolean {
   return error instanceof ApiError && [400, 413].includes(error.status);
 }
 
+/** Returns whether a later attempt would get the same rejection of a step or a wait. */
+export function isPermanent(error: unknown): error is ApiError {
+  return error instanceof ApiError && [400, 403, 409, 413].includes(error.status) && !isLeaseLost(error);
+}
+
 export function isLeaseLost(error: unknown): boolean {
   return error instanceof ApiError && error.type.startsWith('/problems/lease-');
 }

@@ -1,4 +1,5 @@
 import { ScheduledDbError } from './errors.js';
+import type { ChildGroup, ChildJob, ChildrenOptions, StepContext, Stored } from './resumable.js';
 import type { Predecessor } from './schemas.js';
 
 /** One attempt of a job, as its handler sees it. The types of the payload and the checkpoint are not checked. */
@@ -28,6 +29,23 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   log(...values: unknown[]): void;
   /** Stores up to 4,096 bytes of JSON for the next attempt. Rejects if the lease has ended. Awaiting is optional. */
   saveCheckpoint(checkpoint: Checkpoint): Promise<void>;
+  /**
+   * Runs `work` unless the step is stored, and resolves to the stored value. A crash before that repeats the work. After a
+   * retry or a wait, the handler runs again from its beginning. Using a name twice fails the execution permanently.
+   */
+  step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
+  /** Suspends the execution for a duration such as `7d`, or until a time. Resolves if this sleep is over. */
+  sleep(name: string, duration: string | Date): Promise<void>;
+  /** Runs the handler again after at least a second, without using an attempt or storing a step. */
+  snooze(delay: string): Promise<never>;
+  /** Creates one-time jobs, and suspends the execution until they have ended. The API key needs the scope `write`. */
+  children<Result = unknown>(
+    name: string,
+    jobs: Iterable<ChildJob>,
+    options?: ChildrenOptions,
+  ): Promise<ChildGroup<Result>>;
+  /** Whether the handler has ended in a wait. For middleware, `next()` then resolves. */
+  readonly suspended: boolean;
 }
 
 /**

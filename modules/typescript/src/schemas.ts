@@ -83,6 +83,8 @@ export interface PollRequest {
    * waiting on the same node
    */
   request_id?: string;
+  /** Whether the worker skips stored steps. Only then does it get executions that have any */
+  resumable?: boolean;
 }
 
 export interface GrantedLeases {
@@ -92,7 +94,7 @@ export interface GrantedLeases {
 export interface LeaseReport {
   token: string;
   /** Each action accepts the fields of its own route */
-  action: 'heartbeat' | 'complete' | 'fail' | 'release';
+  action: 'heartbeat' | 'complete' | 'fail' | 'release' | 'step' | 'suspend';
   /** The fraction of the work that is done */
   progress?: number;
   /** Describes the progress */
@@ -125,10 +127,23 @@ export interface LeaseReport {
   stack_trace?: string;
   /** Replaces a `result` that is too large to send */
   result_truncated?: boolean;
+  /** The name of the step or sleep */
+  name?: string;
+  /** The end of a sleep, instead of `delay` */
+  until?: string;
+  /** The name of the group to wait for */
+  children?: string;
+  /** How long to wait for the group. The default is 24 hours */
+  timeout?: string;
 }
 
 export interface LeaseReportResults {
   results: LeaseReportResult[];
+}
+
+export interface ChildPage {
+  children: Child[];
+  next_cursor?: string;
 }
 
 export interface JobRequest {
@@ -668,6 +683,13 @@ export interface RedeliveryRequest {
   resume?: boolean;
   /** Also repeat the jobs that depend on it, even if they have completed */
   include_dependents?: boolean;
+  /** Discard the stored steps */
+  restart?: boolean;
+  /**
+   * Redeliver the unsuccessful children of the last group that has any, and resume after them. The execution may still
+   * be waiting
+   */
+  failed_children?: boolean;
 }
 
 export interface SigningKeys {
@@ -855,7 +877,7 @@ export interface ExecutionDetails {
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state: string;
-  /** `queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  /** `queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;
@@ -869,6 +891,9 @@ export interface ExecutionDetails {
   result?: unknown;
   /** Present instead of a `result` that was not kept */
   result_truncated?: boolean;
+  /** The deadline of a suspended execution */
+  resumes_at?: string;
+  parent?: ParentExecution;
 }
 
 export interface JobGraph {
@@ -936,6 +961,12 @@ export interface EmptiedQueue {
   next_cursor?: string;
 }
 
+export interface ExecutionSteps {
+  steps: Step[];
+  /** How often a redelivery has discarded the steps */
+  restarts: number;
+}
+
 /** `pending`, `in_progress`, `completed`, `failed`, `cancelled`, `timeout` or `paused` */
 export type Status = 'pending' | 'in_progress' | 'completed' | 'failed' | 'cancelled' | 'timeout' | 'paused' | (string & {});
 
@@ -996,6 +1027,10 @@ export interface GrantedLease {
   traceparent?: string;
   /** How much of `log` and `stack_trace` a failure keeps. Omitted while a node rejects those fields */
   max_log_bytes?: number;
+  /** Present if the poll was `resumable` and all nodes support steps */
+  steps?: Step[];
+  /** How often a redelivery has discarded the steps */
+  restarts?: number;
 }
 
 export interface LeaseReportResult {
@@ -1013,6 +1048,20 @@ export interface LeaseReportResult {
   /** True if `result` was too large, or storage was short. Only its excerpt was kept */
   result_truncated?: boolean;
   problem?: Problem;
+  /** The stored result of a step */
+  result?: unknown;
+}
+
+export interface Child {
+  key: string;
+  job_id: string;
+  outcome?: Outcome;
+  /** The result of a completed child */
+  result?: unknown;
+  /** Present instead of a `result` that was too large */
+  result_truncated?: boolean;
+  /** Present instead of `result` once the results exceed their total limit */
+  result_omitted?: boolean;
 }
 
 /**
@@ -1187,9 +1236,9 @@ export interface ExplanationReason {
    * `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
    * `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`,
    * `uncertain`, `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`,
-   * `worker`, `lease`, `dependency`
+   * `worker`, `sleep`, `children`, `lease`, `dependency`
    */
-  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'sleep' | 'children' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
   text: string;
   /** The values in `text` in machine-readable form: strings, numbers and times */
   parameters: Record<string, unknown>;
@@ -1218,7 +1267,7 @@ export interface SettledExecution {
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state?: string;
-  /** `queue`, `worker`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  /** `queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;
@@ -1227,6 +1276,8 @@ export interface SettledExecution {
   handler?: string;
   /** The first 120 characters of the JSON payload of the trigger, or else of the job */
   payload_preview?: string;
+  /** The deadline of a suspended execution */
+  resumes_at?: string;
 }
 
 /** A JSON Web Key (RFC 7517) */
@@ -1378,6 +1429,14 @@ export interface AttemptInput {
   job_changed?: boolean;
 }
 
+export interface ParentExecution {
+  job_id: string;
+  webhook_id: string;
+  scheduled_at: string;
+  group: string;
+  key: string;
+}
+
 export interface GraphJob {
   id: string;
   name?: string;
@@ -1441,6 +1500,34 @@ export interface ErrorGroup {
   example: ErrorExample;
 }
 
+export interface Step {
+  name: string;
+  /** `step`, `sleep` or `children` */
+  kind: 'step' | 'sleep' | 'children' | (string & {});
+  /** False until its wait is over */
+  done: boolean;
+  attempt: number;
+  /** For the kind `step`, the end of the previous step or the start of the lease */
+  started_at: string;
+  ended_at?: string;
+  /** The deadline of its wait */
+  until?: string;
+  /** The value of a step. It is deleted when the execution completes */
+  result?: unknown;
+  /** Whether the group has been awaited and so accepts no new keys */
+  sealed?: boolean;
+  timed_out?: boolean;
+  total?: number;
+  open?: number;
+  completed?: number;
+  failed?: number;
+  timeout?: number;
+  cancelled?: number;
+  skipped?: number;
+  missed?: number;
+  unknown?: number;
+}
+
 export interface RequestHeader {
   name: string;
   value: string;
@@ -1458,6 +1545,8 @@ export interface ListJobsQuery {
   /** Only jobs with one of these statuses. Repeat the parameter, or separate values with commas */
   status?: Status[];
   type?: 'one_time' | 'recurring' | 'unico' | 'recurrente';
+  /** Only the children of the execution with this `webhook_id` */
+  parent?: string;
   /** Only jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
   queue?: string;
@@ -1496,6 +1585,8 @@ export interface ChangeJobsQuery {
   dry_run?: boolean;
   status?: Status[];
   type?: 'one_time' | 'recurring';
+  /** Only the children of the execution with this `webhook_id` */
+  parent?: string;
   label?: string[];
   queue?: string;
   q?: string;
@@ -1535,6 +1626,8 @@ export interface ListAllExecutionsQuery {
   status?: ExecutionStatus[];
   /** Only executions of the job with this ID */
   job?: JobId;
+  /** Only the children of the execution with this `webhook_id` */
+  parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
   /** Only executions of the jobs that are now in this queue */
@@ -1564,6 +1657,8 @@ export interface ListErrorGroupsQuery {
   status?: ExecutionStatus[];
   /** Only executions of the job with this ID */
   job?: JobId;
+  /** Only the children of the execution with this `webhook_id` */
+  parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
   /** Only executions of the jobs that are now in this queue */
@@ -1600,6 +1695,8 @@ export interface RedeliverAllExecutionsQuery {
   status?: Outcome[];
   /** Only executions of the job with this ID */
   job?: JobId;
+  /** Only the children of the execution with this `webhook_id` */
+  parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
   /** Only executions of the jobs that are now in this queue */
@@ -1631,6 +1728,8 @@ export interface RetryAllExecutionsQuery {
   dry_run?: boolean;
   /** Only executions of the job with this ID */
   job?: JobId;
+  /** Only the children of the execution with this `webhook_id` */
+  parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
   /** Only executions of the jobs that are now in this queue */

@@ -7,6 +7,8 @@ export interface WorkerEvents {
   completed: [job: LeasedJob, result: unknown];
   /** The handler has thrown, or its outcome was not recorded. The execution may be retried. */
   failed: [job: LeasedJob, error: unknown];
+  /** The server has recorded a wait. */
+  suspended: [job: LeasedJob];
   /** The handler has ignored its stop signal. */
   abandoned: [job: LeasedJob];
 }
@@ -17,6 +19,7 @@ export class EventListeners {
     started: new Set(),
     completed: new Set(),
     failed: new Set(),
+    suspended: new Set(),
     abandoned: new Set(),
   };
   readonly #onError: (error: unknown, job: LeasedJob) => void;

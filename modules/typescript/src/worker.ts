@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { hostname } from 'node:os';
+import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
 import { Attempt, type JobFacts } from './attempt.js';
+import { InvalidRequestError } from './errors.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
 import { checkedName, handlersOf } from './handlers.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
@@ -21,6 +23,8 @@ const MAX_REPORTS_PER_SLOT = 2;
 const MAX_RETRY_PAUSE_MS = 5000;
 /** How long a stopping worker waits for its last poll, and for the last reports. */
 const GRACE_MS = 5000;
+/** How long polls omit the field `resumable` after a 1.1 node has rejected it. */
+const UPGRADE_CHECK_MS = 10_000;
 
 export interface WorkerOptions extends HandlerOptions {
   /** The maximum number of handlers that run at once. Default: 10. */
@@ -37,7 +41,7 @@ export class Worker {
   readonly ready: Promise<void>;
   readonly #transport: Transport;
   readonly #reporter: LeaseReporter;
-  readonly #route: string;
+  readonly #queue: string;
   readonly #handlers: Map<string, Handler>;
   readonly #name: string;
   readonly #concurrency: number;
@@ -58,6 +62,7 @@ export class Worker {
   #openPoll: Api.PollRequest | undefined;
   /** How many leases the next poll asks for beyond the free slots, to get past the backlog of a hanging job. */
   #lookahead = 0;
+  #resumableFrom = 0;
   #stopped: Promise<void> | undefined;
   #wake = () => {};
   #becomeReady = () => {};
@@ -71,7 +76,7 @@ export class Worker {
     this.#transport = transport;
     this.#reporter = reporter;
     this.#handlers = handlersOf(handlers);
-    this.#route = path`/queues/${checkedName(queue)}/leases`;
+    this.#queue = checkedName(queue);
     this.#name = options.name ?? `${hostname().slice(0, 100)}-${process.pid}`;
     inRange('The length of name', this.#name.length, 1, 128);
     this.#concurrency = inRange('concurrency', options.concurrency ?? 10, 1, 100_000);
@@ -167,10 +172,28 @@ export class Worker {
     }
   }
 
+  async #ask(poll: Api.PollRequest, waitMs: number): Promise<Api.GrantedLeases> {
+    const resumable = performance.now() >= this.#resumableFrom || undefined;
+    const request = {
+      body: { ...poll, resumable, wait: `${waitMs / 1000}s` },
+      waitMs,
+      repeatable: true,
+      signal: this.#giveUp.signal,
+    };
+    try {
+      return await this.#transport.send('POST', path`/queues/${this.#queue}/leases`, request);
+    } catch (error) {
+      if (!(resumable && error instanceof InvalidRequestError && JSON.stringify(error.problem).includes('resumable'))) {
+        throw error;
+      }
+      this.#resumableFrom = performance.now() + UPGRADE_CHECK_MS;
+      return this.#ask(poll, 0);
+    }
+  }
+
   async #poll(poll: Api.PollRequest, waitMs: number): Promise<void> {
     const { signal } = this.#giveUp;
-    const request = { body: { ...poll, wait: `${waitMs / 1000}s` }, waitMs, repeatable: true, signal };
-    const { leases } = await this.#transport.send<Api.GrantedLeases>('POST', this.#route, request);
+    const { leases } = await this.#ask(poll, waitMs);
     this.#openPoll = undefined;
     const starts: (() => void)[] = [];
     const refusals: Promise<unknown>[] = [];
@@ -211,6 +234,7 @@ export class Worker {
       sendsDetails: lease.max_log_bytes !== undefined,
       middleware: this.#middleware,
       events: this.#events,
+      origin: { lease, queue: this.#queue, transport: this.#transport },
       onAbandon: () => {
         this.#abandoned.add(attempt, lease.handler);
         freeSlot();

@@ -49,6 +49,7 @@ describe('ScheduledDb', () => {
     const run = await db.jobs.trigger('a');
     await node().advance('1s');
     const outcome = db.executions.wait(run);
+    assert.deepEqual(await db.executions.steps(run), []);
     assert.equal((await db.executions.get(run)).outcome, undefined);
     await db.jobs.retry('a');
     await node().advance('1s');

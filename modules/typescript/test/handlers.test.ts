@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { summaryOf, traceOf } from '../src/error-text.js';
-import { type JobRequest, type Middleware, ResultTooLargeError } from '../src/index.js';
-import { closedUrl, suiteNode } from './support/servers.js';
+import {
+  type Handler,
+  JobFailure,
+  type JobRequest,
+  type Middleware,
+  ResultTooLargeError,
+  ScheduledDb,
+} from '../src/index.js';
+import { closedUrl, firstOnly, proxy, START, suiteNode } from './support/servers.js';
 import { until } from './support/until.js';
 
 const ONCE = { retry: { max_attempts: 1 } };
@@ -98,5 +105,148 @@ describe('observing handlers', () => {
     await until('both events are emitted', () => seen.length === 2, Boolean);
     assert.deepEqual(seen, ['failed 1', 'completed 7']);
     assert.deepEqual((await execution('a')).attempts[1]?.log, ['outer run', 'forgets to wait']);
+  });
+});
+
+describe('resumable jobs', () => {
+  it('steps run once through waits, and middleware sees no failure', async () => {
+    const seen: unknown[] = [];
+    const keys = new Set<string>();
+    const run: Handler = async (job) => {
+      const first: { at: string } = await job.step('first', () => ({ at: new Date(START), runs: seen.push('first') }));
+      assert.equal(first.at, START);
+      if (!job.checkpoint) {
+        void job.saveCheckpoint(1);
+        await job.snooze('1h');
+      }
+      await job.sleep('rest', '30d').catch(() => seen.push('caught'));
+      return job.step('last', ({ idempotencyKey }) =>
+        keys.add(idempotencyKey) && job.attempt === 1 ? assert.fail('down') : 7,
+      );
+    };
+    const observe: Middleware = (job, next) => next().then(() => void seen.push(job.suspended));
+    let suspensions = 0;
+    (await node().work('q', { run }, { middleware: [observe], ...QUIET })).on('suspended', () => suspensions++);
+    await create('a');
+    await node().advance('31d');
+    const done = await execution('a');
+    assert.deepEqual(seen, ['first', true, 'caught', true, false]);
+    assert.deepEqual([done.result, done.attempts.length, keys.size, suspensions], [7, 2, 1, 2]);
+    assert.deepEqual(
+      (await node().client.executions.steps(done)).map(({ name }) => name),
+      ['first', 'rest', 'last'],
+    );
+  });
+
+  it('a wait lets a concurrent step finish, and does not hide its failure', async () => {
+    const attempts: number[] = [];
+    const run: Handler = (job) => {
+      const slow = async () => {
+        await node().now();
+        assert.ok(attempts.push(job.attempt) > 1);
+      };
+      return Promise.all([job.step('slow', slow), job.sleep('rest', new Date('2030-01-02'))]);
+    };
+    await node().work('q', { run }, QUIET);
+    await create('a');
+    await node().advance('1h');
+    assert.deepEqual(attempts, [1, 2]);
+    await node().advance('1d');
+    assert.deepEqual([attempts, (await execution('a')).outcome], [[1, 2], 'completed']);
+  });
+
+  it('a misuse fails the execution at once, even if it is not awaited', async () => {
+    const byError: Record<string, Handler> = {
+      twice: (job) => [1, 2].map(() => job.step('a', () => 1)),
+      Map: (job) => job.step('a', () => new Map()),
+      262144: (job) => job.step('a', () => 'x'.repeat(300_000)),
+      wait: (job) => job.sleep('a', 'soon'),
+      own: (job) => job.children('a', [{ key: 1 }, { key: '1' }]),
+      group: (job) => job.children('a', [{ key: 1, handler: 'run', cron_expression: '* * * * *' }]),
+      another: (job) => (job.checkpoint ? job.step('a', () => 1) : [job.saveCheckpoint(1), job.sleep('a', '1s')]),
+    };
+    await node().work('q', { run: (job) => void byError[job.id]?.(job) }, QUIET);
+    await Promise.all(Object.keys(byError).map((id) => create(id)));
+    await node().advance('1d');
+    for (const id of Object.keys(byError)) {
+      const { outcome, attempts } = await execution(id);
+      assert.deepEqual([id, outcome, attempts.length], [id, 'failed', 1]);
+      assert.match(attempts[0]?.error_message ?? '', new RegExp(id));
+    }
+  });
+
+  it('a large group survives a lost response and a size limit, and resumes after a redelivery', async (t) => {
+    const lose = firstOnly('lose', ({ url }) => url.endsWith('/children'));
+    const { url } = await proxy(t, node().url, (request) =>
+      request.url.endsWith('/children') && request.body.length > 20_000
+        ? { status: 413, detail: 'too large' }
+        : lose(request),
+    );
+    const counts: number[] = [];
+    const run: Handler = async (job) => {
+      const keys = await job.step('list', () => [...Array(600).keys()]);
+      const group = await job.children<number>(
+        'all',
+        keys.map((key) => ({ key, handler: 'child', payload: key })),
+      );
+      counts.push(group.completed, group.failed);
+      group.throwIfIncomplete();
+      return (await group.results().toArray()).reduce((sum, { result = 0 }) => sum + result, 0);
+    };
+    const child: Handler = ({ data }) =>
+      data === 7 && counts.length === 0 ? Promise.reject(new JobFailure('locked', { final: true })) : data;
+    const worker = new ScheduledDb(url).work('q', { run, child }, { concurrency: 100 });
+    try {
+      await worker.ready;
+      await create('a');
+      await node().advance('1m');
+      const parent = await execution('a');
+      assert.equal((await node().client.jobs.list({ parent: parent.webhook_id }).toArray()).length, 600);
+      await node().client.executions.redeliver(parent, { failed_children: true });
+      await node().advance('1m');
+    } finally {
+      await worker.stop();
+    }
+    assert.deepEqual([counts, (await execution('a')).result], [[599, 1, 600, 0], 599 * 300]);
+  });
+
+  it('an empty group ends at once, and a stuck one at its timeout', async () => {
+    const run: Handler = async (job) => {
+      (await job.children('none', [])).throwIfIncomplete();
+      (await job.children('stuck', [{ key: 'k', handler: 'absent' }], { timeout: '1h' })).throwIfIncomplete();
+    };
+    await node().work('q', { run });
+    await create('a');
+    await node().advance('2h');
+    assert.equal(
+      (await execution('a')).attempts[0]?.error_message,
+      '1 of 1 children in the group "stuck" did not complete before its timeout',
+    );
+  });
+
+  it("children are created in the worker's namespace", async () => {
+    await node().client.request('PUT', '/namespaces/team', { body: {} });
+    const db = new ScheduledDb({ url: node().url, namespace: 'team' });
+    const run: Handler = async (job) =>
+      (await (await job.children('a', [{ key: 1, handler: 'child' }])).results().toArray())[0]?.result;
+    const worker = db.work('q', { run, child: () => 7 });
+    await worker.ready;
+    await db.jobs.create({ id: 'a', delay: '0s', queue: 'q', handler: 'run' });
+    await node().advance('1s');
+    await worker.stop();
+    assert.equal((await db.executions.get({ job_id: 'a', scheduled_at: START })).result, 7);
+  });
+
+  it('a worker keeps working with a node that has no steps', async (t) => {
+    const { url } = await proxy(t, node().url, ({ body }) =>
+      body.includes('resumable') ? { status: 400, detail: 'unknown field resumable' } : undefined,
+    );
+    const errors: unknown[] = [];
+    const worker = new ScheduledDb(url).work('q', { run: () => 7 }, { onError: (error) => errors.push(error) });
+    await worker.ready;
+    await create('a');
+    await node().advance('1s');
+    await worker.stop();
+    assert.deepEqual([(await execution('a')).result, errors], [7, []]);
   });
 });

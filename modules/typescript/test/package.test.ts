@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
@@ -96,9 +96,16 @@ describe('the package', () => {
     assert.equal(await run('node', 'spans.mjs'), 'smtp 0 true\njob mail 2 true\n');
   });
 
+  it('runs the fan-out example', async () => {
+    cpSync(`${PACKAGE}../../examples/fan-out`, project, { recursive: true });
+    assert.match(await run('node', '--test-reporter=tap', 'billing.test.mjs'), /^# pass 1$/m);
+  });
+
   it('has types with which the examples compile in strict mode', async () => {
     symlinkSync(`${PACKAGE}../../node_modules/@types`, join(project, 'node_modules/@types'));
-    blocks('ts', page + read('observing-handlers')).forEach((code, index) => write(`example-${index}.ts`, code));
+    blocks('ts', page + read('observing-handlers') + read('resumable-jobs')).forEach((code, index) =>
+      write(`example-${index}.ts`, code),
+    );
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
     write('tsconfig.json', JSON.stringify({ compilerOptions }));
     await run(`${PACKAGE}../../node_modules/.bin/tsc`);

@@ -7,7 +7,7 @@ export const SDK_OPERATIONS = `
   retryJob backfillJob listNext explainJob listExecutions listAllExecutions redeliverExecution listSigningKeys
   listQueues getQueue putQueue deleteQueue pauseQueue resumeQueue listCalendars getCalendar putCalendar deleteCalendar
   listSecrets getSecret putSecret deleteSecret getExecution cancelExecution getJobGraph listLeases
-  listErrorGroups redeliverAllExecutions retryAllExecutions emptyQueue`
+  listErrorGroups redeliverAllExecutions retryAllExecutions emptyQueue listSteps`
   .trim()
   .split(/\s+/);
 
@@ -34,6 +34,7 @@ const OTHER_SCHEMAS = [
   'GrantedLeases',
   'LeaseReport',
   'LeaseReportResults',
+  'ChildPage',
 ];
 const LINE_LENGTH = 120;
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,14 @@ public final class AsyncExecutions {
     return requests.send(
         ApiRequest.get("/jobs", jobId, "executions", webhookId).with(options),
         response -> new Execution(response.json()));
+  }
+
+  /** Runs {@link Executions#steps} asynchronously. */
+  public CompletableFuture<List<Step>> steps(
+      String jobId, String webhookId, RequestOption... options) {
+    return requests.send(
+        ApiRequest.get("/jobs", jobId, "executions", webhookId, "steps").with(options),
+        response -> response.json().objects("steps").stream().map(Step::new).toList());
   }
 
   /** Runs {@link Executions#await} asynchronously. */

@@ -45,6 +45,7 @@ public final class CallbackRunner implements AutoCloseable {
     pool =
         new HandlerPool(
             builder.requests.independent(),
+            /* origin= */ null,
             builder.concurrency,
             builder.threads,
             builder.interceptors,

@@ -79,6 +79,19 @@ public final class Execution extends ApiObject {
     return json().strings("log");
   }
 
+  /** Returns when the sleep of a suspended execution ends, or when its children time out. */
+  public Optional<Instant> resumesAt() {
+    return json().instant("resumes_at");
+  }
+
+  /**
+   * Returns the {@code job_id}, {@code webhook_id}, {@code group} and {@code key} of a child's
+   * parent. Lists don't include them.
+   */
+  public Optional<JsonObject> parent() {
+    return json().object("parent");
+  }
+
   /** Returns the attempts, oldest first. */
   public List<Attempt> attempts() {
     return json().objects("attempts").stream().map(Attempt::new).toList();

@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,11 @@ public final class Executions {
    */
   public Execution get(String jobId, String webhookId, RequestOption... options) {
     return Requests.await(async.get(jobId, webhookId, options));
+  }
+
+  /** Returns the steps, sleeps and groups of children of an execution, oldest first. */
+  public List<Step> steps(String jobId, String webhookId, RequestOption... options) {
+    return Requests.await(async.steps(jobId, webhookId, options));
   }
 
   /**

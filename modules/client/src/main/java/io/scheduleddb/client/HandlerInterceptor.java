@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface HandlerInterceptor {
   /**
-   * Runs one attempt. As with a handler, returning completes the execution.
+   * Runs one attempt. As with a handler, returning completes the execution, unless it {@linkplain
+   * JobContext#isSuspended is suspended}.
    *
    * @param next the remaining interceptors and the handler
    * @throws Exception to fail the attempt

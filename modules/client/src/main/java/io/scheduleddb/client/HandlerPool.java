@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs handlers under their leases: it sends their heartbeats, stops them on request and reports
@@ -49,6 +50,7 @@ final class HandlerPool {
         return thread;
       });
   private final PayloadCodec codec;
+  private final @Nullable StepOrigin origin;
   private final ThreadPoolExecutor threads;
   private final Map<LeaseState, JobContext> running = new ConcurrentHashMap<>();
 
@@ -65,12 +67,14 @@ final class HandlerPool {
    * Starts the pool.
    *
    * @param requests must have no namespace, because tokens need none
+   * @param origin null for callbacks
    * @param freeSlot runs once for each started handler, when another can take its place. It must
    *     not block
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The task runs until the timer is shut down.
   HandlerPool(
       Requests requests,
+      @Nullable StepOrigin origin,
       int concurrency,
       ThreadFactory factory,
       List<HandlerInterceptor> interceptors,
@@ -81,6 +85,7 @@ final class HandlerPool {
     executions = new RunningExecutions(requests.nodes());
     abandoned = new AbandonedHandlers(concurrency);
     codec = requests.codec();
+    this.origin = origin;
     threads =
         new ThreadPoolExecutor(
             concurrency,
@@ -115,7 +120,7 @@ final class HandlerPool {
     if (overLimit.isPresent()) {
       return overLimit;
     }
-    JobContext job = new LeasedJob(lease, codec, state);
+    LeasedJob job = new LeasedJob(lease, codec, state, origin);
     LeaseState earlier = executions.claim(job.webhookId(), state);
     if (earlier != null) {
       // The earlier handler may not know yet that its lease has ended.
@@ -140,19 +145,20 @@ final class HandlerPool {
     return abandoned.refusal(lease, running.values());
   }
 
-  private void run(JobContext job, LeaseState state, WorkHandler handler, Runnable whenDone) {
+  private void run(LeasedJob job, LeaseState state, WorkHandler handler, Runnable whenDone) {
     Throwable failure = null;
+    LeaseReport suspension = null;
     try {
       if (!state.begin()) {
         job.throwIfStopped();
       }
-      call(0, job, handler);
+      suspension = job.run(interceptors, handler);
     } catch (Throwable e) {
       // An Error is reported too. Otherwise the job would wait until its lease expires.
       failure = e;
     }
     whenDone.run();
-    LeaseReport report = state.end(failure);
+    LeaseReport report = state.end(failure, suspension);
     ended(job, state, report);
     if (state.isTimedOut()) {
       BackgroundLog.log(Level.WARNING, "The handler exceeded its work_timeout in " + job);
@@ -182,15 +188,6 @@ final class HandlerPool {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
     } else if (!state.isCompletedEarly()) {
       send.run();
-    }
-  }
-
-  /** Calls the interceptors from this index on, and then the handler. */
-  private void call(int index, JobContext job, WorkHandler handler) throws Exception {
-    if (index == interceptors.size()) {
-      handler.handle(job);
-    } else {
-      interceptors.get(index).intercept(job, passed -> call(index + 1, passed, handler));
     }
   }
 

@@ -67,9 +67,8 @@ final class HeartbeatLoop {
         due.get(i).requestHeartbeat();
       } else if (ReportSender.isLeaseLost(result)) {
         due.get(i).lose(heartbeats.get(i).token());
-      } else if (result.value("stop") != null) {
-        boolean isReplaced = "replaced".equals(result.value("stop"));
-        due.get(i).stop(isReplaced ? StopReason.REPLACED : StopReason.CANCELLED);
+      } else {
+        due.get(i).obey(result);
       }
     }
   }

@@ -7,10 +7,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempt that a {@link WorkHandler} is running. All methods are thread-safe, and none waits
- * for the network.
+ * The attempt that a {@link WorkHandler} is running. All methods are thread-safe, and only those of
+ * {@link Resumable} wait for the network.
  */
-public interface JobContext {
+public interface JobContext extends Resumable {
   /** Returns the job's ID. */
   String jobId();
 

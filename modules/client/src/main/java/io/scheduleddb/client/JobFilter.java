@@ -54,6 +54,11 @@ public final class JobFilter {
     return parameter("after", jobId);
   }
 
+  /** Matches the children of the execution with this {@link Execution#webhookId()}. */
+  public JobFilter parent(String webhookId) {
+    return parameter("parent", webhookId);
+  }
+
   /** Matches jobs whose ID, name or URL contains this text, ignoring case. */
   public JobFilter text(String text) {
     return parameter("q", text);

@@ -32,6 +32,7 @@ final class LeasePoller {
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
   private static final long OVERTAKEN_MS = 100;
+  private static final long UPGRADE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Requests requests;
   private final WorkerSettings settings;
@@ -41,6 +42,11 @@ final class LeasePoller {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
   private volatile @Nullable Poll open;
+
+  /** False for a while after a 1.1 node has rejected the field {@code resumable}. */
+  private volatile boolean isResumable = true;
+
+  private long rejectedAt;
   private boolean isAnswered;
   private @Nullable CompletableFuture<?> waiting;
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
@@ -108,6 +114,7 @@ final class LeasePoller {
   }
 
   private List<JsonObject> ask(Poll poll) {
+    isResumable = isResumable || System.nanoTime() - rejectedAt > UPGRADE_CHECK_NANOS;
     while (true) {
       CompletableFuture<Boolean> confirmation;
       CompletableFuture<List<JsonObject>> response;
@@ -125,6 +132,12 @@ final class LeasePoller {
         status.succeeded();
         confirmation.complete(true);
         return leases;
+      } catch (ApiException e) {
+        if (!isResumable || e.status() != 400 || !e.problem().toString().contains("resumable")) {
+          throw e;
+        }
+        isResumable = false;
+        rejectedAt = System.nanoTime();
       } catch (CancellationException cutShort) {
         // The repeat returns any leases that the cancelled request was given.
       }
@@ -143,8 +156,9 @@ final class LeasePoller {
   }
 
   private CompletableFuture<List<JsonObject>> send(Poll poll, Duration wait) {
+    ApiRequest request = ApiRequest.post("/queues", settings.queue(), "leases");
     return requests.send(
-        ApiRequest.post("/queues", settings.queue(), "leases")
+        (isResumable ? request.field("resumable", true) : request)
             .field("worker", settings.name())
             .field("handlers", poll.handlers)
             .field("max", poll.max)

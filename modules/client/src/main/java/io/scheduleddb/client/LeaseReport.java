@@ -39,6 +39,14 @@ final class LeaseReport {
     return new LeaseReport(token, "release");
   }
 
+  static LeaseReport step(String token) {
+    return new LeaseReport(token, "step");
+  }
+
+  static LeaseReport suspend(String token) {
+    return new LeaseReport(token, "suspend");
+  }
+
   static LeaseReport fail(String token, Throwable error) {
     LeaseReport report = new LeaseReport(token, "fail");
     if (error instanceof JobFailedException failure) {
@@ -91,6 +99,26 @@ final class LeaseReport {
   /** Removes the fields that the application supplied, and returns whether there were any. */
   boolean dropOptionalFields() {
     return fields.keySet().retainAll(List.of("token", "action", "final", "shutdown"));
+  }
+
+  /** Turns a suspension that the server has rejected into a permanent failure. */
+  void failInstead(String problem) {
+    Object name = fields.getOrDefault("name", fields.get("children"));
+    fields.keySet().retainAll(List.of("token", "log"));
+    fields.putAll(
+        Map.of(
+            "action",
+            "fail",
+            "final",
+            true,
+            "error",
+            (name == null ? "the snooze" : "the wait \"" + name + "\"")
+                + " was rejected: "
+                + problem));
+  }
+
+  boolean isSuspension() {
+    return "suspend".equals(fields.get("action"));
   }
 
   boolean isFailure() {

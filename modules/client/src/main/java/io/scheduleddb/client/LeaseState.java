@@ -82,9 +82,12 @@ final class LeaseState {
   }
 
   /** Unregisters the handler's thread and returns the final report. */
-  synchronized LeaseReport end(@Nullable Throwable failure) {
+  synchronized LeaseReport end(@Nullable Throwable failure, @Nullable LeaseReport suspension) {
     thread = null;
     boolean isInterrupted = Thread.interrupted() && stopReason != null;
+    if (suspension != null) {
+      return suspension.with("log", details == null ? null : details.briefLog());
+    }
     if ((failure == null && !isInterrupted)
         || (completesIfStopped && stopReason != null)
         || isCompletedEarly) {
@@ -165,6 +168,14 @@ final class LeaseState {
         thread.interrupt();
       }
     }
+  }
+
+  /** Stops the handler if the response to a report asks for that. */
+  void obey(JsonObject result) {
+    result
+        .string("stop")
+        .ifPresent(
+            word -> stop(word.equals("replaced") ? StopReason.REPLACED : StopReason.CANCELLED));
   }
 
   /** Stops the handler and the heartbeats, unless the token has been replaced. */

@@ -3,9 +3,16 @@ package io.scheduleddb.client;
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** The context of a handler: the fields of its lease, and the lease's changing state. */
@@ -13,10 +20,15 @@ final class LeasedJob implements JobContext {
   private final JsonObject lease;
   private final PayloadCodec codec;
   private final LeaseState state;
+  private final @Nullable StepOrigin origin;
+  private volatile @Nullable LeaseSteps steps;
+  private volatile boolean hasEnded;
 
-  LeasedJob(JsonObject lease, PayloadCodec codec, LeaseState state) {
+  /** Creates the context. The origin is null for a callback. */
+  LeasedJob(JsonObject lease, PayloadCodec codec, LeaseState state, @Nullable StepOrigin origin) {
     this.lease = lease;
     this.codec = codec;
+    this.origin = origin;
     this.state = state;
   }
 
@@ -155,6 +167,103 @@ final class LeasedJob implements JobContext {
   @Override
   public boolean isTimedOut() {
     return state.isTimedOut();
+  }
+
+  @Override
+  public @Nullable Object step(String name, Type type, Callable<?> work, StepScope scope)
+      throws Exception {
+    return steps().step(name, type, work, scope);
+  }
+
+  @Override
+  public String idempotencyKey(String step) {
+    String identity = webhookId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + step;
+    try {
+      return HexFormat.of()
+          .formatHex(
+              MessageDigest.getInstance("SHA-256")
+                  .digest(identity.getBytes(StandardCharsets.UTF_8)),
+              0,
+              16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Override
+  public void sleep(String name, Duration duration) {
+    steps().sleep(name, "delay", LeaseSteps.text(duration.isNegative() ? Duration.ZERO : duration));
+  }
+
+  @Override
+  public void sleepUntil(String name, Instant time) {
+    steps().sleep(name, "until", time.toString());
+  }
+
+  @Override
+  public void snooze(Duration delay) {
+    steps().snooze(delay);
+  }
+
+  @Override
+  public ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+    return steps().children(name, jobs, timeout);
+  }
+
+  @Override
+  public boolean isSuspended() {
+    LeaseSteps used = steps;
+    return used != null && used.pass().suspension() != null;
+  }
+
+  private synchronized LeaseSteps steps() {
+    if (hasEnded) {
+      throw new IllegalStateException("the handler has already ended in " + this);
+    }
+    if (steps == null) {
+      steps = new LeaseSteps(lease, state, origin);
+    }
+    return steps;
+  }
+
+  /**
+   * Runs the handler in its interceptors.
+   *
+   * @return the report of its wait, or null if it has finished
+   */
+  @Nullable LeaseReport run(List<HandlerInterceptor> interceptors, WorkHandler handler)
+      throws Exception {
+    try {
+      call(interceptors, handler, this);
+    } finally {
+      hasEnded = true;
+    }
+    LeaseSteps used = steps;
+    return used == null ? null : used.finish();
+  }
+
+  private void call(List<HandlerInterceptor> interceptors, WorkHandler handler, JobContext job)
+      throws Exception {
+    Throwable thrown = null;
+    try {
+      if (interceptors.isEmpty()) {
+        handler.handle(job);
+      } else {
+        interceptors
+            .get(0)
+            .intercept(
+                job, passed -> call(interceptors.subList(1, interceptors.size()), handler, passed));
+      }
+    } catch (Exception | Error e) {
+      thrown = e;
+    }
+    LeaseSteps used = steps;
+    Throwable failure = used == null ? thrown : used.pass().settle(thrown);
+    if (failure instanceof Error error) {
+      throw error;
+    } else if (failure instanceof Exception exception) {
+      throw exception;
+    }
   }
 
   /** Describes the attempt without its token. */

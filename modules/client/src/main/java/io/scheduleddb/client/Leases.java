@@ -105,15 +105,7 @@ public final class Leases {
   }
 
   private JsonObject send(LeaseReport report) {
-    JsonObject result =
-        Requests.await(
-            clusterWide.send(
-                LeaseReport.request(List.of(report)),
-                response -> response.json().objects("results").get(0)));
-    int status = ReportSender.status(result);
-    if (status != 200) {
-      throw ApiException.ofElement(status, result.object("problem").orElse(result));
-    }
-    return result;
+    return Requests.await(
+        clusterWide.send(LeaseReport.request(List.of(report)), ReportSender::onlyResult));
   }
 }

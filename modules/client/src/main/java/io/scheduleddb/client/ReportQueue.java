@@ -133,8 +133,11 @@ final class ReportQueue {
   private static void warnIfNotKept(Entry entry, JsonObject result) {
     Object execution = entry.execution;
     if (ReportSender.status(result) != 200) {
-      // An attempt whose lease has ended has already failed, so nothing is lost.
-      boolean isExpected = entry.report.isFailure() && ReportSender.isLeaseLost(result);
+      // An attempt whose lease has ended has already failed, so nothing is lost. A repeated
+      // suspension is rejected once the execution has resumed.
+      boolean isExpected =
+          (entry.report.isFailure() || entry.report.isSuspension())
+              && ReportSender.isLeaseLost(result);
       BackgroundLog.log(
           isExpected ? Level.DEBUG : Level.WARNING,
           "The outcome of " + execution + " was not recorded: " + ReportSender.problem(result));

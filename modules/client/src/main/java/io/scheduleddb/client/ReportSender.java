@@ -38,6 +38,20 @@ final class ReportSender {
     return status(result) >= 500 || status(result) == 429;
   }
 
+  /** Returns whether a later attempt would get the same rejection of a step or a wait. */
+  static boolean isPermanent(int status) {
+    return status == 400 || status == 403 || status == 409 || status == 413;
+  }
+
+  /** Returns the result of a batch of one report, and throws if that was rejected. */
+  static JsonObject onlyResult(ApiResponse response) {
+    JsonObject result = response.json().objects("results").get(0);
+    if (status(result) != 200) {
+      throw ApiException.ofElement(status(result), result.object("problem").orElse(result));
+    }
+    return result;
+  }
+
   /** Returns whether a result means that the lease is no longer valid. */
   static boolean isLeaseLost(JsonObject result) {
     return status(result) == 404 || status(result) == 409;
@@ -82,6 +96,18 @@ final class ReportSender {
    * changed.
    */
   private static boolean repair(LeaseReport report, JsonObject result) {
+    if (report.isSuspension()
+        && isPermanent(status(result))
+        && !result
+            .object("problem")
+            .flatMap(problem -> problem.string("type"))
+            .orElse("")
+            .startsWith("/problems/lease-")) {
+      BackgroundLog.log(
+          Level.WARNING, "A wait was rejected, so its execution fails: " + problem(result));
+      report.failInstead(problem(result));
+      return true;
+    }
     if (status(result) != 400) {
       return false;
     }

@@ -69,4 +69,17 @@ public interface RequestOption {
   static RequestOption attempt(int number) {
     return request -> request.parameter("attempt", number);
   }
+
+  /** Makes a redelivery discard the stored steps, so that all of them run again. */
+  static RequestOption restart() {
+    return request -> request.field("restart", true);
+  }
+
+  /**
+   * Makes a redelivery repeat the unsuccessful children of the last group, and resume the parent
+   * after them.
+   */
+  static RequestOption failedChildren() {
+    return request -> request.field("failed_children", true);
+  }
 }

@@ -50,6 +50,10 @@ public final class Worker implements AutoCloseable {
     pool =
         new HandlerPool(
             builder.clusterWide.independent(),
+            new StepOrigin(
+                builder.clusterWide.independent(),
+                builder.requests.independent(),
+                settings.queue()),
             concurrency,
             builder.threads,
             builder.interceptors,

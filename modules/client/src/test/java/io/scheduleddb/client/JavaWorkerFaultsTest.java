@@ -388,4 +388,30 @@ class JavaWorkerFaultsTest {
     assertEquals("line", next("complete").value("log"));
     assertEquals(Set.of("token", "action", "result"), next("complete").asMap().keySet());
   }
+
+  @Test
+  void pollsAnOlderNodeWithoutSteps() throws Exception {
+    pollResponses.addAll(
+        List.of(
+            ScriptedNode.response(400, "{\"detail\":\"unknown field resumable\"}"), leases("a")));
+    worker = builder().handle("h", job -> job.step("a", () -> {})).start();
+    assertEquals(true, polls.take().value("resumable"));
+    assertFalse(polls.take().asMap().containsKey("resumable"));
+    assertTrue(next("fail").toString().contains("later than 1.1"));
+  }
+
+  @Test
+  void repeatsTheReportOfAStepAndReturnsTheStoredValue() throws Exception {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    result =
+        report ->
+            "step".equals(report.value("action")) && isFull.getAndSet(false)
+                ? "{\"status\":507}"
+                : "{\"status\":200,\"result\":\"stored\"}";
+    offer("a", 0, ",\"steps\":[]");
+    worker =
+        builder().handle("h", job -> job.result(job.step("a", String.class, () -> "new"))).start();
+    assertEquals(next("step"), next("step"));
+    assertEquals("stored", next("complete").value("result"));
+  }
 }

@@ -7,9 +7,13 @@ import java.util.Locale;
 enum HandlerOutcome {
   COMPLETED,
   FAILED,
-  STOPPED;
+  STOPPED,
+  SUSPENDED;
 
   static HandlerOutcome of(JobContext job, boolean hasReturned) {
+    if (job.isSuspended()) {
+      return SUSPENDED;
+    }
     if (hasReturned) {
       return COMPLETED;
     }

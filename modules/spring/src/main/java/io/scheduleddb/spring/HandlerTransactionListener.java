@@ -23,7 +23,7 @@ import org.springframework.util.ClassUtils;
  * also sees a stop that arrives while they run.
  */
 final class HandlerTransactionListener implements TransactionExecutionListener {
-  private static final boolean HAS_JDBC =
+  static final boolean HAS_JDBC =
       ClassUtils.isPresent(
           "org.springframework.jdbc.datasource.ConnectionHolder",
           HandlerTransactionListener.class.getClassLoader());

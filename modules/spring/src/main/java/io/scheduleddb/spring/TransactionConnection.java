@@ -39,6 +39,20 @@ record TransactionConnection(ConnectionHandle handle) {
     return connections;
   }
 
+  /**
+   * Throws if a failed statement has aborted the transaction. PostgreSQL would turn its commit into
+   * a rollback, and report success.
+   */
+  void requireNotAborted() throws SQLException {
+    Connection connection = handle.getConnection();
+    if (isOpen(connection)
+        && "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("SELECT 1");
+      }
+    }
+  }
+
   /** Cancels the running statement, if there is one and the driver can. */
   void cancelStatement() {
     try {

@@ -1,24 +1,36 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.ChildGroup;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.Predecessor;
+import io.scheduleddb.client.StepScope;
 import io.scheduleddb.client.StopReason;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.PlatformTransactionManager;
 
-/** The context that annotated methods get. Its checkpoints are part of the current transaction. */
+/**
+ * The context that annotated methods get. Its checkpoints are part of the current transaction, and
+ * each step has its own.
+ */
 final class TransactionalJobContext implements JobContext {
   private final JobContext job;
   private final PayloadCodec codec;
   private final TransactionalCheckpoints checkpoints;
+  private final @Nullable PlatformTransactionManager manager;
 
-  TransactionalJobContext(JobContext job, PayloadCodec codec) {
+  TransactionalJobContext(
+      JobContext job, PayloadCodec codec, @Nullable PlatformTransactionManager manager) {
+    this.manager = manager;
     this.job = job;
     this.codec = codec;
     this.checkpoints = new TransactionalCheckpoints(job);
@@ -58,6 +70,53 @@ final class TransactionalJobContext implements JobContext {
     } catch (Exception e) {
       throw new IllegalArgumentException("cannot convert the checkpoint: " + e.getMessage(), e);
     }
+  }
+
+  @Override
+  public @Nullable Object step(String name, Type type, Callable<?> work, StepScope scope)
+      throws Exception {
+    StepTransaction.requireNone("step(\"" + name + "\")");
+    if (manager == null) {
+      return job.step(name, type, work, scope);
+    }
+    StepTransaction transaction = new StepTransaction(manager, name);
+    Object value = job.step(name, type, work, action -> scope.run(() -> transaction.run(action)));
+    transaction.throwIfCallbackFailed();
+    return value;
+  }
+
+  @Override
+  public void sleep(String name, Duration duration) {
+    StepTransaction.requireNone("sleep(\"" + name + "\")");
+    job.sleep(name, duration);
+  }
+
+  @Override
+  public void sleepUntil(String name, Instant time) {
+    StepTransaction.requireNone("sleepUntil(\"" + name + "\")");
+    job.sleepUntil(name, time);
+  }
+
+  @Override
+  public void snooze(Duration delay) {
+    StepTransaction.requireNone("snooze()");
+    job.snooze(delay);
+  }
+
+  @Override
+  public ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+    StepTransaction.requireNone("children(\"" + name + "\")");
+    return job.children(name, jobs, timeout);
+  }
+
+  @Override
+  public String idempotencyKey(String step) {
+    return job.idempotencyKey(step);
+  }
+
+  @Override
+  public boolean isSuspended() {
+    return job.isSuspended();
   }
 
   @Override

@@ -16,8 +16,6 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.TestDatabase;
-import io.scheduleddb.spring.JobDeclarations;
-import io.scheduleddb.spring.ScheduledDbJobs;
 import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.sql.Connection;
@@ -29,115 +27,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
-import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.dao.DataIntegrityViolationException;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The scenarios of [HandlerTransactionsIT], which share one application for each database.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class TransactionScenarios {
-  private final ScheduledDbExtension node;
-  private final TestDatabase database;
-  private final AnnotationConfigApplicationContext context =
-      new AnnotationConfigApplicationContext();
-  private final Semaphore waiting = new Semaphore(0);
-  private LedgerApplication.Ledger ledger;
-  private JdbcTemplate jdbc;
-
+abstract class TransactionScenarios extends StepScenarios {
   TransactionScenarios(ScheduledDbExtension node, TestDatabase database) {
-    this.node = node;
-    this.database = database;
-  }
-
-  @BeforeAll
-  void start() throws Exception {
-    HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(database.jdbcUrl());
-    pool.setMinimumIdle(1);
-    TestPropertyValues.of(
-            "scheduled-db.url=" + node.url(),
-            "scheduled-db.worker.heartbeat-interval=100ms",
-            "scheduled-db.worker.stop-timeout=2s",
-            "scheduled-db.worker.shutdown-timeout=0s")
-        .applyTo(context);
-    context.registerBean(HikariDataSource.class, () -> pool);
-    context.register(LedgerApplication.class);
-    context.refresh();
-    ledger = context.getBean(LedgerApplication.Ledger.class);
-    jdbc = new JdbcTemplate(pool);
-    ledger.add("warm-up");
-  }
-
-  @AfterAll
-  void stop() {
-    context.close();
-  }
-
-  @BeforeEach
-  void clear() {
-    waiting.drainPermits();
-    jdbc.update("DELETE FROM ledger_entry");
-    context.getBean(JobDeclarations.class).synchronize();
-  }
-
-  private static NewJob job(String handler) {
-    return NewJob.in(Duration.ZERO).handler(handler);
-  }
-
-  private void submit(String id, NewJob job, WorkHandler work) {
-    ledger.define(id, work);
-    context.getBean(ScheduledDbJobs.class).create(job.id(id));
-  }
-
-  private void blockUntilInterrupted() throws InterruptedException {
-    waiting.release();
-    new CountDownLatch(1).await();
-  }
-
-  private void swallowTheInterrupt() {
-    assertThrows(InterruptedException.class, this::blockUntilInterrupted);
-  }
-
-  private List<String> entries() throws Exception {
-    Await.LONG.untilValue(
-        "the handlers have ended",
-        () -> HealthProbe.of(context),
-        it -> it.contains("runningHandlers=0"));
-    return jdbc.queryForList("SELECT id FROM ledger_entry ORDER BY id", String.class);
-  }
-
-  private void restartWorker() {
-    context.stop();
-    context.start();
-    context.getBean(JobDeclarations.class).synchronize();
-  }
-
-  private void awaitCompleted(String id) throws Exception {
-    Await.LONG.untilEquals(
-        "the status",
-        JobStatus.COMPLETED,
-        () -> {
-          node.advance(Duration.ofSeconds(30));
-          return node.client().jobs().get(id).status();
-        });
+    super(node, database);
   }
 
   @ParameterizedTest
@@ -232,33 +137,6 @@ abstract class TransactionScenarios {
     restartWorker();
     awaitCompleted("job");
     assertEquals(List.of("cleanup", "work 2"), entries());
-  }
-
-  /// Runs `action` in the current transaction's callback of this name.
-  private static void during(String callback, Runnable action) {
-    TransactionSynchronizationManager.registerSynchronization(
-        new TransactionSynchronization() {
-          @Override
-          public void beforeCommit(boolean readOnly) {
-            run("beforeCommit");
-          }
-
-          @Override
-          public void beforeCompletion() {
-            run("beforeCompletion");
-          }
-
-          @Override
-          public void afterCommit() {
-            run("afterCommit");
-          }
-
-          private void run(String name) {
-            if (name.equals(callback)) {
-              action.run();
-            }
-          }
-        });
   }
 
   @Test
@@ -463,10 +341,6 @@ abstract class TransactionScenarios {
     assertEquals(List.of("owner of a.b 1", "owner of a.b 2"), logged);
     assertEquals(
         List.of("failed java.lang.IllegalStateException: down", "completed null"),
-        observed.stream().map(TransactionScenarios::ending).toList());
-  }
-
-  private static String ending(Observation.Context observed) {
-    return observed.getLowCardinalityKeyValue("outcome").getValue() + " " + observed.getError();
+        observed.stream().map(LedgerFixture::ending).toList());
   }
 }

@@ -1,0 +1,128 @@
+package io.scheduleddb.client;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of {@link JobContext#children}: all children have ended, or the group has timed out.
+ */
+public final class ChildGroup extends ApiObject {
+  private final Step step;
+  private final Supplier<Stream<Child>> children;
+
+  ChildGroup(Step step, Supplier<Stream<Child>> children) {
+    super(step.json());
+    this.step = step;
+    this.children = children;
+  }
+
+  /** Returns the number of children. */
+  public int total() {
+    return step.children();
+  }
+
+  /** Returns the number of children that have completed. */
+  public int completed() {
+    return count(Outcome.COMPLETED);
+  }
+
+  /**
+   * Returns the number of children with the outcome {@link Outcome#FAILED}, which excludes
+   * timeouts.
+   */
+  public int failed() {
+    return count(Outcome.FAILED);
+  }
+
+  /** Returns the number of children with this outcome. */
+  public int count(Outcome outcome) {
+    return step.children(outcome);
+  }
+
+  /** Returns whether the timeout ended the wait. The remaining children are then cancelled. */
+  public boolean isTimedOut() {
+    return json().bool("timed_out").orElse(false);
+  }
+
+  /**
+   * Fails the execution unless every child has completed.
+   *
+   * @throws JobFailedException which is permanent, because a retry would get the same counts
+   */
+  public void throwIfIncomplete() {
+    if (completed() < total()) {
+      throw JobFailedException.permanent(
+          "%d of %d children in the group \"%s\" did not complete%s"
+              .formatted(
+                  total() - completed(),
+                  total(),
+                  step.name(),
+                  isTimedOut() ? " before its timeout" : ""));
+    }
+  }
+
+  /**
+   * Lists the children by key. The stream fetches pages lazily, and works only while the handler
+   * runs.
+   */
+  public Stream<Child> results() {
+    return children.get();
+  }
+
+  /** The outcome and result of one child. */
+  public static final class Child extends ApiObject {
+    private final PayloadCodec codec;
+
+    Child(JsonObject json, PayloadCodec codec) {
+      super(json);
+      this.codec = codec;
+    }
+
+    /** Returns the key under which the child was created. */
+    public String key() {
+      return requiredString("key");
+    }
+
+    /** Returns the ID of the child's job. */
+    public String jobId() {
+      return requiredString("job_id");
+    }
+
+    /** Returns the outcome, or empty if the child hadn't ended when the group timed out. */
+    public Optional<Outcome> outcome() {
+      return json()
+          .string("outcome")
+          .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
+    }
+
+    /**
+     * Returns the result, or null if there is none.
+     *
+     * @throws IllegalStateException if the result was truncated or omitted
+     */
+    public @Nullable Object result() {
+      return Results.read(json());
+    }
+
+    /**
+     * Returns {@link #result()} as an instance of {@code type}.
+     *
+     * @throws IllegalArgumentException if the client's {@link PayloadCodec} cannot convert it
+     */
+    public <T> @Nullable T result(Class<T> type) {
+      return Payloads.decode(result(), type, codec);
+    }
+
+    /** Returns whether the result was too large to store. */
+    public boolean isResultTruncated() {
+      return Results.isTruncated(json());
+    }
+
+    /** Returns whether the result was left out, because all results together were too large. */
+    public boolean isResultOmitted() {
+      return Results.isOmitted(json());
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package io.scheduleddb.client;
+
+/**
+ * Unwinds a handler that waits. It is an {@link Error} so that code that catches exceptions lets it
+ * pass. Catching it doesn't cancel the wait.
+ */
+public final class JobSuspension extends Error {
+  private static final long serialVersionUID = 1L;
+
+  JobSuspension() {
+    super("the execution is suspended, and its handler will run again", null, false, false);
+  }
+}

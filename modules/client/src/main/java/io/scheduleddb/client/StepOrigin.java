@@ -1,0 +1,11 @@
+package io.scheduleddb.client;
+
+/**
+ * Where a worker's steps and children go. Neither sender is that of the heartbeats, which must not
+ * wait behind them.
+ *
+ * @param clusterWide sends the requests that need only a token
+ * @param namespaced creates children
+ * @param queue the default queue of children
+ */
+record StepOrigin(Requests clusterWide, Requests namespaced, String queue) {}

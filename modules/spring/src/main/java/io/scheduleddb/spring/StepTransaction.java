@@ -1,0 +1,107 @@
+package io.scheduleddb.spring;
+
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.StepAction;
+import io.scheduleddb.client.StepScope;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Runs one step in its own transaction, so that it is stored only after its work has committed. */
+final class StepTransaction implements StepScope, TransactionSynchronization {
+  private final PlatformTransactionManager manager;
+  private final String name;
+  private boolean isCommitted;
+  private @Nullable RuntimeException callbackFailure;
+
+  StepTransaction(PlatformTransactionManager manager, String name) {
+    this.manager = manager;
+    this.name = name;
+  }
+
+  /**
+   * Throws if a transaction is open. Its rollback, which every wait causes, would undo work that
+   * counts as done.
+   */
+  static void requireNone(String call) {
+    // The attempt also knows the transactions that are suspended.
+    MethodAttempt attempt = MethodAttempt.current();
+    if (TransactionSynchronizationManager.isActualTransactionActive()
+        || (attempt != null && !attempt.transactions().isEmpty())) {
+      throw JobFailedException.permanent(
+          call
+              + " was called inside a transaction; call it outside @Transactional methods and other steps, because each step has its own transaction");
+    }
+  }
+
+  @Override
+  public void run(StepAction work) throws Exception {
+    DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+    definition.setName("step " + name);
+    TransactionStatus status = manager.getTransaction(definition);
+    try {
+      if (TransactionSynchronizationManager.isSynchronizationActive()) {
+        TransactionSynchronizationManager.registerSynchronization(this);
+      }
+      work.run();
+      requireCommittable(status);
+    } catch (Throwable e) {
+      try {
+        manager.rollback(status);
+      } catch (RuntimeException alsoFailed) {
+        e.addSuppressed(alsoFailed);
+      }
+      throw e;
+    }
+    try {
+      manager.commit(status);
+    } catch (RuntimeException e) {
+      if (!isCommitted) {
+        throw e;
+      }
+      callbackFailure = e;
+    }
+  }
+
+  private void requireCommittable(TransactionStatus status) {
+    try {
+      if (HandlerTransactionListener.HAS_JDBC) {
+        for (TransactionConnection connection : TransactionConnection.bound()) {
+          connection.requireNotAborted();
+        }
+      }
+    } catch (SQLException e) {
+      throw new UnexpectedRollbackException(
+          "the step \"" + name + "\" was rolled back, because one of its statements failed", e);
+    }
+    if (status.isRollbackOnly()) {
+      throw new UnexpectedRollbackException(
+          "the step \"" + name + "\" was rolled back, because its transaction is rollback-only");
+    }
+  }
+
+  /**
+   * Throws the failure of an after-commit callback. It had to wait until the committed step was
+   * stored.
+   */
+  void throwIfCallbackFailed() {
+    if (callbackFailure != null) {
+      throw callbackFailure;
+    }
+  }
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public void afterCommit() {
+    isCommitted = true;
+  }
+}

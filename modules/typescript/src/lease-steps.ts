@@ -1,0 +1,164 @@
+import { createHash } from 'node:crypto';
+import { types } from 'node:util';
+import { summaryOf } from './error-text.js';
+import { messageOf } from './errors.js';
+import { HandlerPass, isSuspension } from './handler-pass.js';
+import { encodeJob } from './job-creator.js';
+import { decode, encode } from './json.js';
+import { JobFailure, type LeasedJob } from './leased-job.js';
+import { Listing } from './resource.js';
+import type { ChildGroup, ChildJob, ChildrenOptions, StepContext } from './resumable.js';
+import type * as Api from './schemas.js';
+import { type EncodedChild, type StepHost, StepRequests } from './step-requests.js';
+
+const MAX_VALUE_BYTES = 256 << 10;
+const MAX_CHILDREN = 100_000;
+
+/** Runs the steps and waits of one lease. It is created when the handler first uses one. */
+export class LeaseSteps {
+  readonly pass: HandlerPass;
+  readonly #host: StepHost;
+  readonly #requests: StepRequests;
+
+  constructor(host: StepHost) {
+    if (!host.lease.steps) {
+      throw new JobFailure('steps and waits need a release later than 1.1 on all nodes of the cluster');
+    }
+    this.#host = host;
+    this.pass = new HandlerPass(host.lease.steps, host.onError);
+    this.#requests = new StepRequests(host, this.pass);
+  }
+
+  step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
+    const { job, lease } = this.#host;
+    return this.pass.run(name, 'step', async (stored) => {
+      if (stored) {
+        return stored.result ?? null;
+      }
+      job.signal.throwIfAborted();
+      const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${name}`;
+      const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
+      try {
+        return await this.#requests.store(name, this.#checked(name, await work({ idempotencyKey })));
+      } catch (error) {
+        if (!isSuspension(error)) {
+          job.log(`The step "${name}" failed: ${summaryOf(error)}`);
+        }
+        throw error;
+      }
+    });
+  }
+
+  /** Returns a copy. A value that can't be stored is a permanent failure, because each retry would repeat the work. */
+  #checked(name: string, value: unknown): unknown {
+    let json: string;
+    try {
+      json = encode(value, true);
+    } catch (error) {
+      throw this.pass.reject(`the value of the step "${name}" can't be stored: ${messageOf(error)}`);
+    }
+    const bytes = Buffer.byteLength(json);
+    if (bytes > MAX_VALUE_BYTES) {
+      throw this.pass.reject(
+        `the value of the step "${name}" has ${bytes} bytes as JSON; the limit is ${MAX_VALUE_BYTES}`,
+      );
+    }
+    return decode(json);
+  }
+
+  sleep(name: string, duration: string | Date): Promise<void> {
+    return this.pass.run(name, 'sleep', async (stored) => {
+      if (!stored?.done) {
+        throw this.#suspend(
+          types.isDate(duration)
+            ? { name, until: duration.toJSON() ?? String(duration) }
+            : { name, delay: String(duration) },
+        );
+      }
+    });
+  }
+
+  snooze(delay: string): never {
+    this.pass.requireActive();
+    throw this.#suspend({ delay: String(delay) });
+  }
+
+  /** Ends a handler or a middleware; see `HandlerPass.settle`. */
+  settle(thrown?: { error: unknown }): Promise<void> {
+    return this.pass.settle(thrown).finally(() => this.#showSuspension());
+  }
+
+  #suspend(fields: Partial<Api.LeaseReport>): Error {
+    const suspension = this.pass.suspend(fields);
+    this.#showSuspension();
+    return suspension;
+  }
+
+  /** A getter would make every job slower to create. */
+  #showSuspension(): void {
+    Object.assign(this.#host.job, { suspended: this.pass.suspension !== undefined });
+  }
+
+  children(name: string, jobs: Iterable<ChildJob>, { timeout }: ChildrenOptions = {}): Promise<ChildGroup> {
+    return this.pass.run(name, 'children', async (stored) => {
+      if (stored?.done) {
+        return this.#group(stored);
+      }
+      if (!stored?.sealed) {
+        await this.#requests.addChildren(name, this.#encoded(name, jobs));
+      }
+      throw this.#suspend({ children: name, timeout: timeout?.toString() });
+    });
+  }
+
+  /** Converts all children before the first is created. */
+  #encoded(name: string, jobs: Iterable<ChildJob>): EncodedChild[] {
+    const children = new Map<string, EncodedChild>();
+    for (const job of jobs) {
+      const key = typeof job.key === 'number' ? String(job.key) : job.key;
+      this.pass.checkName('child key', key);
+      if (children.has(key)) {
+        throw this.pass.reject(`the key "${key}" is used twice in the group "${name}"; each child needs its own`);
+      }
+      if (children.size === MAX_CHILDREN) {
+        throw this.pass.reject(`the group "${name}" exceeds the limit of ${MAX_CHILDREN} children`);
+      }
+      const fields = { ...job, key, queue: job.queue ?? (job.handler ? this.#host.queue : undefined) };
+      children.set(key, { key, json: encodeJob(fields) });
+    }
+    return [...children.values()];
+  }
+
+  #group(step: Api.Step): ChildGroup {
+    const { total = 0, completed = 0, failed = 0, timeout = 0, open = 0 } = step;
+    const { cancelled = 0, missed = 0, skipped = 0, unknown = 0 } = step;
+    const counts = { total, completed, failed, timeout, open, cancelled, missed, skipped, unknown };
+    const timedOut = step.timed_out === true;
+    const throwIfIncomplete = () => {
+      if (completed < total) {
+        const message = `${total - completed} of ${total} children in the group "${step.name}" did not complete`;
+        throw new JobFailure(message + (timedOut ? ' before its timeout' : ''), { final: true });
+      }
+    };
+    const results = () => new Listing((cursor) => this.#requests.children(step.name, cursor));
+    return { ...counts, timedOut, throwIfIncomplete, results };
+  }
+}
+
+export type Resumable = Pick<LeasedJob, 'step' | 'sleep' | 'snooze' | 'children' | 'suspended'>;
+
+/** Returns the methods of a job. A call that the handler doesn't await must not end the process when it rejects. */
+export function resumable(steps: () => LeaseSteps): Resumable {
+  const call = (action: () => unknown) => {
+    const outcome = (async () => action())() as Promise<never>;
+    outcome.catch(() => {});
+    return outcome;
+  };
+  return {
+    step: (name, work) => call(() => steps().step(name, work)),
+    sleep: (name, duration) => call(() => steps().sleep(name, duration)),
+    snooze: (delay) => call(() => steps().snooze(delay)),
+    children: (name, jobs, options) => call(() => steps().children(name, jobs, options)),
+    suspended: false,
+  };
+}

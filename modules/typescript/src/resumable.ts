@@ -1,0 +1,56 @@
+import { ScheduledDbError } from './errors.js';
+import type { Listing } from './resource.js';
+import type * as Api from './schemas.js';
+
+export interface StepContext {
+  /** Lets another service detect a repeat of this step. It changes only if the execution is restarted. */
+  readonly idempotencyKey: string;
+}
+
+/** The type of a value after it was stored as JSON. For example, a `Date` becomes a string. */
+export type Stored<T> = unknown extends T ? T : T extends void ? null : AsJson<T>;
+
+type AsJson<T> = T extends { toJSON(): infer Json }
+  ? Json
+  : T extends bigint
+    ? number | bigint
+    : T extends string | number
+      ? T
+      : T extends object
+        ? { [Key in keyof T]: AsJson<T[Key]> }
+        : T;
+
+/** A one-time job, with a key that is unique in its group. By default, it is due now, and a handler has the parent's queue. */
+export type ChildJob = Omit<Api.JobRequest, 'id' | 'after' | 'unique_key'> & { key: string | number };
+
+export interface ChildrenOptions {
+  /** How long to wait before the remaining children are cancelled. Default: `24h`. */
+  timeout?: string | undefined;
+}
+
+/** The number of children by outcome, once all have ended or the group has timed out. */
+export interface ChildGroup<Result = unknown> {
+  readonly total: number;
+  readonly completed: number;
+  readonly failed: number;
+  /** The children whose last attempt timed out. */
+  readonly timeout: number;
+  readonly cancelled: number;
+  readonly missed: number;
+  readonly skipped: number;
+  readonly unknown: number;
+  /** The children that hadn't ended at the timeout. */
+  readonly open: number;
+  readonly timedOut: boolean;
+  /** Fails the execution permanently unless every child has completed. A retry would get the same counts. */
+  throwIfIncomplete(): void;
+  /** Lists the children by key, while the handler runs. Reading a result that was too large throws. */
+  results(): Listing<Omit<Api.Child, 'result'> & { result?: Result }>;
+}
+
+/** Unwinds a handler that waits. Catching it doesn't cancel the wait. */
+export class JobSuspension extends ScheduledDbError {
+  constructor() {
+    super('The execution is suspended, and its handler will run again');
+  }
+}

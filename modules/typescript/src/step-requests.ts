@@ -1,0 +1,126 @@
+import { ApiError } from './errors.js';
+import type { HandlerPass } from './handler-pass.js';
+import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult } from './lease-reporter.js';
+import type { LeasedJob } from './leased-job.js';
+import { path } from './request.js';
+import type { Page } from './resource.js';
+import { guardResult } from './results.js';
+import type * as Api from './schemas.js';
+import { pause, type Transport, type TransportRequest } from './transport.js';
+
+const MAX_CHUNK_JOBS = 500;
+const MAX_CHUNK_BYTES = 512 << 10;
+const CHUNK_DIVISOR = 4;
+const RETRY_PAUSE_MS = 500;
+
+/** Where a worker got a lease. A callback has no such origin. */
+export interface LeaseOrigin {
+  lease: Api.GrantedLease;
+  queue: string;
+  transport: Transport;
+}
+
+/** What steps need from their attempt. */
+export interface StepHost extends LeaseOrigin {
+  job: LeasedJob;
+  /** Repeats a report until the work timeout, and stops the handler if the response calls for that. */
+  deliver(fields: Partial<Report>): Promise<ReportResult>;
+  onLeaseLost(): void;
+  onError(error: unknown): void;
+}
+
+export interface EncodedChild {
+  key: string;
+  json: string;
+}
+
+/** Sends the requests of steps and children, and repeats them during an outage. A rejection fails the execution. */
+export class StepRequests {
+  readonly #host: StepHost;
+  readonly #pass: HandlerPass;
+  #lastObstacle = '';
+
+  constructor(host: StepHost, pass: HandlerPass) {
+    this.#host = host;
+    this.#pass = pass;
+  }
+
+  /** Stores finished work, even after the stop signal, because it would otherwise run again. */
+  async store(name: string, result: unknown): Promise<unknown> {
+    try {
+      return (await this.#host.deliver({ action: 'step', name, result })).result ?? null;
+    } catch (error) {
+      throw this.#failure(`the step "${name}"`, error);
+    }
+  }
+
+  /** Adds children in chunks, which shrink if they exceed a quota or the size of a request. */
+  async addChildren(group: string, children: EncodedChild[]): Promise<void> {
+    for (let from = 0, limit = MAX_CHUNK_JOBS; from < children.length; ) {
+      const chunk = chunkOf(children.slice(from, from + limit));
+      try {
+        await this.#send('POST', {
+          json: `{"name":${JSON.stringify(group)},"jobs":[${chunk.map(({ json }) => json).join()}]}`,
+        });
+        from += chunk.length;
+        limit = Math.min(MAX_CHUNK_JOBS, limit + 1);
+      } catch (error) {
+        limit = Math.ceil(chunk.length / CHUNK_DIVISOR);
+        if (!(error instanceof ApiError && error.status === 413 && chunk.length > 1)) {
+          await this.#pauseAfter(`the group "${group}" (from the key "${chunk[0]?.key}" on)`, error);
+        }
+      }
+    }
+  }
+
+  async children(name: string, cursor: string | undefined): Promise<Page<Api.Child>> {
+    for (;;) {
+      try {
+        const page = await this.#send<Api.ChildPage>('GET', {
+          global: true,
+          query: { name, cursor, limit: MAX_CHUNK_JOBS },
+        });
+        return { items: page.children.map(guardResult), cursor: page.next_cursor };
+      } catch (error) {
+        await this.#pauseAfter(`reading the group "${name}"`, error);
+      }
+    }
+  }
+
+  #send<T>(method: string, request: TransportRequest): Promise<T> {
+    const { transport, lease, job } = this.#host;
+    return transport.send(method, path`/leases/${lease.token}/children`, {
+      ...request,
+
+      repeatable: true,
+      signal: job.signal,
+    });
+  }
+
+  async #pauseAfter(subject: string, error: unknown): Promise<void> {
+    const { job } = this.#host;
+    if (!isTemporary(error)) {
+      throw this.#failure(subject, error);
+    }
+    if (error instanceof ApiError && error.message !== this.#lastObstacle) {
+      this.#lastObstacle = error.message;
+      job.log(`Retrying ${subject}: ${error.message}`);
+    }
+    await pause(RETRY_PAUSE_MS, job.signal);
+  }
+
+  #failure(subject: string, error: unknown): unknown {
+    if (isLeaseLost(error)) {
+      this.#host.onLeaseLost();
+    }
+    return isPermanent(error) ? this.#pass.reject(`${subject} was rejected: ${error.message}`) : error;
+  }
+}
+
+function chunkOf(children: EncodedChild[]): EncodedChild[] {
+  let bytes = 0;
+  return children.filter(({ json }, index) => {
+    bytes += Buffer.byteLength(json);
+    return index === 0 || bytes <= MAX_CHUNK_BYTES;
+  });
+}
