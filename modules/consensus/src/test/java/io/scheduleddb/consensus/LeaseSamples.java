@@ -98,6 +98,7 @@ final class LeaseSamples {
             "sync",
             List.of("a"),
             ((JobCommand.CreateJobs) all.get("create-jobs")).jobs().subList(0, 1)));
+    all.put("retry-job-bulk", new ManualRunCommand.RetryJob(job, null, List.of(), true));
     all.put(
         "redeliver-restart",
         new ManualRunCommand.RedeliverExecution(

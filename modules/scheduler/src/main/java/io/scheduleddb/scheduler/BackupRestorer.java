@@ -117,9 +117,10 @@ public final class BackupRestorer {
   /// Marks the at-most-once jobs that follow an execution which may have ended since the backup.
   private void markDependents() {
     RestoredDependents dependents = new RestoredDependents(store.reader(), now);
-    OutcomeSignal signal;
-    while ((signal = store.reader().dependencies().firstSignal()) != null) {
-      mark(StepSweep.of(signal) == null ? dependents.of(signal.job()) : List.of());
+    store.write(BackupRestorer::signals).stream()
+        .filter(signal -> StepSweep.of(signal) == null)
+        .forEach(signal -> mark(dependents.of(signal.job())));
+    while (store.reader().dependencies().firstSignal() != null) {
       apply(List.of(new DependencyCommand.UnblockDependents()));
     }
     LongConsumer markSlot =
@@ -134,6 +135,17 @@ public final class BackupRestorer {
         };
     forEachSlot(markSlot);
     untimedSlots().forEach(markSlot);
+  }
+
+  /// Returns all signals, and leaves them stored. One command can pass on several.
+  private static List<OutcomeSignal> signals(JobStore.Writer writer) {
+    List<OutcomeSignal> signals = new ArrayList<>();
+    while (writer.dependencies().firstSignal() instanceof OutcomeSignal signal) {
+      signals.add(signal);
+      writer.dependencies().remove(signal);
+    }
+    signals.forEach(writer.dependencies()::put);
+    return signals;
   }
 
   private void mark(List<Job> jobs) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,9 +13,11 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
@@ -26,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -395,5 +399,26 @@ class PhaseRulesTest {
             .askServices(it -> it.insight().explain(lease.job(), lease.due(), Consistency.LOCAL))
             .toString();
     assertTrue(text.contains("waiting for 1 of the 1 children in group \"sync\""), text);
+  }
+
+  @Test
+  void anExecutionWhoseStepsArePartlyPurgedCanOnlyRestart() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    workers.report(lease, new LeaseReport.SaveStep("mail", "1"));
+    workers.report(lease, new LeaseReport.Fail("broken", true, null, null, null));
+    workers.advance(1);
+    simulation.apply(new HistoryCommand.PurgeHistory(simulation.now(), simulation.now(), 2, null));
+    Function<RedeliveryOptions.Steps, Reply> redeliver =
+        steps ->
+            simulation.apply(
+                new ManualRunCommand.RedeliverExecution(
+                    lease.job(),
+                    lease.due(),
+                    new RedeliveryOptions(null, false, false, steps),
+                    null));
+    assertInstanceOf(Reply.Refused.class, redeliver.apply(RedeliveryOptions.Steps.KEEP));
+    assertInstanceOf(Reply.Placed.class, redeliver.apply(RedeliveryOptions.Steps.RESTART));
   }
 }

@@ -17,14 +17,16 @@ import java.util.List;
 /// outcome, and history before its job, so running out of budget never leaves orphaned rows, or an
 /// execution that has attempts but no outcome and therefore looks open.
 final class Purge {
-  /// A finished job is kept while it has an open or suspended lease, which can outlast the
-  /// retention.
+  /// A finished job is kept while it has an open lease or an open resumable execution, which can
+  /// outlast the retention.
   private static final String FINISHED =
       """
       SELECT number FROM job INDEXED BY job_finished
       WHERE status >= 10 AND updated_at < ?
         AND NOT EXISTS (SELECT 1 FROM slot_entry INDEXED BY lease_by_kind
-          WHERE lease_kind IN (0, 1, 4) AND slot_entry.job = number)
+          WHERE lease_kind IN (0, 1) AND slot_entry.job = number)
+        AND NOT EXISTS (SELECT 1 FROM slot_entry e CROSS JOIN execution_input i USING (job, due)
+          WHERE e.job = number AND i.name = '!steps')
       ORDER BY updated_at, number LIMIT ?\
       """;
 

@@ -271,4 +271,59 @@ final class ResumableExecutionsTest {
     worker.send(403, "POST", "/namespaces/team" + path, children(1, ""));
     assertEquals("[]", at(steps(lease), "/steps"));
   }
+
+  @Test
+  void aBulkRetryKeepsASleepWhileAnotherExecutionRunsItsRetry() {
+    JsonObject sleeping = start("");
+    worker.report(200, sleeping, "suspend", "{'name':'s','delay':'30d'}");
+    worker.send(202, "POST", "/jobs/p.1/trigger", "");
+    worker.advance(1);
+    worker.report(200, take(), "fail", "");
+    worker.advance(3);
+    assertEquals(2, take().getInt("attempt"));
+    worker.send(200, "POST", "/jobs/bulk?queue=q", "{'action':'retry'}");
+    assertEquals(List.of(), poll());
+  }
+
+  @Test
+  void aCancellationPassesThroughAFinishedChild() {
+    fanOut(2, GROUP);
+    JsonObject child = worker.take();
+    worker.report(200, child, "children", children(1, ""));
+    worker.report(200, child, "complete", "");
+    worker.send(200, "POST", "/jobs/p.1/cancel", "");
+    assertEquals(List.of(), poll());
+  }
+
+  @Test
+  void aKnownKeyIsAcceptedAfterItsTimeHasPassed() {
+    JsonObject parent = start("");
+    String body =
+        children(
+            1, ",'misfire_policy':'skip','timestamp':'" + parent.getString("scheduled_at") + "'");
+    worker.report(200, parent, "children", body);
+    worker.advance(30);
+    assertEquals("false", at(worker.report(200, parent, "children", body), "/jobs/0/created"));
+  }
+
+  @Test
+  void aTokenInAStepIsMaskedOnlyForReaders() {
+    JsonObject lease = start("");
+    String token = lease.getString("token");
+    assertEquals(
+        token,
+        worker
+            .report(200, lease, "step", "{'name':'a','result':'" + token + "'}")
+            .getString("result"));
+    assertEquals("'sdbl_********'", at(steps(lease), "/steps/0/result"));
+  }
+
+  @Test
+  void emptyingTheQueueLeavesAResumedParent() {
+    fanOut(300, GROUP);
+    while (worker.send(200, "POST", "/queues/q/empty", "").getInt("cancelled") > 0) {
+      worker.advance(1);
+    }
+    assertEquals("300", at(take(), "/steps/0/cancelled"));
+  }
 }

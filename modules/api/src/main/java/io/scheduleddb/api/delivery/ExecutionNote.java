@@ -45,6 +45,12 @@ public record ExecutionNote(String key) {
   /// The total size of its predecessors' results that exceed an excerpt, in bytes.
   public static final ExecutionNote LARGE_INPUTS = new ExecutionNote("!large");
 
+  /// The state of its steps and suspensions.
+  public static final ExecutionNote STEPS = new ExecutionNote("!steps");
+
+  /// It is a child that was cancelled because of its parent, and so can be redelivered with it.
+  public static final ExecutionNote ABANDONED = new ExecutionNote("!abandoned");
+
   /// The notes that a redelivery removes.
   public static final List<ExecutionNote> OF_ONE_DELIVERY =
       List.of(
@@ -55,6 +61,7 @@ public record ExecutionNote(String key) {
           NOT_BEFORE,
           OUTDATED_PAYLOAD,
           SHUTDOWNS,
+          ABANDONED,
           CHECKPOINT);
 
   /// Returns the note for the failure of a predecessor, or of a job upstream of it.

@@ -42,8 +42,13 @@ public sealed interface ManualRunCommand extends Command {
   /// Starts the job's pending retries now, under their existing webhook-id.
   ///
   /// @param inFlight as in [JobCommand.CancelJob]
-  record RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight)
+  record RetryJob(
+      JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight, boolean keepsSleeps)
       implements ManualRunCommand, ClientCommand<Reply.Changed> {
+    public RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight) {
+      this(id, key, inFlight, false);
+    }
+
     public RetryJob {
       inFlight = List.copyOf(inFlight);
     }
@@ -143,17 +148,20 @@ public sealed interface ManualRunCommand extends Command {
                   out.text(1, it.id().value());
                   out.maybeMessage(2, it.key(), JobCommand.Types::writeKey);
                   out.times(3, it.inFlight());
+                  out.flag(4, it.keepsSleeps());
                 })
                 .read(in ->
                     new RetryJob(
                         new JobId(in.text(1)),
                         in.maybeMessage(2, JobCommand.Types::readKey),
-                        in.times(3)))
+                        in.times(3),
+                        in.flag(4)))
                 .since(VERSION_1_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
-                    (it, calls) -> new RetryJob(it.id(), it.key(), calls.of(it.id())))
+                    (it, calls) ->
+                        new RetryJob(it.id(), it.key(), calls.of(it.id()), it.keepsSleeps()))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(69, CancelExecution.class)

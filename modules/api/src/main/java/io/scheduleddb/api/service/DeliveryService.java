@@ -11,7 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// Port for controlling when pending attempts start. Blocks and reports errors like [JobService].
 public interface DeliveryService {
   /// Starts the job's pending retries now, under their existing webhook-id.
-  Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected);
+  ///
+  /// @param keepsSleeps false to end the job's sleeps and snoozes if it has no such retry
+  Job retryNow(JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key, Precondition expected);
+
+  /// Retries a job that a user has named, which may end a sleep.
+  default Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
+    return retryNow(id, false, key, expected);
+  }
 
   /// Returns whether deliveries are paused.
   DeliveryState state(Consistency consistency);

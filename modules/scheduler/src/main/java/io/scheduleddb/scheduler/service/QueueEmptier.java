@@ -49,7 +49,8 @@ record QueueEmptier(
   private boolean isWaiting(QueueBacklog.Item item) {
     return rules.of(item.entry(), item.id(), item.status())
             instanceof ExecutionProgress.Waiting waiting
-        && waiting.obstacle() != ExecutionProgress.Obstacle.JOB_PAUSED;
+        && waiting.obstacle() != ExecutionProgress.Obstacle.JOB_PAUSED
+        && !commandClient.reader().leases().isSuspended(item.entry());
   }
 
   /// Returns the executions that were cancelled.

@@ -19,9 +19,12 @@ import org.jspecify.annotations.Nullable;
 public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<LogPosition> applied)
     implements DeliveryService {
   @Override
-  public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
+  public Job retryNow(
+      JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key, Precondition expected) {
     Job bare =
-        commandClient.submit(id, expected, new ManualRunCommand.RetryJob(id, key, List.of())).job();
+        commandClient
+            .submit(id, expected, new ManualRunCommand.RetryJob(id, key, List.of(), keepsSleeps))
+            .job();
     Job stored = commandClient.reader().job(bare.number());
     return stored == null ? bare : stored;
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
@@ -13,6 +14,8 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.StepService;
@@ -21,11 +24,16 @@ import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads steps, and creates and lists children.
@@ -37,7 +45,10 @@ public record ReplicatedStepService(
   @Override
   public StepList steps(ExecutionService.Snapshot execution) {
     StepRecords records = records(execution.job(), execution.execution().due());
-    return records == null ? StepList.EMPTY : records.list();
+    StepList list = records == null ? StepList.EMPTY : records.list();
+    Map<String, String> values = new HashMap<>(list.values());
+    values.replaceAll((_, value) -> LeaseTokenMask.mask(value));
+    return new StepList(list.restarts(), list.steps(), values);
   }
 
   @Override
@@ -51,14 +62,23 @@ public record ReplicatedStepService(
           "children are in the namespace of their parent, so the path must begin with /namespaces/"
               + parent.namespace());
     }
-    List<JobCommand.CreateJob> creates = jobs.commands(List.copyOf(drafts.values()));
+
     StepRecords records = records(lease.job(), lease.due());
     StoredStep step = records == null ? null : records.step(group);
-    long added =
+    // A known key keeps its definition, which may no longer be valid, for example because its time
+    // has passed.
+    JobDraft unused =
+        new JobDraft(new JobValues().set(JobSchema.DELAY, Duration.ZERO), null, null, namespace);
+    Set<String> added =
         drafts.keySet().stream()
             .filter(key -> records == null || step == null || records.child(step, key) == null)
-            .count();
-    jobs.checkCapacity((int) added);
+            .collect(Collectors.toSet());
+    List<JobCommand.CreateJob> creates =
+        jobs.commands(
+            drafts.entrySet().stream()
+                .map(each -> added.contains(each.getKey()) ? each.getValue() : unused)
+                .toList());
+    jobs.checkCapacity(added.size());
     return commandClient.submit(
         new JobCommand.CreateChildren(lease, parent, group, List.copyOf(drafts.keySet()), creates));
   }

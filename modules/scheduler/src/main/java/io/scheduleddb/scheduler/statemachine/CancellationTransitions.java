@@ -1,7 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
@@ -84,8 +82,8 @@ final class CancellationTransitions {
     return switch (phase) {
       case Scheduled _, Waiting _, PossiblyCalled _ -> true;
       case Released _, InBackoff _ -> !isDelayed;
-      case Suspended _ -> entry.state() != LEASED;
-      case Calling _, PossiblyCalling _, Leased _ -> false;
+
+      case Calling _, PossiblyCalling _, Leased _, Suspended _ -> false;
     };
   }
 

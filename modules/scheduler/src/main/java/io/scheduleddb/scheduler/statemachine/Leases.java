@@ -14,6 +14,7 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
 import io.scheduleddb.scheduler.policy.Cancellation;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -131,7 +132,10 @@ final class Leases {
 
   /// Returns the ticket of a leased execution. One without a key has none, so it is rebuilt.
   static QueueTicket ticket(StoredLease lease, SlotEntry entry, ApplyContext context) {
-    Instant since = lease.timing().leasedAt().minus(lease.timing().waited());
+    Instant since =
+        Objects.requireNonNullElse(
+            StepRecords.stateOf(context.dependencies(), entry).queuedAt,
+            lease.timing().leasedAt().minus(lease.timing().waited()));
     QueuePlacement placement =
         new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null);
     return Objects.requireNonNullElse(

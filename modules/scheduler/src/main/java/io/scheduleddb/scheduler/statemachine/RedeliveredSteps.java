@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StoredStep;
@@ -22,6 +23,13 @@ final class RedeliveredSteps {
   /// Returns why a finished execution can't run again, or null if it can.
   static @Nullable Problem conflict(Job job, Instant due, boolean restart, ApplyContext context) {
     StepRecords records = context.steps(job.number(), due);
+    if (records == null
+        && !restart
+        && StepRecords.hasRemains(context.dependencies(), job.number(), due)) {
+      return Problem.of(
+          Problem.Kind.CONFLICT,
+          "the execution's steps have been purged, so it can't continue; to run all of them again, redeliver it with restart");
+    }
     return records != null
             && (restart || mustRestart(job, records.state()))
             && records.state().openChildren > 0
@@ -53,6 +61,7 @@ final class RedeliveredSteps {
         records.putStep(context.dependencies(), last.reopened());
       }
       records.state().startedAt = null;
+      records.state().queuedAt = null;
       records.save(context.dependencies());
     }
   }
@@ -110,6 +119,16 @@ final class RedeliveredSteps {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "the job's handler or delivery has changed, so the execution can only restart");
+    }
+    int open = group.group().current().open();
+    if (open > 0
+        && (group.group().timedOut()
+            || context.writer().outcome(job.number(), due) == Outcome.CANCELLED)
+        && !records.state().isCompleted) {
+      return Problem.of(
+          Problem.Kind.CONFLICT,
+          "%d of the children haven't stopped yet; repeat the request when they have"
+              .formatted(open));
     }
     boolean isCancelling =
         Sweeps.isPending(StepSweep.Kind.CANCEL, records, null, context)

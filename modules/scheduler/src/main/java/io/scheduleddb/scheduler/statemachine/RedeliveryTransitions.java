@@ -104,10 +104,8 @@ public final class RedeliveryTransitions {
   }
 
   /// Redelivers a finished child for its parent, together with its own failed children.
-  static void redeliverChild(Job child, ApplyContext context) {
-    Instant due =
-        context.hasOpen(child.number()) ? null : context.dependencies().lastEnded(child.number());
-    if (due != null) {
+  static void redeliverChild(Job child, Instant due, ApplyContext context) {
+    if (RedeliveredSteps.conflict(child, due, false, context) == null) {
       RedeliveredSteps.redeliverChildren(child, due, context);
       int before = context.executions().reopen(child.number(), due, false);
       Job after = child.moved(JobStatus.PENDING, due, context.now()).because(null);

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.Descendants;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,7 +90,9 @@ final class RepeatedRuns {
             ? context.hasOpen(job)
                 || Objects.requireNonNull(context.writer().job(job)).nextDue() != null
             : context.writer().entry(job, due) != null)
-        || hasSignals(job, due, context);
+        || hasSignals(job, due, context)
+        || (context.steps(job, due) instanceof StepRecords records
+            && records.state().openChildren > 0);
   }
 
   private static boolean hasSignals(long job, Instant due, ApplyContext context) {

@@ -51,7 +51,7 @@ final class RetryTransitions {
             .toList();
     // A request that is meant for a retry must not end the sleeps of the job's other executions.
     List<SlotEntry> sleeping =
-        waiting.isEmpty()
+        waiting.isEmpty() && !retry.keepsSleeps()
             ? context.open(job.number()).in(LEASED).stream()
                 .filter(entry -> Suspensions.isSleeping(entry, context))
                 .toList()
@@ -90,7 +90,9 @@ final class RetryTransitions {
 
   private static String whyNot(Job job, ManualRunCommand.RetryJob retry, ApplyContext context) {
     if (context.entries(job).stream().anyMatch(context::isSuspended)) {
-      return "it is waiting for its children, or for a worker to resume it";
+      return retry.keepsSleeps()
+          ? "it is suspended"
+          : "it is waiting for its children, or for a worker to resume it";
     }
     boolean leased = context.entries(job).stream().anyMatch(entry -> entry.state() == LEASED);
     if (job.status() != JobStatus.CANCELLED && (leased || !retry.inFlight().isEmpty())) {

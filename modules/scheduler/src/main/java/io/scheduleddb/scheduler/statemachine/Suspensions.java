@@ -38,6 +38,9 @@ final class Suspensions {
     Instant until =
         step != null && step.until() != null ? step.until() : deadline(wait, state, context.now());
     state.resumedAt = context.now();
+    SlotEntry entry = Objects.requireNonNull(context.entry(steps.job(), steps.lease().due()));
+    QueueTicket ticket = Leases.ticket(steps.lease(), entry, context);
+    state.queuedAt = ticket.since();
     state.awaitsLastStep = step != null;
     steps.save(step == null || step.isDone() ? step : step.awaited(until));
 
@@ -45,11 +48,11 @@ final class Suspensions {
         wait instanceof LeaseReport.Snooze snooze
             ? steps.lease().saving(snooze.checkpoint())
             : steps.lease();
-    SlotEntry entry = Objects.requireNonNull(context.entry(steps.job(), lease.due()));
+
     context.writer().leases().put(lease.released(until).in(StoredLease.Phase.SUSPENDED));
     LeaseCheckpoints.attemptEnded(entry, context);
     Leases.free(lease, context);
-    QueueTicket ticket = Leases.ticket(lease, entry, context);
+
     boolean keepsKey =
         step == null
             && ticket.placement().jobKey() != null

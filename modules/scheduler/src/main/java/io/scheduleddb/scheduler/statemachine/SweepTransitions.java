@@ -4,9 +4,12 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepSweep;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -87,21 +90,33 @@ final class SweepTransitions {
     Job child = Objects.requireNonNull(context.writer().job(next.getFirst()));
     ParentLink link = StepRecords.parentOf(context.dependencies(), child);
     if (link != null && link.job() == signal.job() && sweep.covers(link)) {
+      Instant due = ((Schedule.Once) child.spec().schedule()).due();
       if (sweep.kind() == StepSweep.Kind.CANCEL) {
-        String reason = sweep.group() == null ? PARENT_CANCELLED : GROUP_TIMED_OUT;
-        var _ = JobTransitions.cancel(child, reason, null, List.of(), context);
-      } else if (needsRedelivery(child)) {
-        RedeliveryTransitions.redeliverChild(child, context);
+        cancel(child, due, sweep.group() == null ? PARENT_CANCELLED : GROUP_TIMED_OUT, context);
+      } else if (needsRedelivery(child, due, context)) {
+        RedeliveryTransitions.redeliverChild(child, due, context);
       }
       context.events().publish(context);
     }
     return child.number();
   }
 
+  private static void cancel(Job child, Instant due, String reason, ApplyContext context) {
+    if (!child.status().isFinal()) {
+      context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
+      var _ = JobTransitions.cancel(child, reason, null, List.of(), context);
+    } else if (context.steps(child.number(), due) instanceof StepRecords own
+        && own.state().children > 0) {
+      Sweeps.begin(StepSweep.Kind.CANCEL, child, own, null, context);
+    }
+  }
+
   /// A child that a user has cancelled stays cancelled.
-  private static boolean needsRedelivery(Job child) {
-    return child.status() == JobStatus.CANCELLED
-        ? PARENT_CANCELLED.equals(child.reason()) || GROUP_TIMED_OUT.equals(child.reason())
-        : child.status().isFinal() && child.status() != JobStatus.COMPLETED;
+  private static boolean needsRedelivery(Job child, Instant due, ApplyContext context) {
+    Outcome outcome = context.writer().outcome(child.number(), due);
+    return outcome != null
+        && outcome != Outcome.COMPLETED
+        && (child.status() != JobStatus.CANCELLED
+            || context.dependencies().note(child.number(), due, ExecutionNote.ABANDONED) != null);
   }
 }

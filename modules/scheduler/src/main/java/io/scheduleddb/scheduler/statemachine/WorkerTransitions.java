@@ -66,7 +66,10 @@ public final class WorkerTransitions {
     LeaseStore.Writer leases = context.writer().leases();
     List<Reply.LeasesTaken.Taken> taken = new ArrayList<>();
     repeated(request, leases).stream()
-        .filter(lease -> request.isResumable() || context.steps(lease.job(), lease.due()) == null)
+        .filter(lease ->
+            request.isResumable()
+                || !(context.steps(lease.job(), lease.due()) instanceof StepRecords records
+                    && records.state().steps > 0))
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       return new Reply.LeasesTaken(taken);

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 public record StepRecords(DependencyStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
-  private static final ExecutionNote STATE = new ExecutionNote("!steps");
   private static final ExecutionNote PARENT = new ExecutionNote("!parent");
   private static final String VALUE = "a";
   private static final String CHILD = "c";
@@ -41,10 +40,15 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
 
   /// Returns the records of an execution, or null if it has never stored a step or suspended.
   public static @Nullable StepRecords of(DependencyStore.Reader notes, long job, Instant due) {
-    String text = notes.note(job, due, STATE);
+    String text = notes.note(job, due, ExecutionNote.STEPS);
     return text == null
         ? null
         : new StepRecords(notes, job, due, StepState.read(StepCodec.decode(text)));
+  }
+
+  /// Returns whether an execution has records other than its state, which a purge deletes first.
+  public static boolean hasRemains(DependencyStore.Reader notes, long job, Instant due) {
+    return !notes.notes(job, due, FIRST_KEY, FIRST_KEY + "~", 1).isEmpty();
   }
 
   /// Returns the state of an open execution, which is empty if it has no records.
@@ -127,7 +131,7 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
   }
 
   public void save(DependencyStore.Writer store) {
-    store.putNote(job, due, STATE, StepCodec.encode(state::write));
+    store.putNote(job, due, ExecutionNote.STEPS, StepCodec.encode(state::write));
   }
 
   public void putStep(DependencyStore.Writer store, StoredStep step) {

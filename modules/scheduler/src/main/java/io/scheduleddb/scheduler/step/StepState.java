@@ -28,6 +28,9 @@ public final class StepState {
   /// The start of its lifetime; null after a redelivery.
   public @Nullable Instant startedAt;
 
+  /// Its original position in its queue, as in `QueueTicket.since`.
+  public @Nullable Instant queuedAt;
+
   /// When its latest step was stored.
   public @Nullable Instant progressAt;
 
@@ -61,6 +64,7 @@ public final class StepState {
     out.maybeTime(12, resumedAt);
     out.maybeText(13, lastStep);
     out.flag(14, awaitsLastStep);
+    out.maybeTime(15, queuedAt);
   }
 
   static StepState read(ProtoFields in) {
@@ -79,6 +83,7 @@ public final class StepState {
     state.resumedAt = in.maybeTime(12);
     state.lastStep = in.maybeText(13);
     state.awaitsLastStep = in.flag(14);
+    state.queuedAt = in.maybeTime(15);
     return state;
   }
 }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// A [DeliveryService] for a key that is restricted to some jobs or must not see their headers.
 record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements DeliveryService {
   @Override
-  public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
-    return jobs.shown(all.retryNow(id, key, jobs.require(id, expected)));
+  public Job retryNow(
+      JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key, Precondition expected) {
+    return jobs.shown(all.retryNow(id, keepsSleeps, key, jobs.require(id, expected)));
   }
 
   @Override

@@ -25,6 +25,10 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
     if (options.includesDependents()) {
       jobs.requireAll("include_dependents can repeat others");
     }
+    if (options.steps() == RedeliveryOptions.Steps.REDELIVER_CHILDREN) {
+      jobs.requireAll(
+          "failed_children can repeat others; redeliver them with the filter parent instead");
+    }
     return jobs.hidingHolder(
         () -> all.redeliver(id, due, options, key, jobs.require(id, expected)));
   }

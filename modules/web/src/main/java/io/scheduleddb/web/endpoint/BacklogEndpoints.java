@@ -45,7 +45,7 @@ public final class BacklogEndpoints {
       DeliveryService deliveries = request.parts().services().deliveries();
       BulkEndpoints.applyConcurrently(
           List.copyOf(jobs.keySet()),
-          id -> deliveries.retryNow(id, null, Objects.requireNonNull(jobs.get(id))),
+          id -> deliveries.retryNow(id, true, null, Objects.requireNonNull(jobs.get(id))),
           refusals);
       BulkLog.write(request, "retry", jobs.size() - refusals.size(), refusals.size(), null);
     }

@@ -45,7 +45,7 @@ record BulkChange(
       case PAUSE -> pauses.pause(id, null, null, form.reason(), expected);
       case RESUME -> pauses.resume(id, null, form.reason(), expected);
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
-      case RETRY -> retry(id, expected);
+      case RETRY -> deliveries.retryNow(id, true, null, expected);
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
       case DELETE -> jobs.delete(id, expected);
       case MOVE ->
@@ -78,14 +78,6 @@ record BulkChange(
           : new ProblemException(Problem.Kind.CONFLICT, "the job's status is " + status.text());
     }
     return job;
-  }
-
-  /// Retries a job as the dry run promises. Only a request for a single job ends a sleep.
-  private void retry(JobId id, Precondition expected) {
-    if (jobs.pendingRetry(jobs.job(id, Consistency.LINEARIZABLE)) == null) {
-      check(id);
-    }
-    deliveries.retryNow(id, null, expected);
   }
 
   private boolean isActive(Job job) {

@@ -65,9 +65,7 @@ public final class ReportForm {
               "progress", field(in -> Scalars.decimal(in, 0, 1), (form, v) -> form.progress = v)),
           Map.entry("message", field(ReportForm::message, (form, v) -> form.message = v)),
           Map.entry("checkpoint", field(ReportForm::checkpoint, (form, v) -> form.checkpoint = v)),
-          Map.entry(
-              "result",
-              field(in -> LeaseTokenMask.mask(CompactJson.copy(in)), (form, v) -> form.result = v)),
+          Map.entry("result", field(CompactJson::copy, (form, v) -> form.result = v)),
           Map.entry(
               "result_truncated", field(Scalars::bool, (form, v) -> form.resultTruncated = v)),
           Map.entry("error", field(in -> excerpt(output(in)), (form, v) -> form.error = v)),
@@ -266,6 +264,8 @@ public final class ReportForm {
 
   /// Returns the report, which must be valid.
   public LeaseReport report() {
+    // A handler must get the value of its step back unchanged, so that is masked only for readers.
+    result = result == null || kind == Kind.STEP ? result : LeaseTokenMask.mask(result);
     String excerpt = resultTruncated ? "" : result == null ? null : excerpt(result);
     return new LeaseReport(
         Objects.requireNonNull(token),

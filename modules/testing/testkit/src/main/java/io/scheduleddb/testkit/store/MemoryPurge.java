@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore.Purged;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
@@ -34,7 +35,12 @@ final class MemoryPurge {
         .filter(job -> job.status().isFinal() && job.updatedAt().isBefore(before))
         .filter(job ->
             Tables.of(job.number(), tables.leases).values().stream()
-                .noneMatch(lease -> lease.phase().isOpen() || lease.isSuspended()))
+                .noneMatch(lease -> lease.phase().isOpen()))
+        .filter(job ->
+            writer.entries(job.number()).stream()
+                .allMatch(entry ->
+                    tables.dependencies.note(entry.job(), entry.due(), ExecutionNote.STEPS)
+                        == null))
         .sorted(OLDEST)
         .toList()
         .forEach(this::finished);
