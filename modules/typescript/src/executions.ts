@@ -74,7 +74,7 @@ export class Executions extends Resource {
     return this.transport.send('POST', '/executions/redeliver', { ...options, query: filter, body, repeatable: true });
   }
 
-  /** Starts the pending retries of up to 1,000 executions now. */
+  /** Starts the pending retries of up to 250 executions now. */
   async retryAll(filter: Api.RetryAllExecutionsQuery, options?: RequestOptions): Promise<Api.RetriedExecutions> {
     const repeatable = filter.dry_run === true;
     return this.transport.send('POST', '/executions/retry', { ...options, query: filter, repeatable });

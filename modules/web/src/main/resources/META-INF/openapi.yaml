@@ -1041,7 +1041,7 @@ paths:
         - {$ref: '#/components/parameters/recordedFrom'}
         - {$ref: '#/components/parameters/recordedTo'}
         - {$ref: '#/components/parameters/cursor'}
-        - {name: limit, in: query, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
+        - {name: limit, in: query, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 250}}
       responses:
         '200':
           description: The counts

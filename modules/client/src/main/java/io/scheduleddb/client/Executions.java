@@ -90,7 +90,7 @@ public final class Executions {
   }
 
   /**
-   * Starts the pending retries of up to 1,000 executions now. The filter must have no outcome. If
+   * Starts the pending retries of up to 250 executions now. The filter must have no outcome. If
    * more match, continue with {@link BulkResult#nextCursor()}.
    */
   public BulkResult retryAll(ExecutionFilter filter, RequestOption... options) {

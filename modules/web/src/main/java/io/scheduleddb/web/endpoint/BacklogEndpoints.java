@@ -23,13 +23,16 @@ public final class BacklogEndpoints {
   public static final Set<String> RETRY_QUERY = ExecutionQuery.parameters("limit", "dry_run");
   public static final Set<String> EMPTY_QUERY = Set.of("handler", "cursor", "dry_run");
 
+  /// Each retry is a command of its own, so a full page can take seconds on a busy node.
+  private static final int DEFAULT_RETRIES = 250;
+
   private BacklogEndpoints() {}
 
   /// `POST /executions/retry`.
   public static ApiResponse retry(ApiRequest request) {
     ControlForm.read(request.content().text());
     boolean dryRun = request.query().bool("dry_run");
-    int limit = request.query().count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
+    int limit = request.query().count("limit", DEFAULT_RETRIES, ListResponse.MAX_LIMIT);
     ExecutionPager pager = new ExecutionPager(request, ExecutionQuery.readRetrying(request));
     List<JobId> matches = new ArrayList<>();
     Map<JobId, Precondition> jobs = new LinkedHashMap<>();

@@ -188,7 +188,7 @@ public record QueueDiagnosis(
   private static String text(Duration duration) {
     Duration shown =
         duration.toSeconds() > 0
-            ? duration.withNanos(0)
+            ? Duration.ofSeconds(duration.toSeconds())
             : Duration.ofMillis(Math.max(0, duration.toMillis()));
     return shown.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
   }
