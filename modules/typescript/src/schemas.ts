@@ -1637,7 +1637,10 @@ export interface ListAllExecutionsQuery {
    * commas
    */
   error_type?: string[];
-  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  /**
+   * Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case.
+   * The last 1 KB of output of a failed command is searched too
+   */
   error?: string;
   /** Only executions recorded at or after this time */
   from?: string | Date;
@@ -1672,7 +1675,10 @@ export interface ListErrorGroupsQuery {
    * commas
    */
   error_type?: string[];
-  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  /**
+   * Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case.
+   * The last 1 KB of output of a failed command is searched too
+   */
   error?: string;
   /** Only executions in the error group with this `id` */
   error_group?: string;
@@ -1706,7 +1712,10 @@ export interface RedeliverAllExecutionsQuery {
    * commas
    */
   error_type?: string[];
-  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  /**
+   * Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case.
+   * The last 1 KB of output of a failed command is searched too
+   */
   error?: string;
   /** Only executions recorded at or after this time */
   from?: string | Date;
@@ -1743,7 +1752,10 @@ export interface RetryAllExecutionsQuery {
    * commas
    */
   error_type?: string[];
-  /** Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case */
+  /**
+   * Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case.
+   * The last 1 KB of output of a failed command is searched too
+   */
   error?: string;
   /** Only executions in the error group with this `id` */
   error_group?: string;

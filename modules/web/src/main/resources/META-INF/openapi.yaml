@@ -2846,7 +2846,7 @@ components:
     ofError:
       name: error
       in: query
-      description: Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case
+      description: Only executions that contain this text in their `reason` or their last attempt's `error_message`, ignoring case. The last 1 KB of output of a failed command is searched too
       schema: {type: string, maxLength: 500}
     leaseToken:
       name: token

@@ -31,9 +31,11 @@ final class ErrorGroupTest {
 
   @Test
   void eachHttpStatusHasItsOwnGroup() {
-    ErrorGroup group = new LastError(ErrorType.HTTP_ERROR, 503, "a.test answered 503").group();
+    ErrorGroup group =
+        new LastError(ErrorType.HTTP_ERROR, 503, "a.test answered 503", null).group();
     assertEquals("a.test answered 503", group.pattern());
     assertNotEquals(
-        group.id(), new LastError(ErrorType.HTTP_ERROR, 404, "a.test answered 404").group().id());
+        group.id(),
+        new LastError(ErrorType.HTTP_ERROR, 404, "a.test answered 404", null).group().id());
   }
 }

@@ -141,4 +141,24 @@ final class RepairEndpointsTest {
     admin.expect(200, "POST", "/deliveries/pause", "");
     assertEquals("deliveries_paused,paused,concurrency,keys", obstacles("code"));
   }
+
+  @Test
+  void theOutputOfACommandIsPartOfItsError() {
+    for (String cause : List.of("full", "missing")) {
+      shop.enqueue(cause, "backup", ONE_ATTEMPT);
+      admin.expect(
+          200,
+          "POST",
+          "/leases/" + shop.poll("backup").getFirst() + "/fail",
+          "{'error':'exit code 3','result':{'exit_code':3,'output':'start\\n`pg`: disk "
+              + cause
+              + "'}}");
+    }
+    assertEquals("full", column(admin, "/executions?error=disk+full", "executions", "job_id"));
+    assertEquals(
+        "exit code *: \"pg\": disk missing,exit code *: \"pg\": disk full",
+        column(admin, "/executions/errors", "groups", "pattern"));
+    String group = column(admin, "/executions/errors?error=full", "groups", "id");
+    assertEquals("full", column(admin, "/executions?error_group=" + group, "executions", "job_id"));
+  }
 }

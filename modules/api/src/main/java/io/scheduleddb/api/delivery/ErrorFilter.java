@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// Selects executions by their error.
 ///
 /// @param types the last attempt must have one of these error types; empty for any
-/// @param text text that the last attempt's error message or the execution's reason must contain,
-///   ignoring case; null for any
+/// @param text text that the last attempt's error message, a command's output or the execution's
+///   reason must contain, ignoring case; null for any
 /// @param group an [ErrorGroup#id]; null for any
 public record ErrorFilter(Set<ErrorType> types, @Nullable String text, @Nullable String group) {
   /// Matches every execution.
@@ -28,7 +28,10 @@ public record ErrorFilter(Set<ErrorType> types, @Nullable String text, @Nullable
   /// Returns whether an execution with this error and reason matches.
   public boolean matches(LastError error, @Nullable String reason) {
     return (types.isEmpty() || (error.type() != null && types.contains(error.type())))
-        && (text == null || contains(error.message(), text) || contains(reason, text))
+        && (text == null
+            || contains(error.message(), text)
+            || contains(reason, text)
+            || contains(error.output(), text))
         && (group == null || group.equals(error.group().id()));
   }
 

@@ -1,20 +1,30 @@
 package io.scheduleddb.api.delivery;
 
+import io.scheduleddb.api.JsonEscapes;
 import io.scheduleddb.api.job.ErrorType;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The error of an execution: that of its last attempt or, without an attempt, its reason.
 ///
 /// @param httpStatus 0 if there was no response
-public record LastError(@Nullable ErrorType type, int httpStatus, @Nullable String message) {
+/// @param excerpt the start of the attempt's response or result
+public record LastError(
+    @Nullable ErrorType type, int httpStatus, @Nullable String message, @Nullable String excerpt) {
+  /// The result that `scheduled-db work` reports for a command.
+  private static final Pattern COMMAND_RESULT =
+      Pattern.compile("\\{\"exit_code\":\\d+,\"output\":\"(.*)\"}", Pattern.DOTALL);
+
   /// Returns the error of an execution that has no attempts.
   public static LastError ofReason(@Nullable String reason) {
-    return new LastError(null, 0, reason);
+    return new LastError(null, 0, reason, null);
   }
 
   public static LastError of(Attempt last) {
     Attempt.Result result = last.result();
-    return new LastError(result.errorType(), result.httpStatus(), result.errorMessage());
+    return new LastError(
+        result.errorType(), result.httpStatus(), result.errorMessage(), result.excerpt());
   }
 
   public static LastError of(Execution execution) {
@@ -23,9 +33,22 @@ public record LastError(@Nullable ErrorType type, int httpStatus, @Nullable Stri
         : of(execution.attempts().getLast());
   }
 
-  /// Returns the message, or else the type. The text is empty if there is no error.
+  /// Returns the end of a failed command's output, or an empty text. It is part of the error,
+  /// because a command's message is only its exit code.
+  public String output() {
+    if (type != ErrorType.WORK_FAILED || excerpt == null) {
+      return "";
+    }
+    Matcher result = COMMAND_RESULT.matcher(excerpt);
+    return result.matches() ? JsonEscapes.decode(result.group(1)).strip() : "";
+  }
+
+  /// Returns the message or type, and the last line of [#output]. It is empty if there is no error.
   public String text() {
-    return message != null && !message.isEmpty() ? message : type == null ? "" : type.text();
+    String start =
+        message != null && !message.isEmpty() ? message : type == null ? "" : type.text();
+    String output = output();
+    return output.isEmpty() ? start : start + ": " + output.substring(output.lastIndexOf('\n') + 1);
   }
 
   public ErrorGroup group() {

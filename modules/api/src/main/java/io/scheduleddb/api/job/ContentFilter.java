@@ -1,8 +1,7 @@
 package io.scheduleddb.api.job;
 
+import io.scheduleddb.api.JsonEscapes;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The conditions on a job that have no index, so a search for them is limited in time. Each is
@@ -15,9 +14,6 @@ public record ContentFilter(
     @Nullable String handler, @Nullable String payload, @Nullable String anywhere) {
   /// Matches every job.
   public static final ContentFilter ANY = new ContentFilter(null, null, null);
-
-  /// The escapes that some JSON encoders use for ordinary characters.
-  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|([\"\\\\/]))");
 
   public ContentFilter {
     payload = payload == null ? null : payload.toLowerCase(Locale.ROOT);
@@ -60,7 +56,9 @@ public record ContentFilter(
 
     private boolean hasInPayload(String text) {
       return contains(payload, text)
-          || (payload != null && payload.indexOf('\\') >= 0 && contains(unescaped(payload), text));
+          || (payload != null
+              && payload.indexOf('\\') >= 0
+              && contains(JsonEscapes.decode(payload), text));
     }
   }
 
@@ -79,15 +77,5 @@ public record ContentFilter(
 
   private static boolean contains(@Nullable String value, String text) {
     return value != null && value.toLowerCase(Locale.ROOT).contains(text);
-  }
-
-  private static String unescaped(String json) {
-    return ESCAPE
-        .matcher(json)
-        .replaceAll(escape ->
-            Matcher.quoteReplacement(
-                escape.group(1) == null
-                    ? escape.group(2)
-                    : Character.toString(Integer.parseInt(escape.group(1), 16))));
   }
 }

@@ -26,7 +26,7 @@ final class ExecutionMatcher {
   private static final String LABEL =
       "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
   private static final String LAST_ERROR =
-      AttemptTable.selectLast("error_type, http_status, error_message");
+      AttemptTable.selectLast("error_type, http_status, error_message, excerpt");
   private static final String HANDLER = "SELECT 1 FROM spec WHERE number = ? AND handler = ?";
   private static final String CONTENT =
       "SELECT " + ContentScan.COLUMNS + " FROM spec CROSS JOIN job USING (number) WHERE number = ?";
@@ -129,7 +129,10 @@ final class ExecutionMatcher {
   private static LastError readError(Row row) {
     Long type = row.numberOrNull();
     return new LastError(
-        type == null ? null : EnumCodes.ERROR.word(type.intValue()), row.code(), row.textOrNull());
+        type == null ? null : EnumCodes.ERROR.word(type.intValue()),
+        row.code(),
+        row.textOrNull(),
+        row.textOrNull());
   }
 
   private SqlStatement query(String sql) {

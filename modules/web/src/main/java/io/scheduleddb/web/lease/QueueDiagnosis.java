@@ -1,5 +1,6 @@
 package io.scheduleddb.web.lease;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.WorkerStatus;
@@ -130,7 +131,7 @@ public record QueueDiagnosis(
           new Obstacle(
               "held",
               "A reported rate limit holds the queue for another "
-                  + text(Duration.between(now, load.heldUntil()))));
+                  + DurationText.rounded(Duration.between(now, load.heldUntil()))));
     }
     if (queue.concurrency() > 0 && load.inFlight() >= queue.concurrency()) {
       all.add(
@@ -149,8 +150,8 @@ public record QueueDiagnosis(
               "rate",
               "The queue has reached its rate limit of "
                   + rate.starts()
-                  + " per "
-                  + text(rate.period())));
+                  + " "
+                  + DurationText.per(rate.period())));
     }
   }
 
@@ -162,7 +163,9 @@ public record QueueDiagnosis(
     }
     return offering(handler).anyMatch(worker -> isAmong(holders, worker))
         ? "whose workers are busy"
-        : "which a worker last polled for " + text(Duration.between(lastSeen.get(), now)) + " ago";
+        : "which a worker last polled for "
+            + DurationText.rounded(Duration.between(lastSeen.get(), now).abs())
+            + " ago";
   }
 
   private Stream<WorkerStatus> offering(String handler) {
@@ -182,14 +185,5 @@ public record QueueDiagnosis(
   private static String jobsWait(int count) {
     String start = count >= QueueStore.Load.MOST ? "At least " : "";
     return count == 1 ? "1 job waits" : String.format(Locale.ROOT, "%s%,d jobs wait", start, count);
-  }
-
-  /// Formats a duration like `1m30s`.
-  private static String text(Duration duration) {
-    Duration shown =
-        duration.toSeconds() > 0
-            ? Duration.ofSeconds(duration.toSeconds())
-            : Duration.ofMillis(Math.max(0, duration.toMillis()));
-    return shown.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
   }
 }
