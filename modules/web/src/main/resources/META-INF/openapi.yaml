@@ -4249,6 +4249,7 @@ components:
         max_log_bytes: {type: integer, format: int32, description: 'How much of `log` and `stack_trace` a failure keeps. Omitted while a node rejects those fields'}
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'Present if the poll was `resumable` and all nodes support steps'}
         restarts: {type: integer, format: int32, description: 'How often a redelivery has discarded the steps'}
+        last_attempt: {type: boolean, description: 'Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a recurring job can also end the retries without this notice'}
     LeasePage:
       type: object
       additionalProperties: true

@@ -11,6 +11,8 @@ import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.service.CallSettings;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -177,5 +179,21 @@ final class AttemptDetailsTest {
             "/attempts/0/log",
             "/attempts/1/log",
             "/attempts/2/log"));
+  }
+
+  @Test
+  void theLastAttemptIgnoresRateLimitsAndEarlierDeliveries() {
+    worker.create("a", ",'retry':{'max_attempts':2}");
+    List<Boolean> flags = new ArrayList<>();
+    for (String failure : List.of("{'rate_limited':true,'retry_after':'1s'}", "", "", "", "")) {
+      JsonObject lease = worker.take();
+      flags.add(lease.containsKey("last_attempt"));
+      if (worker.report(200, lease, "fail", failure).containsKey("outcome")) {
+        worker.advance(1);
+        worker.send(202, "POST", HttpWorker.path(lease) + "/redeliver", "");
+      }
+      worker.advance(3);
+    }
+    assertEquals(List.of(false, false, true, false, true), flags);
   }
 }

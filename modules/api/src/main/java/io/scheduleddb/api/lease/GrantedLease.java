@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param shutdownReturns how many more attempts a shutdown may end without using one up
 /// @param acceptsOutput whether all nodes accept a log and a stack trace in its reports
 /// @param steps null unless the worker and all nodes support steps
+/// @param isLastAttempt whether the retry policy allows no further attempt
 public record GrantedLease(
     String token,
     JobId job,
@@ -34,7 +35,8 @@ public record GrantedLease(
     @Nullable TraceContext trace,
     int shutdownReturns,
     boolean acceptsOutput,
-    @Nullable StepList steps) {
+    @Nullable StepList steps,
+    boolean isLastAttempt) {
 
   @Override
   public String toString() {

@@ -51,7 +51,7 @@ public final class Backoff {
   /// Applies jitter. [RetryPolicy#stopsAtNextExecution] keeps at least half of each delay, so that
   /// a few short delays can't use up the attempts while the receiver is still down.
   private long jittered(RetryPolicy policy, long millis) {
-    long min = policy.stopsAtNextExecution() ? millis / 2 : 0;
+    long min = least(policy, millis);
     return policy.jitter() ? min + random.nextLong(millis - min + 1) : millis;
   }
 
@@ -63,6 +63,15 @@ public final class Backoff {
     return left * MAX_SHORTENING_FACTOR < delay.toMillis()
         ? null
         : latest.minusMillis(random.nextLong(left / 4 + 1));
+  }
+
+  /// Returns the shortest delay that can follow a failed attempt.
+  static Duration shortest(RetryPolicy policy, int attempt) {
+    return Duration.ofMillis(least(policy, millis(policy, attempt)));
+  }
+
+  private static long least(RetryPolicy policy, long millis) {
+    return !policy.jitter() ? millis : policy.stopsAtNextExecution() ? millis / 2 : 0;
   }
 
   private static long millis(RetryPolicy policy, int attempt) {

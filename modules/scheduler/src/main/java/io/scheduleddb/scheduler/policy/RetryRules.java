@@ -78,6 +78,26 @@ public final class RetryRules {
         : new Verdict.Retry(at);
   }
 
+  /// Returns whether it is certain that a handler's failure, now or later, ends the execution.
+  public boolean isLastAttempt(JobSpec spec, SlotEntry entry, Instant now) {
+    boolean yields = spec.retry().stopsAtNextExecution() && spec.schedule().recurring();
+    RetryPolicy policy =
+        yields && entry.cause().origin().isRedeliveryOrBackfill()
+            ? spec.retry().shortened()
+            : spec.retry();
+    int failures =
+        throttling.failures(
+            entry, new Attempt.Result(now, now, 0, null, ErrorType.WORK_FAILED, null, null));
+    return spec.policies().delivery() == Guarantee.AT_MOST_ONCE
+        || !spec.retry().on().includes(ErrorType.WORK_FAILED, 0)
+        || failures >= policy.maxAttempts()
+        || isTooOld(
+            yields ? now : now.plus(Backoff.shortest(policy, failures)),
+            policy,
+            entry,
+            store.dependencies());
+  }
+
   private boolean isRetried(JobSpec spec, ErrorType error, int status) {
     RetryOn causes = spec.retry().on();
     return causes.includes(error, status)

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.GrantedLease;
@@ -51,6 +52,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final WorkSignal signal;
   private final AppliedLog log;
   private final LeaseReporter reporter;
+  private final RetryRules retries;
   private final Tracing tracing;
   private final InstantSource clock;
 
@@ -73,6 +75,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     this.reporter =
         new LeaseReporter(
             commandClient, tokens, new LeaseRetryRules(retries), capacity, log, clock);
+    this.retries = retries;
     this.tracing = tracing;
     this.clock = clock;
   }
@@ -153,7 +156,18 @@ public final class ReplicatedLeaseService implements LeaseService {
             ? ShutdownReturns.left(reader.dependencies(), job.spec(), lease)
             : 0,
         log.has(LogFeature.ATTEMPT_OUTPUT),
-        isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null);
+        isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null,
+        isLastAttempt(taken, job));
+  }
+
+  private boolean isLastAttempt(Reply.LeasesTaken.Taken taken, Job job) {
+    StoredLease lease = taken.lease();
+    // The entry of an ordinary first attempt is known without a query.
+    SlotEntry entry =
+        lease.attempt() == 1 && !taken.mayBeTriggered()
+            ? new SlotEntry(0, lease.due(), lease.job(), lease.due(), 1)
+            : reader.openExecutions().entry(lease.job(), lease.due());
+    return entry != null && retries.isLastAttempt(job.spec(), entry, lease.timing().leasedAt());
   }
 
   private StepList steps(Reply.LeasesTaken.Taken taken, Job job) {

@@ -32,6 +32,9 @@ public record LeaseWriter(JobService jobs) {
     text("heartbeat_timeout", heartbeatTimeout == null ? null : heartbeatTimeout.toString(), out);
     out.name("work_timeout").text(lease.terms().workTimeout().toString());
     out.name("shutdown_returns").number(lease.shutdownReturns());
+    if (lease.isLastAttempt()) {
+      out.name("last_attempt").bool(true);
+    }
     if (lease.acceptsOutput()) {
       out.name("max_log_bytes").number(AttemptOutput.MAX_TEXT_BYTES);
     }
