@@ -85,6 +85,7 @@ final class ResumableExecutionsTest {
         worker.report(200, first, "suspend", "{'name':'s','delay':'1m'}").getBoolean("applied"));
     worker.report(409, first, "complete", "");
     assertEquals("'waiting' 'sleep'", at(worker.execution(first), "/state", "/waiting_for"));
+    assertEquals("[]", at(worker.get("/jobs/p.1/executions"), "/executions/0/attempts"));
     worker.send(409, "PATCH", "/jobs/p.1", "{'handler':'other'}");
     worker.send(200, "POST", "/jobs/bulk?queue=q", "{'action':'retry'}");
     worker.send(200, "POST", "/jobs/p.1/pause", "");

@@ -23,8 +23,9 @@ public final class HistoryTable {
       CheckedTables.HISTORY.select() + "WHERE job = ? AND due = ?";
 
   /// Selects a page of a job's executions. The query merges ranges that are already in key order,
-  /// so its cost is proportional to the page size. Backfills and redeliveries are listed even if
-  /// their first attempt hasn't been made yet. The history of a deleted job is hidden.
+  /// so its cost is proportional to the page size. Backfills, redeliveries and executions with
+  /// steps are listed even if their first attempt hasn't been made yet. The history of a deleted
+  /// job is hidden.
   private static final String EXECUTIONS =
       """
       SELECT o.due, outcome, recorded_at, ledger.reason, coalesce(ledger.origin, e.origin, 0)
@@ -34,6 +35,8 @@ public final class HistoryTable {
         SELECT due FROM attempt WHERE job = ?1 AND due < ?2
         UNION
         SELECT due FROM slot_entry WHERE job = ?1 AND due < ?2 AND origin >= 2
+        UNION SELECT due FROM slot_entry s WHERE job = ?1 AND due < ?2 AND EXISTS (
+          SELECT 1 FROM execution_input i WHERE i.job = ?1 AND i.due = s.due AND name = '!steps')
         ORDER BY due DESC LIMIT ?3) o
       LEFT JOIN ledger ON ledger.job = ?1 AND ledger.due = o.due
       LEFT JOIN slot_entry e ON e.job = ?1 AND e.due = o.due

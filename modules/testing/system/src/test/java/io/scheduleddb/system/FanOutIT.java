@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FanOutIT {
   private static final int CHILDREN = Clusters.soak("children", 1_200);
   private static final int KILLS = Clusters.soak("kills", 1);
-  private static final Await WAIT = Await.within(Duration.ofSeconds(120 + CHILDREN / 50));
+  private static final Duration TIMEOUT = Duration.ofSeconds(120 + CHILDREN / 50);
+  private static final Await WAIT = Await.within(TIMEOUT);
 
   @TempDir private Path folder;
   private final Deque<Process> workers = new ArrayDeque<>();
@@ -54,7 +55,7 @@ class FanOutIT {
         leader.kill();
         startWorker(cluster);
         leader.start();
-        leader = cluster.awaitAgreed(Clusters.WAIT_TIMEOUT, cluster.nodes());
+        leader = cluster.awaitAgreed(TIMEOUT, cluster.nodes());
       }
       ApiClient api = leader.api();
       var ended =

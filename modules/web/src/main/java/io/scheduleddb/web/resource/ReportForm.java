@@ -7,7 +7,6 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.LeaseReport;
-import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.web.json.CompactJson;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
@@ -81,13 +80,11 @@ public final class ReportForm {
           Map.entry(
               "timeout",
               field(
-                  in -> Scalars.duration(in, Duration.ofSeconds(1), StepLimits.MAX_LIFETIME),
+                  in -> SuspendFields.readWait(in, Duration.ofSeconds(1)),
                   (form, v) -> form.timeout = v)),
           Map.entry(
               "delay",
-              field(
-                  in -> Scalars.duration(in, Duration.ZERO, StepLimits.MAX_LIFETIME),
-                  (form, v) -> form.delay = v)));
+              field(in -> SuspendFields.readWait(in, Duration.ZERO), (form, v) -> form.delay = v)));
 
   static {
     for (Kind kind : Kind.values()) {

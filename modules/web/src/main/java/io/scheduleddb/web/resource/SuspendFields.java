@@ -6,6 +6,8 @@ import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.Scalars;
+import io.scheduleddb.web.json.TimeParser;
+import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,6 +29,16 @@ public record SuspendFields(
       throw new InvalidFieldException("must not be empty");
     }
     return name;
+  }
+
+  static Duration readWait(JsonInput in, Duration min) {
+    if (in.event() == Event.VALUE_STRING
+        && TimeParser.duration(in.text()).compareTo(StepLimits.MAX_LIFETIME) > 0) {
+      throw new InvalidFieldException(
+          "is %s, but an execution can wait for at most %d days"
+              .formatted(in.text(), StepLimits.MAX_LIFETIME.toDays()));
+    }
+    return Scalars.duration(in, min, StepLimits.MAX_LIFETIME);
   }
 
   /// Reports an error unless the fields describe exactly one kind of wait.

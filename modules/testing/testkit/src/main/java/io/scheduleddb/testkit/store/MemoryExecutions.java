@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
@@ -32,7 +33,8 @@ final class MemoryExecutions {
       newest.putIfAbsent(ended.next().due(), List.of());
     }
     for (SlotEntry entry : Tables.of(job, tables.pending).headMap(last, true).values()) {
-      if (entry.cause().origin().isRedeliveryOrBackfill()) {
+      if (entry.cause().origin().isRedeliveryOrBackfill()
+          || tables.dependencies.note(job, entry.due(), ExecutionNote.STEPS) != null) {
         newest.putIfAbsent(entry.due(), List.of());
       }
     }
