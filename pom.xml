@@ -624,6 +624,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- The portable jar, which ordinary builds leave out. -->
+      <id>portable</id>
+      <modules>
+        <module>jlink/portable</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- When Maven runs on an older JDK, find a JDK 25 on this machine for javac, tests and jlink. Newer versions of
            the jar plugin run the older JDK's jar tool, which can't read our module-info.class; 3.0.2 only zips. -->
       <id>toolchain</id>

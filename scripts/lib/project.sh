@@ -4,7 +4,7 @@
 cd "$(dirname "$0")/.." || exit 1
 
 # shellcheck disable=SC2034 # used by the scripts that source this file
-IMAGE=target/scheduled-db
+IMAGE=target/scheduled-db JAR=target/scheduled-db.jar
 
 project_version() {
   sed -n '/<artifactId>scheduled-db</,/<version>/s|.*<version>\(.*\)</version>.*|\1|p' pom.xml
@@ -20,7 +20,8 @@ find_jdk25() {
   if [ -n "$on_path" ]; then on_path=$(dirname "$(dirname "$(readlink -f "$on_path")")"); fi
   for home in "${JAVA_HOME:-}" "$on_path" /usr/lib/jvm/* /opt/java/* /opt/jdk* "$HOME"/.jdks/* \
     "$HOME"/.sdkman/candidates/java/* "$HOME"/.local/share/mise/installs/java/* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home; do
+    /Library/Java/JavaVirtualMachines/*/Contents/Home "$HOME"/Library/Java/JavaVirtualMachines/*/Contents/Home \
+    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
     if is_jdk25 "$home"; then
       JAVA_HOME=$home
       export JAVA_HOME

@@ -1,8 +1,8 @@
 package io.scheduleddb.consensus;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
-import io.scheduleddb.consensus.logfile.DirectorySync;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import io.scheduleddb.consensus.logfile.InstallMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
@@ -121,11 +121,11 @@ public final class QuorumLossRecovery {
         Files.createDirectories(abandonedDirectory);
         Path abandoned = abandonedDirectory.resolve(old.cluster().toString());
         Files.move(old.root(), abandoned, StandardCopyOption.ATOMIC_MOVE);
-        DirectorySync.sync(abandonedDirectory);
-        DirectorySync.sync(old.raftDirectory());
+        PlatformFiles.syncDirectory(abandonedDirectory);
+        PlatformFiles.syncDirectory(old.raftDirectory());
       }
       Files.move(draft, recovered.root(), StandardCopyOption.ATOMIC_MOVE);
-      DirectorySync.sync(recovered.raftDirectory());
+      PlatformFiles.syncDirectory(recovered.raftDirectory());
       Files.delete(drafts);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot recover the log", e);
@@ -174,8 +174,8 @@ public final class QuorumLossRecovery {
     Path current = draft.resolve("current");
     SingleVoterConfiguration.write(
         current.resolve(recovered.configurationFile().getFileName()), self, index);
-    DirectorySync.sync(current);
-    DirectorySync.sync(draft);
-    DirectorySync.sync(drafts);
+    PlatformFiles.syncDirectory(current);
+    PlatformFiles.syncDirectory(draft);
+    PlatformFiles.syncDirectory(drafts);
   }
 }

@@ -1,8 +1,8 @@
 package io.scheduleddb.consensus;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
-import io.scheduleddb.consensus.logfile.DirectorySync;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import io.scheduleddb.consensus.logfile.InstallMark;
 import io.scheduleddb.consensus.logfile.SingleVoterConfiguration;
@@ -33,10 +33,10 @@ public final class SeededLog {
       Path conf = new GroupDirectory(raftDirectory, cluster).configurationFile();
       SingleVoterConfiguration.write(conf, self, position.index() + 1);
       SingleVoterConfiguration.writeTerm(current, position.term());
-      DirectorySync.sync(current);
-      DirectorySync.sync(current.resolve(".."));
-      DirectorySync.sync(raftDirectory);
-      DirectorySync.sync(raftDirectory.resolve(".."));
+      PlatformFiles.syncDirectory(current);
+      PlatformFiles.syncDirectory(current.resolve(".."));
+      PlatformFiles.syncDirectory(raftDirectory);
+      PlatformFiles.syncDirectory(raftDirectory.resolve(".."));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create the log in " + raftDirectory, e);
     }

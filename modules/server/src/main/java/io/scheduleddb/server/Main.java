@@ -27,6 +27,7 @@ import java.lang.module.ModuleDescriptor;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
@@ -259,7 +260,10 @@ public final class Main {
 
   private static String version() {
     ModuleDescriptor module = Main.class.getModule().getDescriptor();
-    return module == null ? "unversioned" : module.rawVersion().orElse("unversioned");
+    return module == null
+        ? Objects.requireNonNullElse(
+            Main.class.getPackage().getImplementationVersion(), "unversioned")
+        : module.rawVersion().orElse("unversioned");
   }
 
   private static String help() {

@@ -1,15 +1,14 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.IntegrityCheck;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -102,10 +101,12 @@ final class DatabaseFiles {
 
   /// Syncs a file, or the entries of a directory.
   static void sync(Path written) {
-    boolean directory = Files.isDirectory(written);
-    try (FileChannel channel =
-        FileChannel.open(written, directory ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
-      channel.force(true);
+    try {
+      if (Files.isDirectory(written)) {
+        PlatformFiles.syncDirectory(written);
+      } else {
+        PlatformFiles.syncFile(written);
+      }
     } catch (IOException e) {
       throw SqliteStorageException.of("sync", written, e);
     }

@@ -50,8 +50,7 @@ public final class ContextFile {
     String name = contexts.file.toString();
     List<SourceValue> documents = YamlDocuments.parse(TextFile.read(name, terminal), name);
     if (!documents.isEmpty()) {
-      contexts.read(
-          DocumentFile.single(documents, name, "configuration"), terminal.variable("HOME"));
+      contexts.read(DocumentFile.single(documents, name, "configuration"), home(terminal));
     }
     return contexts;
   }
@@ -63,7 +62,7 @@ public final class ContextFile {
       return Path.of(configured);
     }
     String base = terminal.variable("XDG_CONFIG_HOME");
-    String home = terminal.variable("HOME");
+    String home = home(terminal);
     Path folder = base != null ? Path.of(base) : Path.of(home == null ? "." : home, ".config");
     return folder.resolve("scheduled-db").resolve("config.yaml");
   }
@@ -176,5 +175,10 @@ public final class ContextFile {
     if (value != null) {
       fields.put(name, value);
     }
+  }
+
+  private static @Nullable String home(Terminal terminal) {
+    String home = terminal.variable("HOME");
+    return home == null ? terminal.variable("USERPROFILE") : home;
   }
 }

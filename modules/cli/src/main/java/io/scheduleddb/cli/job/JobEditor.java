@@ -7,12 +7,14 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CellText;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.DocumentFile;
+import io.scheduleddb.cli.terminal.OperatingSystem;
 import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.YamlDocuments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /// Opens a job in the user's editor. If the server rejects the result, the editor reopens with the
@@ -83,17 +85,17 @@ final class JobEditor {
   private static String runEditor(String text, Terminal terminal) {
     String editor = terminal.variable("VISUAL");
     editor = editor == null ? terminal.variable("EDITOR") : editor;
-    editor = editor == null ? "vi" : editor;
+    editor = editor == null ? (OperatingSystem.isWindows() ? "notepad" : "vi") : editor;
     try {
       Path file = Files.createTempFile("scheduled-db-", ".yaml");
       try {
         Files.writeString(file, text);
         // Use a shell, because the variable may include options.
-        int exitCode =
-            new ProcessBuilder("sh", "-c", editor + " \"$1\"", "sh", file.toString())
-                .inheritIO()
-                .start()
-                .waitFor();
+        List<String> command =
+            OperatingSystem.isWindows()
+                ? List.of("cmd", "/s", "/c", "\"%s \"%s\"\"".formatted(editor, file))
+                : List.of("sh", "-c", editor + " \"$1\"", "sh", file.toString());
+        int exitCode = new ProcessBuilder(command).inheritIO().start().waitFor();
         if (exitCode != 0) {
           throw CliException.usage("the editor \"" + editor + "\" exited with code " + exitCode);
         }

@@ -5,6 +5,7 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.CountText;
 import io.scheduleddb.cli.terminal.DocumentFile;
+import io.scheduleddb.cli.terminal.OperatingSystem;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TextFile;
 import io.scheduleddb.client.signature.SignatureCheck;
@@ -39,6 +40,7 @@ public final class RunCommandsCommand {
   }
 
   private static int run(Invocation invocation) {
+    OperatingSystem.requireLinux("run-commands");
     Terminal terminal = invocation.terminal();
     String config = invocation.required("--config");
     Map<String, ListedCommand> commands =

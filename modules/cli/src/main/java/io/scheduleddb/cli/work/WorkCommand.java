@@ -6,6 +6,7 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.BlockedOutputException;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.CountText;
+import io.scheduleddb.cli.terminal.OperatingSystem;
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.Worker;
 import java.time.Duration;
@@ -58,6 +59,7 @@ public final class WorkCommand {
   }
 
   private static int work(Invocation invocation, WorkerOutput output) {
+    OperatingSystem.requireLinux("work");
     String queue = invocation.required("--queue");
     var file = new CommandsFile(invocation.required("--config"), invocation.terminal(), output);
     Map<String, CommandHandler> commands = file.read();

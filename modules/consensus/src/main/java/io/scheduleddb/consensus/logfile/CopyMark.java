@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.logfile;
 
+import io.scheduleddb.api.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ public final class CopyMark {
   public void set() {
     try {
       Files.write(file, new byte[0]);
-      DirectorySync.sync(directory);
+      PlatformFiles.syncDirectory(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

@@ -1,12 +1,11 @@
 package io.scheduleddb.consensus.logfile;
 
+import io.scheduleddb.api.PlatformFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +28,7 @@ public final class DirectorySync {
   public static void prepare(Path directory) {
     try {
       Files.createDirectories(directory);
-      sync(directory.resolve(".."));
+      PlatformFiles.syncDirectory(directory.resolve(".."));
       String problem = chattr(directory);
       if (!problem.isEmpty()) {
         LOG.warn(
@@ -40,13 +39,6 @@ public final class DirectorySync {
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create the log directory " + directory, e);
-    }
-  }
-
-  /// Makes the entries of `directory` durable.
-  public static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.logfile;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +55,7 @@ public final class InstallMark {
         channel.force(true);
       }
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      DirectorySync.sync(file.resolveSibling("."));
+      PlatformFiles.syncDirectory(file.resolveSibling("."));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

@@ -40,6 +40,7 @@ public final class SettingSource {
     this.environment = Map.copyOf(environment);
     readEnvironment(environment);
     readFlags(arguments);
+    PortableDefaults.addTo(values);
   }
 
   /// Returns all environment variables, including those that aren't settings.

@@ -1,5 +1,6 @@
 package io.scheduleddb.server.data;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -14,7 +15,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +124,7 @@ public final class DataDirectory implements AutoCloseable {
   private static void create(Path path) throws IOException {
     if (!Files.isDirectory(path)) {
       Files.createDirectories(path.toAbsolutePath().getParent());
-      var owner = PosixFilePermissions.fromString("rwx------");
-      Files.createDirectory(path, PosixFilePermissions.asFileAttribute(owner));
+      PlatformFiles.createPrivateDirectory(path);
     }
   }
 

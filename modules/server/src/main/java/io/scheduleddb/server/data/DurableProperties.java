@@ -1,15 +1,14 @@
 package io.scheduleddb.server.data;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.config.InvalidSettingException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -69,8 +68,8 @@ public record DurableProperties(Path file, String comment) {
     boolean interrupted = false;
     while (true) {
       interrupted |= Thread.interrupted();
-      try (FileChannel directory = FileChannel.open(parent(), StandardOpenOption.READ)) {
-        directory.force(true);
+      try {
+        PlatformFiles.syncDirectory(parent());
         break;
       } catch (ClosedByInterruptException e) {
         interrupted = true;

@@ -1,15 +1,13 @@
 package io.scheduleddb.server.data;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.process.CommandFailedException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
-import java.util.Set;
 
 /// A temporary file in the directory of its final destination. The file is deleted on close unless
 /// [#keepAs] was called. Only its owner can read it, because it contains secrets.
@@ -27,12 +25,7 @@ public record PartialFile(Path file, FileChannel channel) implements AutoCloseab
           CommandFailedException.OUTPUT, "no such directory: " + folder);
     }
     Path file = folder.resolve(".scheduled-db-" + ProcessHandle.current().pid() + ".partial");
-    FileChannel channel =
-        FileChannel.open(
-            file,
-            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    return new PartialFile(file, channel);
+    return new PartialFile(file, PlatformFiles.createPrivateFile(file));
   }
 
   /// Syncs and closes the completed file.
@@ -44,9 +37,7 @@ public record PartialFile(Path file, FileChannel channel) implements AutoCloseab
   /// Renames the file durably, replacing any existing file.
   public void keepAs(Path wanted) throws IOException {
     Files.move(file, wanted, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel directory = FileChannel.open(folder(wanted), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    PlatformFiles.syncDirectory(folder(wanted));
   }
 
   @Override

@@ -1,14 +1,13 @@
 package io.scheduleddb.server.data;
 
 import io.scheduleddb.api.Event;
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.cluster.node.MembershipState;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -134,11 +133,11 @@ public record Quarantine(Path directory) {
     Path state = Files.createDirectory(destination.resolve("state"));
     try (Stream<Path> files = Files.list(directory.resolve("state"))) {
       for (Path file : files.toList()) {
-        sync(Files.copy(file, state.resolve(file.getFileName())));
+        PlatformFiles.syncFile(Files.copy(file, state.resolve(file.getFileName())));
       }
     }
-    sync(state);
-    sync(destination);
+    PlatformFiles.syncDirectory(state);
+    PlatformFiles.syncDirectory(destination);
     return destination;
   }
 
@@ -148,22 +147,16 @@ public record Quarantine(Path directory) {
     if (Files.exists(directory.resolve(name)) && !Files.exists(destination.resolve(name))) {
       Files.move(
           directory.resolve(name), destination.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-      sync(destination);
-      sync(directory);
+      PlatformFiles.syncDirectory(destination);
+      PlatformFiles.syncDirectory(directory);
     }
   }
 
   private Path create(String name) throws IOException {
     Path destination = Files.createDirectories(directory.resolve(FOLDER).resolve(name));
-    sync(directory.resolve(FOLDER));
-    sync(directory);
+    PlatformFiles.syncDirectory(directory.resolve(FOLDER));
+    PlatformFiles.syncDirectory(directory);
     return destination;
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 
   /// Returns the address of the node that was the leader when this node's latest rebuild began, or

@@ -16,6 +16,7 @@ import java.util.List;
 /// `scheduled-db dev`: runs a test node until it is stopped or its parent process exits.
 public final class DevCommand {
   private static final int KEY_BYTES = 32;
+  private static final String WATCH_STDIN = "--watch-stdin";
 
   private DevCommand() {}
 
@@ -31,13 +32,14 @@ public final class DevCommand {
     Path folder = folder();
     Thread clean = new Thread(() -> delete(folder), "stop");
     Runtime.getRuntime().addShutdownHook(clean);
-    DevSettings settings = DevSettings.read(arguments, folder, key(folder));
+    List<String> flags = arguments.stream().filter(each -> !each.equals(WATCH_STDIN)).toList();
+    DevSettings settings = DevSettings.read(flags, folder, key(folder));
     Configuration configuration = settings.configuration();
     LoggingSetup.setUp(configuration.logging(), configuration.node(), System.err);
     DevNode node = new DevNode(settings, folder, version, failStop);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, folder), "stop"));
     Runtime.getRuntime().removeShutdownHook(clean);
-    ParentWatch.start(() -> System.exit(0));
+    ParentWatch.start(arguments.contains(WATCH_STDIN), () -> System.exit(0));
     System.out.println(
         new JsonText()
             .with("url", node.url())

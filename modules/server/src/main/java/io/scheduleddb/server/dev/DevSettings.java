@@ -33,6 +33,7 @@ record DevSettings(Configuration configuration, Instant now) {
 
         --port PORT    port for the API; 0 for any free port; default 8080
         --now INSTANT  initial time, such as 2027-03-01T08:00:00Z; default: the current time
+        --watch-stdin  exit at the end of any standard input; a pipe is detected only on Linux
 
       It ignores environment variables and accepts these settings as flags:
       """;

@@ -14,8 +14,10 @@ final class ParentWatch {
   private ParentWatch() {}
 
   /// Watches on the thread `parent-watch`, if standard input is a pipe or a socket.
-  static void start(Runnable end) {
-    if (isPipe()) {
+  ///
+  /// @param always whether to watch any input, since only Linux shows whether it is a pipe
+  static void start(boolean always, Runnable end) {
+    if (always || isPipe()) {
       Thread.ofPlatform().name("parent-watch").daemon().start(() -> watch(System.in, end));
     }
   }

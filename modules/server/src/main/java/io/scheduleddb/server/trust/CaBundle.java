@@ -2,6 +2,7 @@ package io.scheduleddb.server.trust;
 
 import io.scheduleddb.server.config.InvalidSettingException;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +90,7 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
     // `SSL_CERT_DIR` often lists the directories of several Linux distributions, so only one of
     // them needs to exist.
     List<Path> listed =
-        Stream.of(directories.split(":", -1))
+        Stream.of(directories.split(File.pathSeparator, -1))
             .filter(each -> !each.isEmpty())
             .map(Path::of)
             .toList();

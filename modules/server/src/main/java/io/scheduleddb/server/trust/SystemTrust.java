@@ -2,6 +2,7 @@ package io.scheduleddb.server.trust;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.server.config.InvalidSettingException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Provider;
 import java.security.Security;
@@ -37,6 +38,7 @@ public final class SystemTrust {
   ///
   /// @throws InvalidSettingException if `SSL_CERT_FILE` or `SSL_CERT_DIR` is invalid
   public static SystemTrust install(Map<String, String> environment) {
+    fallBackToJdk(environment);
     if (System.getProperty(STORE_PROPERTY) != null) {
       return new SystemTrust(null);
     }
@@ -53,8 +55,21 @@ public final class SystemTrust {
   /// Like [#install], but loads the certificates only when TLS is first used, which suits CLI
   /// commands. If loading fails, a warning is written to standard error and no CA is trusted.
   public static void installLazily(Map<String, String> environment) {
+    fallBackToJdk(environment);
     if (System.getProperty(STORE_PROPERTY) == null) {
       register(() -> loadOrExplain(environment));
+    }
+  }
+
+  /// Selects the JDK's trust store if the portable jar runs on a system without a bundle, such as
+  /// Windows.
+  private static void fallBackToJdk(Map<String, String> environment) {
+    Path store = Path.of(System.getProperty("java.home"), "lib", "security", "cacerts");
+    if (Files.exists(store)
+        && environment.getOrDefault(CaBundle.FILE_VARIABLE, "").isBlank()
+        && environment.getOrDefault(CaBundle.DIRECTORY_VARIABLE, "").isBlank()
+        && CaBundle.SYSTEM_FILES.stream().noneMatch(Files::isReadable)) {
+      System.getProperties().putIfAbsent(STORE_PROPERTY, store.toString());
     }
   }
 

@@ -76,6 +76,7 @@ public final class Session implements AutoCloseable {
     // Otherwise the driver runs a query for generated keys after every insert.
     config.setGetGeneratedKeys(false);
     try {
+      NativeSqlite.load();
       Connection connection = config.createConnection("jdbc:sqlite:" + file);
       leaveTransactionsAlone(connection);
       return new Session(file, connection, begin);
