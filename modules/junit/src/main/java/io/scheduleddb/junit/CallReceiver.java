@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 
 /**
@@ -30,6 +31,7 @@ public final class CallReceiver {
   private static final int BAD_REQUEST = 400;
   private static final int MAX_CALLS_SHOWN = 20;
 
+  private final String host;
   private final HttpServer server;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(work -> {
@@ -42,8 +44,18 @@ public final class CallReceiver {
   private final List<ReceivedCall> calls = new ArrayList<>();
 
   CallReceiver() {
+    this(null);
+  }
+
+  /** Listens on loopback if {@code host} is null, or else on all interfaces. */
+  CallReceiver(@Nullable String host) {
+    this.host = host == null ? "127.0.0.1" : host;
+    InetSocketAddress address =
+        host == null
+            ? new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)
+            : new InetSocketAddress(0);
     try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+      server = HttpServer.create(address, 0);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot open a port for the receiver", e);
     }
@@ -62,7 +74,7 @@ public final class CallReceiver {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException("path \"" + path + "\" must start with /");
     }
-    return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+    return "http://" + host + ":" + server.getAddress().getPort() + path;
   }
 
   /**

@@ -34,7 +34,8 @@ final class NodeProcess {
 
   /** Starts a node and waits until it accepts requests. */
   static NodeProcess start(Path program, @Nullable Instant now, List<String> flags) {
-    List<String> command = new ArrayList<>(List.of(program.toString(), "dev", "--port", "0"));
+    List<String> command = new ArrayList<>(devCommand(program));
+    command.addAll(List.of("--port", "0"));
     command.addAll(flags);
     if (now != null) {
       command.addAll(List.of("--now", now.toString()));
@@ -51,6 +52,21 @@ final class NodeProcess {
       process.destroyForcibly();
       throw e;
     }
+  }
+
+  private static List<String> devCommand(Path program) {
+    if (!ProgramFinder.isJar(program)) {
+      return List.of(program.toString(), "dev");
+    }
+    // The JVM's warnings would precede the URL on standard output.
+    return List.of(
+        JavaFinder.find().toString(),
+        "-Xlog:disable",
+        "-XX:TieredStopAtLevel=1",
+        "-jar",
+        program.toString(),
+        "dev",
+        "--watch-stdin");
   }
 
   private static String url(Path program, Process process) {
@@ -99,11 +115,18 @@ final class NodeProcess {
 
   /** Stops the node and waits until it has deleted its data. */
   void close() {
-    process.destroy();
     try {
+      if (process.supportsNormalTermination()) {
+        process.destroy();
+      } else {
+        // On Windows, destroy() would kill the node before it can delete its data.
+        process.getOutputStream().close();
+      }
       if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
       }
+    } catch (IOException e) {
+      process.destroyForcibly();
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Locates the {@code scheduled-db} executable. */
+/** Locates the {@code scheduled-db} executable or the portable jar. */
 final class ProgramFinder {
   static final String PROPERTY = "scheduled-db.program";
 
@@ -27,7 +27,18 @@ final class ProgramFinder {
     return find(System.getProperty(PROPERTY), System::getenv);
   }
 
-  /** Returns the configured location. Searches {@code PATH} only if none is configured. */
+  /** Returns the configured location if it is the URL of a running test node, or else null. */
+  static @Nullable String configuredUrl() {
+    String property = System.getProperty(PROPERTY, "");
+    String location = property.isBlank() ? System.getenv().getOrDefault(VARIABLE, "") : property;
+    return location.matches("https?://.*") ? location : null;
+  }
+
+  static boolean isJar(Path program) {
+    return program.toString().endsWith(".jar");
+  }
+
+  /** Returns the configured location, or else the bundled jar, or else an installed executable. */
   static Path find(@Nullable String property, Function<String, @Nullable String> environment) {
     String variable = environment.apply(VARIABLE);
     if (property != null && !property.isBlank()) {
@@ -35,6 +46,10 @@ final class ProgramFinder {
     }
     if (variable != null && !variable.isBlank()) {
       return configuredProgram(variable, "the environment variable " + VARIABLE);
+    }
+    Path bundled = BundledJar.find();
+    if (bundled != null) {
+      return bundled;
     }
     List<Path> candidates = new ArrayList<>();
     String path = environment.apply("PATH");
@@ -55,16 +70,17 @@ final class ProgramFinder {
     if (Files.isDirectory(program)) {
       program = program.resolve("bin").resolve(NAME);
     }
-    if (!Files.isExecutable(program)) {
+    if (!(isJar(program) ? Files.isRegularFile(program) : Files.isExecutable(program))) {
       throw new IllegalStateException(
-          source + " names \"" + location + "\", which is not an executable");
+          source + " names \"" + location + "\", which is not an executable or a jar");
     }
     return program;
   }
 
   private static String notFoundMessage() {
     return "These tests need the program scheduled-db, which is neither on the path nor in /usr/bin."
-        + " Install it, or name the file in the system property "
+        + " Add the test dependency io.scheduleddb:scheduled-db-test, which contains it, or name"
+        + " the executable, the portable jar or a test node's URL in the system property "
         + PROPERTY
         + " or in the environment variable "
         + VARIABLE

@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -46,9 +48,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * must not run concurrently. Classes that inherit a static field share its node, so a cached Spring
  * context keeps working.
  *
- * <p>The extension needs the {@code scheduled-db} executable. It checks the system property {@code
- * scheduled-db.program}, the environment variable {@code SCHEDULED_DB}, the path, and {@code
- * /usr/bin}, in that order.
+ * <p>The system property {@code scheduled-db.program} or the environment variable {@code
+ * SCHEDULED_DB} can name the executable, the portable jar, or the URL of a running test node.
+ * Otherwise, the extension runs the jar in the artifact {@code scheduled-db-test}, or else {@code
+ * scheduled-db} from the path or {@code /usr/bin}. A jar needs an installed JDK 25.
  */
 public final class ScheduledDbExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -64,6 +67,7 @@ public final class ScheduledDbExtension
   private final Map<String, String> secrets;
   private final PayloadCodec codec;
   private final int maxCalls;
+  private final TestNodeLocation location;
   private final TestNodeHolder node;
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
@@ -78,19 +82,26 @@ public final class ScheduledDbExtension
       List<String> flags,
       Map<String, String> secrets,
       PayloadCodec codec,
-      int maxCalls) {
+      int maxCalls,
+      TestNodeLocation location) {
     this.secrets = secrets;
     this.start = start;
     this.flags = flags;
     this.codec = codec;
     this.maxCalls = maxCalls;
-    this.node = new TestNodeHolder(start, flags, codec);
+    this.location = location;
+    this.node = new TestNodeHolder(start, flags, codec, location);
   }
 
   /** Creates an extension whose clock starts at the time when the node starts. */
   public static ScheduledDbExtension start() {
     return new ScheduledDbExtension(
-        null, List.of(), Map.of(), PayloadCodec.plain(), DEFAULT_MAX_CALLS);
+        null,
+        List.of(),
+        Map.of(),
+        PayloadCodec.plain(),
+        DEFAULT_MAX_CALLS,
+        TestNodeLocation.DEFAULT);
   }
 
   /**
@@ -106,7 +117,12 @@ public final class ScheduledDbExtension
   /** Creates an extension whose clock starts at this instant in every test. */
   public static ScheduledDbExtension startingAt(Instant instant) {
     return new ScheduledDbExtension(
-        instant, List.of(), Map.of(), PayloadCodec.plain(), DEFAULT_MAX_CALLS);
+        instant,
+        List.of(),
+        Map.of(),
+        PayloadCodec.plain(),
+        DEFAULT_MAX_CALLS,
+        TestNodeLocation.DEFAULT);
   }
 
   /**
@@ -119,19 +135,19 @@ public final class ScheduledDbExtension
     String flag = name.replaceFirst("^--", "").toLowerCase(Locale.ROOT).replace('_', '-');
     List<String> all = new ArrayList<>(flags);
     all.add("--" + flag + "=" + value);
-    return new ScheduledDbExtension(start, List.copyOf(all), secrets, codec, maxCalls);
+    return new ScheduledDbExtension(start, List.copyOf(all), secrets, codec, maxCalls, location);
   }
 
   /** Returns a copy of this extension whose node has this secret in every test. */
   public ScheduledDbExtension withSecret(String name, String value) {
     Map<String, String> all = new HashMap<>(secrets);
     all.put(name, value);
-    return new ScheduledDbExtension(start, flags, Map.copyOf(all), codec, maxCalls);
+    return new ScheduledDbExtension(start, flags, Map.copyOf(all), codec, maxCalls, location);
   }
 
   /** Returns a copy of this extension whose {@link #client()} converts payloads with this codec. */
   public ScheduledDbExtension withPayloadCodec(PayloadCodec codec) {
-    return new ScheduledDbExtension(start, flags, secrets, codec, maxCalls);
+    return new ScheduledDbExtension(start, flags, secrets, codec, maxCalls, location);
   }
 
   /**
@@ -145,7 +161,44 @@ public final class ScheduledDbExtension
       throw new IllegalArgumentException(
           "the limit on calls is " + limit + "; expected 1 to " + MAX_CALLS);
     }
-    return new ScheduledDbExtension(start, flags, secrets, codec, limit);
+    return new ScheduledDbExtension(start, flags, secrets, codec, limit, location);
+  }
+
+  /**
+   * Returns a copy of this extension that uses a running test node instead of starting one. It
+   * deletes the node's data before each test, and leaves the node running.
+   */
+  public ScheduledDbExtension connectTo(String url) {
+    return connectTo(() -> url);
+  }
+
+  /**
+   * Like {@link #connectTo(String)}, for a URL that is known only after a container has started.
+   */
+  public ScheduledDbExtension connectTo(Supplier<String> url) {
+    return at(
+        new TestNodeLocation(
+            () -> Objects.requireNonNull(url.get(), "the test node's URL is null"),
+            location.receiverHost()));
+  }
+
+  /**
+   * Returns a copy of this extension whose {@link #receiver()} listens on all interfaces, so that a
+   * node in a container can call it.
+   *
+   * @param host the node's name for this machine, such as {@code host.docker.internal}
+   * @throws IllegalArgumentException if this is not a host name or an IP address
+   */
+  public ScheduledDbExtension withReceiverHost(String host) {
+    if (!host.matches("[\\w.-]+|\\[[\\p{XDigit}:]+]")) {
+      throw new IllegalArgumentException(
+          "the receiver's host is \"" + host + "\"; expected a name without a scheme or port");
+    }
+    return at(new TestNodeLocation(location.url(), host));
+  }
+
+  private ScheduledDbExtension at(TestNodeLocation other) {
+    return new ScheduledDbExtension(start, flags, secrets, codec, maxCalls, other);
   }
 
   @Override
@@ -206,7 +259,7 @@ public final class ScheduledDbExtension
    */
   public synchronized String url() {
     isUrlKnown = true;
-    return (node.running() == null ? node.open() : running()).node().url();
+    return (node.running() == null ? node.open() : running()).url();
   }
 
   /**
@@ -299,8 +352,7 @@ public final class ScheduledDbExtension
 
   /** Deletes all jobs, clears the receiver, and resets the clock to its starting time. */
   public void reset() {
-    client().send(ApiRequest.post("/test/reset").repeatable());
-    receiver().reset();
+    running().reset();
     storeSecrets();
   }
 

@@ -1,9 +1,12 @@
 package io.scheduleddb.junit;
 
+import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.ScheduledDbClient;
 import java.net.URI;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,15 +30,43 @@ final class TestNodeHolder {
   private final @Nullable Instant start;
   private final List<String> flags;
   private final PayloadCodec codec;
+  private final TestNodeLocation location;
   private volatile @Nullable Running running;
   private int lastPort;
 
-  record Running(NodeProcess node, ScheduledDbClient client, CallReceiver receiver) {}
+  /**
+   * A node that is in use.
+   *
+   * @param process null if the node was already running
+   * @param start the time after a reset, or null for the node's initial time
+   */
+  record Running(
+      @Nullable NodeProcess process,
+      String url,
+      @Nullable Instant start,
+      ScheduledDbClient client,
+      CallReceiver receiver) {
+    void reset() {
+      ApiRequest request = ApiRequest.post("/test/reset").repeatable();
+      try {
+        client.send(start == null ? request : request.field("now", start.toString()));
+      } catch (ApiException e) {
+        if (e.status() == 404 || e.status() == 401) {
+          throw new IllegalStateException(
+              url + " is not a test node; start one with scheduled-db dev", e);
+        }
+        throw e;
+      }
+      receiver.reset();
+    }
+  }
 
-  TestNodeHolder(@Nullable Instant start, List<String> flags, PayloadCodec codec) {
+  TestNodeHolder(
+      @Nullable Instant start, List<String> flags, PayloadCodec codec, TestNodeLocation location) {
     this.start = start;
     this.flags = flags;
     this.codec = codec;
+    this.location = location;
   }
 
   @Nullable Running running() {
@@ -49,12 +80,38 @@ final class TestNodeHolder {
     }
     Running current = running;
     if (current == null) {
-      NodeProcess node = launch();
-      ScheduledDbClient client = ScheduledDbClient.builder(node.url()).payloadCodec(codec).build();
-      current = new Running(node, client, new CallReceiver());
+      String url = location.url().get();
+      if (url == null) {
+        NodeProcess process = launch();
+        current = attach(process, process.url(), null);
+      } else {
+        current = connect(url);
+      }
       running = current;
     }
     return current;
+  }
+
+  private Running attach(@Nullable NodeProcess process, String url, @Nullable Instant now) {
+    ScheduledDbClient client = ScheduledDbClient.builder(url).payloadCodec(codec).build();
+    return new Running(process, url, now, client, new CallReceiver(location.receiverHost()));
+  }
+
+  private Running connect(String url) {
+    if (!flags.isEmpty()) {
+      throw new IllegalStateException(
+          "withSetting can't change the running node at %s; pass %s to scheduled-db dev instead"
+              .formatted(url, flags.get(0).split("=", 2)[0]));
+    }
+    Running connected =
+        attach(null, url, start == null ? Instant.now().truncatedTo(ChronoUnit.SECONDS) : start);
+    try {
+      connected.reset();
+      return connected;
+    } catch (RuntimeException e) {
+      connected.receiver.close();
+      throw e;
+    }
   }
 
   private NodeProcess launch() {
@@ -81,7 +138,7 @@ final class TestNodeHolder {
 
   private void evict() {
     Running current = running;
-    lastPort = current == null ? 0 : URI.create(current.node.url()).getPort();
+    lastPort = current == null ? 0 : URI.create(current.url).getPort();
     close();
   }
 
@@ -89,7 +146,9 @@ final class TestNodeHolder {
     Running current = running;
     running = null;
     if (current != null) {
-      current.node.close();
+      if (current.process != null) {
+        current.process.close();
+      }
       current.receiver.close();
     }
   }
