@@ -1,4 +1,4 @@
-import { inspect } from 'node:util';
+import { inspect, types } from 'node:util';
 import type { Problem, ProblemError } from './schemas.js';
 
 /** The base class of the errors that this package defines. */
@@ -81,7 +81,8 @@ export class UnavailableError extends ScheduledDbError {
 export class WebhookVerificationError extends ScheduledDbError {}
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error
+  // Under Jest, the errors of Node.js come from another realm.
+  return error instanceof Error || types.isNativeError(error)
     ? String(error.message || error.name)
     : typeof error === 'string'
       ? error

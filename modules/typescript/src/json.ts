@@ -1,6 +1,8 @@
 // JSON without silent changes: JSON.parse rounds large integers, and JSON.stringify turns NaN, an invalid Date or a Map
 // into null or {}.
+
 import { randomUUID } from 'node:crypto';
+import { types } from 'node:util';
 
 /** Deeper than any request that the server accepts. Also ends the search of a circular value. */
 const MAX_DEPTH = 64;
@@ -103,7 +105,7 @@ function describeLoss(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || isPlain(value)) {
     return undefined;
   }
-  if (value instanceof Date) {
+  if (types.isDate(value)) {
     return Number.isNaN(value.getTime()) ? 'an invalid Date' : undefined;
   }
   const type = Object.prototype.toString.call(value).slice('[object '.length, -1);

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { types } from 'node:util';
 
 export interface RequestOptions {
   /** Aborts the request, which may still take effect. */
@@ -53,7 +54,7 @@ export function queryString(query: object = {}): string {
       throw new TypeError(`The filter ${name} is an empty list; give at least one value, or omit the filter`);
     }
     return (value === undefined ? [] : [value].flat()).map(
-      (each) => `${name}=${encodeURIComponent(each instanceof Date ? each.toISOString() : String(each))}`,
+      (each) => `${name}=${encodeURIComponent(types.isDate(each) ? each.toISOString() : String(each))}`,
     );
   });
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;

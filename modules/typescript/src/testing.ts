@@ -2,8 +2,9 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ScheduledDb } from './client.js';
-import { ScheduledDbError } from './errors.js';
+import { ApiError, ScheduledDbError } from './errors.js';
 import type { HandlerMethods } from './handlers.js';
+import { findJava } from './java-finder.js';
 import type { Handler } from './leased-job.js';
 import type { Worker, WorkerOptions } from './worker.js';
 
@@ -14,7 +15,10 @@ const KEPT_LOG_CHARACTERS = 4000;
 export interface TestNodeOptions {
   /** The initial time of the clock. Default: the current time. */
   now?: Date | string | undefined;
-  /** The `scheduled-db` executable. Default: `SCHEDULED_DB`, or else the one on the path. */
+  /**
+   * The `scheduled-db` executable, the portable jar, or the URL of a running test node. Default: `SCHEDULED_DB`, or
+   * else the executable on the path.
+   */
   program?: string | undefined;
   /** Flags of `scheduled-db dev` without their dashes, such as `{ 'signing-secret': 'signing' }`. */
   settings?: Record<string, string | number> | undefined;
@@ -39,6 +43,8 @@ export class TestNode {
   readonly client: ScheduledDb;
   readonly #workers: Worker[] = [];
   readonly #stop: () => Promise<void>;
+  /** The initial time, if it isn't the one that the node was started with. */
+  #start: Date | string | undefined;
 
   private constructor(
     readonly url: string,
@@ -50,11 +56,23 @@ export class TestNode {
 
   /** Starts a node on a free port, and waits until it is ready. */
   static async start({ now, program, settings = {} }: TestNodeOptions = {}): Promise<TestNode> {
-    const flags = { port: 0, ...(now && { now: now instanceof Date ? now.toISOString() : now }), ...settings };
+    const location = program ?? (process.env.SCHEDULED_DB || 'scheduled-db');
+    if (/^https?:\/\//.test(location)) {
+      const [setting] = Object.keys(settings);
+      if (setting) {
+        throw new ScheduledDbError(
+          `settings can't change the running node at ${location}; pass --${setting} to scheduled-db dev instead`,
+        );
+      }
+      return TestNode.connect(location, { now });
+    }
+    const flags = { port: 0, ...(now && { now: typeof now === 'string' ? now : now.toISOString() }), ...settings };
     const args = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, String(value)]);
-    const child = spawn(program ?? (process.env.SCHEDULED_DB || 'scheduled-db'), ['dev', ...args]);
+    const child = location.endsWith('.jar')
+      ? spawn(findJava(), ['-XX:TieredStopAtLevel=1', '-jar', location, 'dev', '--watch-stdin', ...args])
+      : spawn(location, ['dev', ...args]);
     const closed = new Promise<void>((resolve) => child.once('close', resolve));
-    const url = await ready(child);
+    const url = await ready(child, location);
     // A test that never calls stop() must not hang. The node exits when its standard input closes.
     for (const handle of [child, child.stdin, child.stdout, child.stderr]) {
       (handle as { unref?(): void }).unref?.();
@@ -66,6 +84,18 @@ export class TestNode {
       child.stderr.destroy();
       return closed;
     });
+  }
+
+  /** Connects to a running test node, such as one in a container, and deletes its data. `stop` leaves it running. */
+  static async connect(url: string, { now }: Pick<TestNodeOptions, 'now'> = {}): Promise<TestNode> {
+    const node = new TestNode(url, async () => {});
+    node.#start = now ?? new Date(new Date().setUTCMilliseconds(0));
+    await node.reset().catch((error) => {
+      throw error instanceof ApiError && [401, 404].includes(error.status)
+        ? new ScheduledDbError(`${url} is not a test node; start one with scheduled-db dev`, { cause: error })
+        : error;
+    });
+    return node;
   }
 
   /** Starts a worker that stops when the node is reset or stopped, and waits until the node knows it. */
@@ -95,7 +125,11 @@ export class TestNode {
   /** Deletes all data, and sets the clock to `now` or to its initial time. */
   async reset(now?: Date | string): Promise<void> {
     await this.#stopWorkers();
-    await this.client.request('POST', '/test/reset', { body: { now }, repeatable: true, timeoutMs: START_TIMEOUT_MS });
+    await this.client.request('POST', '/test/reset', {
+      body: { now: now ?? this.#start },
+      repeatable: true,
+      timeoutMs: START_TIMEOUT_MS,
+    });
   }
 
   /** Stops the node, which deletes its data. */
@@ -116,7 +150,7 @@ export class TestNode {
 }
 
 /** Returns the URL that the node prints when it is ready. */
-function ready(child: ChildProcessWithoutNullStreams): Promise<string> {
+function ready(child: ChildProcessWithoutNullStreams, program: string): Promise<string> {
   let log = '';
   child.stderr.setEncoding('utf8').on('data', (text) => {
     log = (log + text).slice(-KEPT_LOG_CHARACTERS);
@@ -125,10 +159,12 @@ function ready(child: ChildProcessWithoutNullStreams): Promise<string> {
     const fail = (reason: string) => {
       clearTimeout(timer);
       child.kill();
-      reject(new ScheduledDbError(`${child.spawnfile} dev ${reason}\n${log}`.trim()));
+      reject(new ScheduledDbError(`${program} dev ${reason}\n${log}`.trim()));
     };
     const timer = setTimeout(() => fail(`wasn't ready after ${START_TIMEOUT_MS / 1000} s`), START_TIMEOUT_MS);
-    child.once('error', ({ message }) => fail(`can't be started (${message}); install it, or set SCHEDULED_DB`));
+    child.once('error', ({ message }) =>
+      fail(`can't be started (${message}); install it, or set SCHEDULED_DB to the portable jar`),
+    );
     child.once('close', (status) => fail(`exited with status ${status}`));
     createInterface(child.stdout).on('line', (line) => {
       const url = /^\{"url":"([^"]+)"/.exec(line)?.[1];
