@@ -20,6 +20,7 @@ public enum ExternalProgram {
   CHROMIUM,
   CURL,
   DPKG_DEB,
+  GIT,
   GO,
   HELM,
   IP,

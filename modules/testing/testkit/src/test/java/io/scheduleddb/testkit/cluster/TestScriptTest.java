@@ -98,6 +98,7 @@ class TestScriptTest {
         Not run because of a failure:
           SDK tests
           TypeScript SDK
+          installation
           planted faults
         Skipped tests:
             1 in PageTest: not installed: absent-tool
@@ -122,6 +123,7 @@ class TestScriptTest {
         "sh dash scripts\nabsent-tool its-package pages\n");
     script("mvnw", MAVEN);
     script("scripts/test-typescript", "#!/bin/sh\n! test -e sdk-is-broken\n");
+    script("scripts/test-installation", "#!/bin/sh\n");
     script("scripts/mutate", "#!/bin/sh\n");
     ProcessBuilder builder =
         new ProcessBuilder("sh", "scripts/test", option).directory(project.toFile());

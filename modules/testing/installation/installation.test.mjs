@@ -1,0 +1,15 @@
+// The suites share one process, so that the release is staged once, while npm downloads the other packages.
+import { after, describe } from 'node:test';
+import { jarTests } from './jar.mjs';
+import { mavenTests } from './maven.mjs';
+import { npmTests } from './npm.mjs';
+import { releaseTests } from './release.mjs';
+import { cleanUp } from './support.mjs';
+
+describe('installation', { concurrency: true }, () => {
+  after(cleanUp);
+  describe('the staged release', { concurrency: 1 }, releaseTests);
+  describe('the portable jar', { concurrency: 1 }, jarTests);
+  describe('the Maven repository', { concurrency: 1 }, mavenTests);
+  describe('the npm package', { concurrency: 1 }, npmTests);
+});

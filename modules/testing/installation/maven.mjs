@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { it } from 'node:test';
+import {
+  directory,
+  JAR_ARGUMENTS,
+  JAVA,
+  JDK_17,
+  newProject,
+  RELEASE,
+  ROOT,
+  read,
+  run,
+  staged,
+  startNode,
+} from './support.mjs';
+
+/** Returns a local repository that shares the user's downloads, except for those of Scheduled-DB. */
+function localRepository() {
+  for (const [parent, omitted] of [
+    ['', 'io'],
+    ['io', 'scheduleddb'],
+  ]) {
+    const source = `${homedir()}/.m2/repository/${parent}`;
+    for (const name of existsSync(source) ? readdirSync(source) : []) {
+      if (name !== omitted) symlinkSync(`${source}/${name}`, `${directory(`repository/${parent}`)}/${name}`);
+    }
+  }
+  return directory('repository');
+}
+
+const firstXml = (page) => /^```xml\n(.*?)^```/ms.exec(read(`${ROOT}/docs/${page}.md`))[1];
+
+export function mavenTests() {
+  it('lets a new Spring Boot project pass its tests', async (t) => {
+    await staged;
+    const project = newProject('spring-boot');
+    const pom = read(`${project}/pom.xml`).replace(/<!-- From docs\/(\w+)\.md -->/g, (_, page) => firstXml(page));
+    writeFileSync(`${project}/pom.xml`, pom.replace('/path/to/release', RELEASE));
+    const running = await startNode(t, project, [JAVA, ...JAR_ARGUMENTS, 'dev', '--port=0']);
+    // The function prefers the wrapper, and falls back to an installed Maven.
+    const maven = ['sh', '-c', '. scripts/lib/project.sh && maven "$@"', 'scripts/maven'];
+    const home = /^Maven home: (.*)/m.exec(await run(ROOT, [...maven, '--version']))[1];
+    const options = [
+      `-Dmaven.repo.local=${localRepository()}`,
+      `-Drunning.url=${running.url}`,
+      `-DargLine=${JAR_ARGUMENTS[0]}`,
+    ];
+    const output = await run(project, [`${home}/bin/mvn`, '-B', '-ntp', 'test', ...options], {
+      JAVA_HOME: JDK_17 ?? process.env.JAVA_HOME,
+      // The extension has to find the JDK 25 by itself, unless that is in an unusual place.
+      JAVA25_HOME: JAVA.startsWith('/usr/lib/jvm/') ? '' : process.env.JAVA_HOME,
+      MAVEN_OPTS: `${JAR_ARGUMENTS[0]} -XX:+UseSerialGC`,
+      XDG_CACHE_HOME: directory('cache'),
+    });
+    assert.match(output, /Tests run: 5, Failures: 0, Errors: 0, Skipped: 0$/m);
+    assert.ok((await fetch(`${running.url}/test/clock`)).ok);
+  });
+}

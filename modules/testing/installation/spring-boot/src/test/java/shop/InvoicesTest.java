@@ -1,0 +1,54 @@
+package shop;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.junit.ScheduledDbExtension;
+import io.scheduleddb.spring.JobDeclarations;
+import io.scheduleddb.spring.ScheduledDbJobs;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import shop.Invoices.Order;
+
+@SpringBootTest
+class InvoicesTest {
+  @RegisterExtension
+  static final ScheduledDbExtension scheduler =
+      ScheduledDbExtension.startingAt("2027-03-01T00:00:00Z");
+
+  @Autowired ScheduledDbJobs jobs;
+  @Autowired Invoices invoices;
+
+  @DynamicPropertySource
+  static void connect(DynamicPropertyRegistry properties) {
+    properties.add("scheduled-db.url", scheduler::url);
+  }
+
+  @BeforeEach
+  void declareJobs(@Autowired JobDeclarations declarations) {
+    declarations.synchronize();
+  }
+
+  @Test
+  void sendsTheInvoice() {
+    jobs.create(NewJob.in(Duration.ZERO).handler("send-invoice").payload(new Order(1)));
+    scheduler.advance(Duration.ofSeconds(1));
+    assertTrue(invoices.sent.contains(1L));
+  }
+
+  @Test
+  void sendsADelayedInvoiceWhenItIsDue() {
+    jobs.create(NewJob.in(Duration.ofDays(30)).handler("send-invoice").payload(new Order(2)));
+    scheduler.advance(Duration.ofDays(29));
+    assertFalse(invoices.sent.contains(2L));
+    scheduler.advance(Duration.ofDays(1));
+    assertTrue(invoices.sent.contains(2L));
+  }
+}
