@@ -5,6 +5,7 @@ import { Dialogs, toast, Toasts } from './components/dialogs.js';
 import { loaded } from './components/page.js';
 import { apiEvents, get, request } from './lib/api.js';
 import { HEARTBEAT_SECONDS, HEARTBEAT_TIMEOUT_MS, useConnection } from './lib/connection.js';
+import { moveOnArrow, searchOnSlash } from './lib/shortcuts.js';
 import { useData } from './lib/use-data.js';
 import { ConnectionBanner } from './shell/banners.js';
 import { withNamespaces } from './shell/namespace-menu.js';
@@ -47,25 +48,10 @@ function App({ signInError }) {
   return html`<${Shell} user=${user} onSignOut=${signOut} onNamespacesChange=${reload} />`;
 }
 
-/** @param {KeyboardEvent} event */
-function focusSearchOnSlash(event) {
-  const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select, dialog');
-  if (event.key !== '/' || isTyping) {
-    return;
-  }
-  event.preventDefault();
-  const search = document.querySelector('input[type=search]');
-  if (search instanceof HTMLElement) {
-    search.focus();
-  } else if (!document.querySelector('form.editor')) {
-    // Leaving a form would discard its input.
-    location.hash = '#/jobs';
-  }
-}
-
 // Apply the theme before the first paint.
 document.documentElement.dataset.theme = localStorage.getItem('theme') || '';
-addEventListener('keydown', focusSearchOnSlash);
+addEventListener('keydown', searchOnSlash);
+addEventListener('keydown', moveOnArrow);
 apiEvents.onWarning = text => toast(`Warning: ${text}`);
 completeSignIn().then(() => null, error => error).then(signInError =>
   render(html`<${App} signInError=${signInError} /><${Toasts} /><${Dialogs} />`, document.body));

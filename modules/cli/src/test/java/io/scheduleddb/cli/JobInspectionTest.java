@@ -251,4 +251,26 @@ class JobInspectionTest extends CommandLineTest {
     assertEquals(0, runInNewYork("jobs", "redeliver", "a", "--failed-children"), this::err);
     assertEquals("POST " + path + "/redeliver {\"failed_children\":true}", requests.getLast());
   }
+
+  @Test
+  void theChildrenOfAnExecutionCanBeListed() {
+    responses.put("GET /jobs?parent=a%401&limit=5", "{\"jobs\":[{\"id\":\"b\"}]}");
+    assertEquals(
+        0, run("jobs", "list", "--parent", "a@1", "--limit", "5", "-o", "name"), this::err);
+    assertEquals("b\n", out());
+  }
+
+  @Test
+  void aJobShowsItsSleepingExecution() {
+    responses.put("GET /jobs/a", "{\"id\":\"a\",\"handler\":\"h\"}");
+    for (String path :
+        List.of("/jobs/a/next?count=5", "/jobs/a/executions?limit=5", "/leases?job=a&limit=5")) {
+      responses.put("GET " + path, "{}");
+    }
+    responses.put(
+        "GET /executions?job=a&status=waiting&limit=5",
+        "{\"executions\":[{\"waiting_for\":\"sleep\",\"resumes_at\":\"2026-12-26T08:00:00Z\"}]}");
+    assertEquals(0, runInNewYork("jobs", "get", "a"), this::err);
+    assertTrue(out().contains("Waiting for: sleep, until 2026-12-26 03:00:00"), this::out);
+  }
 }

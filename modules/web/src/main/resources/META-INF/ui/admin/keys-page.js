@@ -36,6 +36,7 @@ const remove = ({ id, name }) => confirmAction({
   title: `Delete the key ${name}?`,
   text: 'Clients and dashboard sessions that use it lose access immediately.',
   action: 'Delete',
+  risky: true,
   run: async () => {
     await request('DELETE', `/keys/${encodeURIComponent(id)}`);
     toast(`${name} was deleted.`);

@@ -62,6 +62,7 @@ const remove = secret => confirmAction({
   title: `Delete the secret ${secret.name}?`,
   text: 'The calls of jobs that still refer to it will fail.',
   action: 'Delete',
+  risky: true,
   run: async () => {
     await request('DELETE', pathOf(secret, secretPath(secret.name)));
     toast(`${secret.name} was deleted.`);

@@ -73,6 +73,7 @@ export function CalendarsPage({ route: { rest: [name] }, can }) {
   const remove = calendar => confirmAction({
     title: `Delete the calendar ${calendar}?`,
     action: 'Delete',
+    risky: true,
     run: async () => {
       await request('DELETE', calendarPath(calendar));
       toast(`${calendar} was deleted.`);

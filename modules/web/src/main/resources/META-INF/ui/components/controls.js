@@ -1,5 +1,5 @@
 // Buttons, tabs and copyable text.
-import { html, useRef, useState } from '../standalone.module.js';
+import { html, useLayoutEffect, useRef, useState } from '../standalone.module.js';
 import { toast } from './dialogs.js';
 
 /**
@@ -57,8 +57,25 @@ export const CopyButton = ({ text, label }) => html`
   <${ActionButton} class="plain" aria-label="Copy ${label}"
     run=${() => copy(text).then(() => toast('Copied to the clipboard.'))}>Copy<//>`;
 
-/** @param {{text: string, label: string, exact?: string}} props `exact` is copied instead of the formatted `text` */
-export const CodeBlock = ({ text, label, exact = text }) => html`
-  <div class="code">
-    <pre tabindex="0" data-label=${label}>${text}</pre><${CopyButton} text=${exact} label=${label} />
-  </div>`;
+/**
+ * @param {object} props
+ * @param {string} props.text
+ * @param {string} props.label
+ * @param {string} [props.exact] is copied instead of the formatted `text`
+ * @param {boolean} [props.tall] shows more lines, without wrapping them
+ * @param {boolean} [props.showsEnd] keeps the last line in view, unless the user has scrolled up
+ */
+export function CodeBlock({ text, label, exact = text, tall, showsEnd }) {
+  const block = useRef(/** @type {HTMLElement|null} */ (null));
+  const { scrollTop = 0, clientHeight = 0, scrollHeight = 0 } = (showsEnd && block.current) || {};
+  const wasAtEnd = scrollHeight - scrollTop - clientHeight < 2;
+  useLayoutEffect(() => {
+    if (showsEnd && wasAtEnd) {
+      block.current?.scrollTo(0, block.current.scrollHeight);
+    }
+  }, [text]);
+  return html`
+    <div class="code ${tall ? 'tall' : ''}">
+      <pre ref=${block} tabindex="0" data-label=${label}>${text}</pre><${CopyButton} text=${exact} label=${label} />
+    </div>`;
+}

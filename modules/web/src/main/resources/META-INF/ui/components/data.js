@@ -65,3 +65,9 @@ export const Progress = ({ label, fraction, bad }) => html`
   <span class="progress ${bad ? 'bad' : ''}">
     <progress aria-label=${label} max="1" value=${fraction} /><span>${percent(fraction)}</span>
   </span>`;
+
+/** @type {(message: string) => View} the first lines of an error, without the packages of Java's exceptions */
+export const briefError = message => html`
+  <bdi class="clamped" title=${message}>
+    ${message.replace(/\b([a-z]\w*\.)+(?=[A-Z]\w*(Exception|Error)\b)/g, '')}
+  </bdi>`;

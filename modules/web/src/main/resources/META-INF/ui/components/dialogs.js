@@ -8,7 +8,9 @@ const TOAST_MS = 8_000;
  * @typedef {object} Confirmation
  * @property {string} title
  * @property {View} [text] the content below the title
- * @property {string} action the label of the confirm button
+ * @property {string} action the label of the confirm button, which names its effect
+ * @property {boolean} [risky] the action destroys or repeats work, so the focus starts on "Back"
+ * @property {{action: string, run: () => Promise<unknown>}} [alternative] a second choice
  * @property {{label: string, value?: string, multiline?: boolean, [attribute: string]: unknown}[]} [inputs] fields
  *   and their HTML attributes. The value of a checkbox is empty unless it is checked
  * @property {(...values: string[]) => Promise<unknown>} [run] performs the action. If it throws, the dialog stays
@@ -50,7 +52,7 @@ export function Dialogs() {
 }
 
 /** @param {Confirmation & {onClosed: () => void}} props */
-function Dialog({ title, text, action, inputs = [], run, onClosed }) {
+function Dialog({ title, text, action, risky, alternative, inputs = [], run, onClosed }) {
   const [values, setValues] = useState(inputs.map(input => input.value ?? ''));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
   const [busy, setBusy] = useState(false);
@@ -62,11 +64,11 @@ function Dialog({ title, text, action, inputs = [], run, onClosed }) {
     dialog.current?.close();
     onClosed();
   };
-  /** @param {Event} event */
-  const submit = event => {
+  /** @type {(event: Event, chosen?: Confirmation['run']) => void} */
+  const submit = (event, chosen = run) => {
     event.preventDefault();
     setBusy(true);
-    Promise.resolve(run?.(...values)).then(close, failure => {
+    Promise.resolve(chosen?.(...values)).then(close, failure => {
       setError(failure);
       setBusy(false);
       // A second press of Escape closes a dialog even while it is busy, which would hide the error.
@@ -98,8 +100,11 @@ function Dialog({ title, text, action, inputs = [], run, onClosed }) {
           </label>`)}
         <${ErrorNotice} error=${error} />
         <div class="row">
-          <button class="first" disabled=${busy}>${action}</button>
-          ${run && html`<button type="button" disabled=${busy} onClick=${cancel}>Back</button>`}
+          <button class="first ${risky ? 'danger' : ''}" disabled=${busy}>${action}</button>
+          ${alternative && html`
+            <button type="button" disabled=${busy}
+              onClick=${event => submit(event, alternative.run)}>${alternative.action}</button>`}
+          ${run && html`<button type="button" autofocus=${risky} disabled=${busy} onClick=${cancel}>Back</button>`}
         </div>
       </form>
     </dialog>`;

@@ -7,6 +7,7 @@ const HOUR_MS = 3_600_000;
 /** @type {Record<string, [label: string, hours: number]>} by the value of the `since` filter */
 const PERIODS = {
   '1h': ['Last hour', 1],
+  '6h': ['Last 6 hours', 6],
   '24h': ['Last 24 hours', 24],
   '7d': ['Last 7 days', 168],
   '30d': ['Last 30 days', 720],

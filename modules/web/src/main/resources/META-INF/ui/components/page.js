@@ -16,7 +16,9 @@ export function Page({ title, parent, actions, children }) {
   }, [title]);
   useLayoutEffect(() => {
     if (!isFirstPage) {
-      document.getElementById('title')?.focus({ preventScroll: true });
+      if (!document.activeElement?.matches('main [type=search]')) {
+        document.getElementById('title')?.focus({ preventScroll: true });
+      }
       scrollTo(0, 0);
     }
     isFirstPage = false;
@@ -66,7 +68,7 @@ export function Panel({ title, actions, children, flush }) {
 }
 
 /** @type {(text: string) => string} the server's messages start in lowercase, often with a name that must stay so */
-const asSentence = text => /^(the|this|that|there|an?|no|only|you|your) /.test(text)
+export const asSentence = text => /^(the|this|that|there|an?|no|only|you|your|all|its) /.test(text)
   ? text.charAt(0).toUpperCase() + text.slice(1)
   : text;
 

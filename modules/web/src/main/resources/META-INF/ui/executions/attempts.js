@@ -1,15 +1,16 @@
 // The timeline of an execution's attempts, and the details of one attempt.
 import { html } from '../standalone.module.js';
-import { facts } from '../components/data.js';
+import { briefError, facts } from '../components/data.js';
 import { Empty, loaded, Panel } from '../components/page.js';
 import { statusColor, statusLabel } from '../components/status.js';
-import { get } from '../lib/api.js';
 import { dateTime, elapsed, timeOfDay } from '../lib/format.js';
-import { executionPath, query } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
+import { loadExecution } from './execution-api.js';
 import { resultOf } from './execution-table.js';
 import { RequestView, ResponseView } from './http-views.js';
-import { LeasePanel } from './leases.js';
+import { InputView, ReportView } from './worker-views.js';
+
+/** @import { LoadedExecution } from './execution-api.js' */
 
 /** @type {(attempt: Api.Attempt) => string} */
 const colorOf = attempt => attempt.error_type ? 'bad' : 'good';
@@ -38,9 +39,9 @@ export function AttemptTimeline({ execution, lease, selected, onSelect }) {
           <button aria-pressed=${String(i === selected)} aria-label="Attempt ${attempt.attempt}: ${resultOf(attempt)}"
             onClick=${() => onSelect(i)}>
             <b>Attempt ${attempt.attempt}</b><small>${timeOfDay(attempt.started_at)}</small>
-            <bdi>${resultOf(attempt)}</bdi>
+            ${briefError(resultOf(attempt))}
             <small>
-              Took ${elapsed(attempt.response_time_ms)}
+              Took ${elapsed(attempt.response_time_ms)}${attempt.worker && html` on <bdi>${attempt.worker}</bdi>`}
               ${i > 0 && `, after a wait of ${elapsed(Math.max(0, backoff(i)))}`}
             </small>
           </button>
@@ -53,37 +54,40 @@ export function AttemptTimeline({ execution, lease, selected, onSelect }) {
     </ol>`;
 }
 
-/** @param {{execution: Api.ExecutionDetails, attempt?: Api.Attempt, lease?: Api.Lease}} props */
-export function AttemptDetails({ execution, attempt, lease }) {
+/** @param {{latest: LoadedExecution, index: number}} props shows the attempt at `index`, which is -1 without any */
+export function AttemptDetails({ latest, index }) {
+  const { job_id: id, scheduled_at: at, attempts } = latest.execution;
+  const number = index < attempts.length - 1 ? attempts[index].attempt : undefined;
+  const earlier = useData(async () => number ? loadExecution(id, at, number) : null, [id, at, number]);
+  return number ? loaded(earlier, data => data && attemptPanels(data, index)) : attemptPanels(latest, index);
+}
+
+/** @type {(data: LoadedExecution, index: number) => View} */
+function attemptPanels({ execution, input, results }, index) {
+  const attempt = execution.attempts[index];
   const suffix = attempt && execution.attempts.length > 1 ? ` of attempt ${attempt.attempt}` : '';
-  const isLatest = attempt === execution.attempts.at(-1);
-  const path = `${executionPath(execution.job_id, execution.scheduled_at)}${query({ attempt: attempt?.attempt })}`;
-  const earlier = useData(async () => isLatest ? null : (await get(path)).request, [path, isLatest]);
+  const handler = attempt?.handler;
   return html`
-    <div class="stack">
-      ${lease && html`<${LeasePanel} lease=${lease} />`}
-      ${attempt && html`
-        <${Panel} title="Response${suffix}">
-          <div class="stack compact">
-            <${ResponseView} response=${attempt} />
-            ${facts([
-              ['Started', dateTime(attempt.started_at, undefined, true)],
-              ['Lateness', elapsed(attempt.lateness_ms)],
-              ['Time in queue', attempt.queued_ms && elapsed(attempt.queued_ms)],
-              ['Retry-After', attempt.retry_after_ms && elapsed(attempt.retry_after_ms)],
-              ['Node', attempt.node_id],
-            ])}
-          </div>
-        <//>`}
-      ${execution.request && html`
-        <${Panel} title="Request${suffix}">
-          ${isLatest
-            ? html`<${RequestView} request=${execution.request} />`
-            : loaded(earlier, sent => sent && html`<${RequestView} request=${sent} />`)}
-        <//>`}
-      ${!attempt && !lease && !execution.request && html`
-        <div class="panel">
-          <${Empty}>${execution.outcome ? 'No call was made.' : 'No attempt has finished yet.'}<//>
-        </div>`}
-    </div>`;
+    ${attempt && html`
+      <${Panel} title=${handler ? `Attempt ${attempt.attempt}` : `Response${suffix}`}>
+        <div class="stack compact">
+          <${ResponseView} response=${results[index] ? { ...attempt, response_excerpt: undefined } : attempt} />
+          ${facts([
+            ['Worker', handler && (attempt.worker ? html`<bdi>${attempt.worker}</bdi>` : 'Unnamed')],
+            ['Handler', handler],
+            ['Started', dateTime(attempt.started_at, undefined, true)],
+            ['Lateness', !handler && elapsed(attempt.lateness_ms)],
+            ['Time in queue', (handler || attempt.queued_ms) && elapsed(attempt.queued_ms ?? 0)],
+            [handler ? 'Requested delay' : 'Retry-After', attempt.retry_after_ms && elapsed(attempt.retry_after_ms)],
+            ['Node', !handler && attempt.node_id],
+          ])}
+          <${ReportView} attempt=${attempt} result=${results[index]} />
+        </div>
+      <//>`}
+    ${execution.input && html`<${Panel} title="Input${suffix}"><${InputView} input=${input} /><//>`}
+    ${execution.request && html`<${Panel} title="Request${suffix}"><${RequestView} request=${execution.request} /><//>`}
+    ${!attempt && !execution.input && !execution.request && html`
+      <div class="panel">
+        <${Empty}>${execution.outcome ? 'No attempt was made.' : 'No attempt has finished yet.'}<//>
+      </div>`}`;
 }

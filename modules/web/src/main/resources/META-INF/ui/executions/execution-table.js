@@ -1,13 +1,14 @@
 // A table of executions.
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
-import { namespaceColumn, table } from '../components/data.js';
+import { briefError, namespaceColumn, table } from '../components/data.js';
+import { JobSummary } from '../components/job-summary.js';
 import { Empty } from '../components/page.js';
 import { Status } from '../components/status.js';
-import { dateTime, elapsed, humanize, relative } from '../lib/format.js';
+import { dateTime, elapsed, humanize, readableLimits, relative, timeOfDay } from '../lib/format.js';
 import { executionLink } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
-import { redeliverRow } from './redelivery.js';
+import { confirmRedelivery } from './redelivery.js';
 
 /** @typedef {Api.SettledExecution} ExecutionRow */
 
@@ -19,14 +20,18 @@ const WAITING_REASONS = {
   job_paused: 'The job is paused',
   deliveries_paused: 'Deliveries are paused',
   capacity: 'Waiting for delivery capacity',
+  children: 'Waiting for its children',
 };
 
 /** @type {(attempt: {http_status?: number, error_type?: string, error_message?: string}) => string} */
 export const resultOf = ({ http_status: status, error_type: type, error_message: message }) =>
-  message || (status ? `HTTP ${status}` : humanize(type ?? 'completed'));
+  readableLimits(message) || (status ? `HTTP ${status}` : humanize(type ?? 'completed'));
 
 /** @type {(execution: ExecutionRow) => string|undefined} what an open execution is waiting for */
-export function describeWait({ waiting_for: reason, next_attempt_at: nextAttempt }) {
+export function describeWait({ waiting_for: reason, next_attempt_at: nextAttempt, resumes_at: resumesAt }) {
+  if (reason === 'sleep') {
+    return `Sleeping${resumesAt ? ` until ${timeOfDay(resumesAt)}` : ''}`;
+  }
   if (reason) {
     return WAITING_REASONS[reason] ?? `Waiting for ${reason.replaceAll('_', ' ')}`;
   }
@@ -36,8 +41,12 @@ export function describeWait({ waiting_for: reason, next_attempt_at: nextAttempt
 /** @type {(execution: ExecutionRow) => View} */
 function details(execution) {
   const last = execution.attempts.at(-1);
-  const lines = [last && resultOf(last), describeWait(execution) ?? execution.reason].filter(Boolean);
-  return lines.length > 0 && html`<bdi>${lines[0]}</bdi>${lines[1] && html`<div class="sub">${lines[1]}</div>`}`;
+  const lines = [
+    (last?.error_type || last?.http_status) && resultOf(last),
+    describeWait(execution) ?? readableLimits(execution.reason),
+  ].filter(Boolean);
+  return lines.length > 0
+    && html`${briefError(String(lines[0]))}${lines[1] && html`<div class="sub">${lines[1]}</div>`}`;
 }
 
 /**
@@ -53,34 +62,43 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
   if (executions.length === 0) {
     return html`<${Empty}>${empty}<//>`;
   }
-  /** @type {(row: ExecutionRow, text: string) => View} */
-  const open = (row, text) =>
-    html`<a class="main" href=${linkOf(row, executionLink(row.job_id, row.scheduled_at))}>${text}</a>`;
+  /** @param {ExecutionRow} row */
+  const hrefOf = row => linkOf(row, executionLink(row.job_id, row.scheduled_at));
   /** @param {ExecutionRow} row */
   const canRedeliver = row => can?.trigger && row.outcome && row.outcome !== 'completed';
   return table(executions, [
-    showsJob && { label: 'Job', class: 'lead', cell: row => open(row, row.job_id) },
+    showsJob && {
+      label: 'Job',
+      class: 'lead job',
+      cell: row => html`
+        <${JobSummary} id=${row.job_id} name=${row.job_name} handler=${row.handler} queue=${row.queue}
+          payload=${row.payload_preview} href=${hrefOf(row)} />`,
+    },
     showsJob && namespaceColumn(),
     {
       label: `Scheduled time${zone ? ` (${zone})` : ''}`,
       class: showsJob ? 'time' : 'lead time',
       cell: row => html`
-        ${showsJob ? dateTime(row.scheduled_at, zone, true) : open(row, dateTime(row.scheduled_at, zone, true))}
+        ${showsJob
+          ? timeOfDay(row.scheduled_at)
+          : html`<a class="main" href=${hrefOf(row)}>${dateTime(row.scheduled_at, zone, true)}</a>`}
         <div class="sub">${relative(row.scheduled_at)}${row.origin !== 'scheduled' && `, ${row.origin}`}</div>`,
     },
     { label: 'State', class: 'tight', cell: row => html`<${Status} of=${row.state} />` },
     { label: 'Result', class: 'text', cell: details },
-    { label: 'Attempts', class: 'number', cell: row => row.attempts.at(-1)?.attempt },
+    !showsJob && executions.some(row => row.attempts.at(-1)?.worker)
+      && { label: 'Worker', class: 'text', cell: row => row.attempts.at(-1)?.worker },
     {
       label: 'Duration',
       class: 'number',
-      cell: row => row.attempts.slice(-1).map(attempt => elapsed(attempt.response_time_ms))[0],
+      cell: row => row.attempts.slice(-1).map(({ attempt, response_time_ms: millis }) => html`
+        ${elapsed(millis)}${attempt > 1 && html`<div class="sub">attempt ${attempt}</div>`}`)[0],
     },
     executions.some(canRedeliver) && {
       label: 'Actions',
       class: 'actions',
       cell: row => canRedeliver(row) && html`
-        <${ActionButton} class="plain" run=${() => redeliverRow(row, onChange)}>Redeliver<//>`,
+        <${ActionButton} class="plain" run=${() => confirmRedelivery(row, onChange, true)}>Redeliver<//>`,
     },
   ], row => `${row.namespace}/${row.webhook_id}`);
 }

@@ -2,7 +2,7 @@
 import { html } from '../standalone.module.js';
 import { CodeBlock } from '../components/controls.js';
 import { facts, muted } from '../components/data.js';
-import { elapsed, humanize } from '../lib/format.js';
+import { elapsed, humanize, readableLimits } from '../lib/format.js';
 import { indentIfJson } from '../lib/json-text.js';
 
 /** @param {{request: Api.AttemptRequest}} props */
@@ -30,10 +30,10 @@ export function ResponseView({ response }) {
   return html`
     <div>
       <span class="state ${errorType ? 'bad' : 'good'}">
-        ${status ? `HTTP ${status}` : humanize(errorType ?? 'completed')}
+        ${status ? `HTTP ${status}` : humanize(errorType?.replace('work_', '') ?? 'completed')}
       </span>
       ${' '}${muted(`in ${elapsed(response.response_time_ms)}`)}
     </div>
-    ${message && html`<bdi>${message}</bdi>`}
+    ${message && html`<bdi>${readableLimits(message)}</bdi>`}
     ${body && html`<${CodeBlock} text=${indentIfJson(body)} exact=${body} label="the response body" />`}`;
 }

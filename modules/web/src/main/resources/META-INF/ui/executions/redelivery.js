@@ -1,46 +1,142 @@
-// Redelivers one execution.
+// Redelivers one execution, and asks first wherever that could repeat or skip work.
+import { html } from '../standalone.module.js';
 import { confirmAction, toast } from '../components/dialogs.js';
+import { statusLabel } from '../components/status.js';
 import { get, post } from '../lib/api.js';
+import { plural } from '../lib/format.js';
 import { executionPath, jobPath, query } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
+import { loadSteps } from './execution-api.js';
+import { childCount, unsuccessfulChildren } from './steps.js';
 
-/** @typedef {Api.SettledExecution} ExecutionRow */
+/** @typedef {Pick<Api.SettledExecution, 'job_id'|'scheduled_at'|'namespace'|'outcome'>} Target */
 
-/** @type {(execution: ExecutionRow, options?: Api.RedeliveryRequest) => Promise<void>} */
+const UNSUCCESSFUL = ['failed', 'timeout', 'cancelled', 'missed', 'unknown'];
+
+/** @type {(execution: Target) => string} */
+const pathTo = execution => pathOf(execution, executionPath(execution.job_id, execution.scheduled_at));
+
+/** @type {(execution: Target, options?: Api.RedeliveryRequest) => Promise<void>} */
 async function redeliver(execution, options) {
-  await post(pathOf(execution, `${executionPath(execution.job_id, execution.scheduled_at)}/redeliver`), options);
-  toast('The execution was queued for redelivery.');
+  await post(`${pathTo(execution)}/redeliver`, options);
+  toast(`${options?.failed_children ? 'The children were' : 'The execution was'} queued for redelivery.`);
+}
+
+/** @type {(execution: Target) => Promise<Api.GraphJob[]>} the jobs whose failure caused an execution to be skipped */
+async function failedUpstream(execution) {
+  const path = `${jobPath(execution.job_id)}/graph${query({ scheduled_at: execution.scheduled_at })}`;
+  /** @type {Api.JobGraph} */
+  const { jobs } = await get(pathOf(execution, path));
+  const upstream = new Set([execution.job_id]);
+  for (const id of upstream) {
+    for (const predecessor of jobs.find(job => job.id === id && job.state === 'skipped')?.after ?? []) {
+      upstream.add(predecessor);
+    }
+  }
+  return jobs.filter(job => upstream.has(job.id) && job.scheduled_at && UNSUCCESSFUL.includes(job.state));
+}
+
+/** @type {(execution: Target, onChange?: () => void) => Promise<void>} */
+async function confirmBypass(execution, onChange) {
+  const { job_id: id, namespace } = execution;
+  const failed = await failedUpstream(execution);
+  const bypass = { action: `Run ${id} anyway`, run: () => redeliver(execution).then(onChange) };
+  const repair = {
+    action: `Redeliver ${failed.length === 1 ? failed[0].id : plural(failed.length, 'predecessor')}`,
+    run: () => Promise.all(failed.map(job =>
+      redeliver({ namespace, job_id: job.id, scheduled_at: job.scheduled_at ?? '' }))).finally(onChange),
+  };
+  await confirmAction({
+    title: `Run ${id} regardless of its predecessors?`,
+    text: failed.length === 0 ? 'It was skipped. A redelivery runs it and the jobs after it without waiting.' : html`
+      It was skipped because of:
+      <ul>${failed.map(job => html`<li><b>${job.id}</b>: ${statusLabel(job.state).toLowerCase()}</li>`)}</ul>
+      Redeliver that instead to resume the run in order. Otherwise ${id} and the jobs after it run without that work.`,
+    ...failed.length === 0 ? { ...bypass, risky: true } : { ...repair, alternative: bypass },
+  });
+}
+
+/** @type {(execution: Target, steps: Api.Step[]) => number} the children that `failed_children` would redeliver */
+export function repairableChildren({ outcome }, steps) {
+  const group = steps.findLast(step => unsuccessfulChildren(step) > 0);
+  return group && (outcome || !group.done) ? unsuccessfulChildren(group) - (group.cancelled ?? 0) : 0;
+}
+
+/** @type {(total: number) => string} */
+export const childRepairLabel = total => `Redeliver ${childCount(total, 'failed ')}`;
+
+/** @type {(execution: Target, total: number, onChange?: () => void) => Promise<void>} */
+export const confirmChildRepair = (execution, total, onChange) => confirmAction({
+  title: `${childRepairLabel(total)}?`,
+  text: execution.outcome === 'completed'
+    ? 'Only the children that are still unsuccessful run again. This execution and its counts stay as they are.'
+    : 'The execution resumes when they have ended. Its finished steps and completed children aren\'t repeated.',
+  action: `${childRepairLabel(total)}${execution.outcome === 'completed' ? '' : ' and resume'}`,
+  run: () => redeliver(execution, { failed_children: true }).then(onChange),
+  alternative: UNSUCCESSFUL.includes(execution.outcome ?? '')
+    ? { action: 'Resume without them', run: () => redeliver(execution).then(onChange) }
+    : undefined,
+});
+
+/** @type {(execution: Target, steps: number, onChange: () => void) => Promise<void>} */
+export const confirmRestart = (execution, steps, onChange) => confirmAction({
+  title: 'Restart this execution?',
+  text: 'The handler starts from the beginning. It repeats every step and sleep, and creates new children.',
+  action: `Discard ${plural(steps, 'step')} and restart`,
+  risky: true,
+  run: () => redeliver(execution, { restart: true }).then(onChange),
+});
+
+/** @type {(execution: Target, job: Api.Job) => string|undefined} why a redelivery would do the work twice */
+function repetitionWarning(execution, job) {
+  if (execution.outcome === 'completed') {
+    return 'This execution has completed, so its work is done a second time.';
+  }
+  const state = job.status === 'completed' ? 'has completed since' : 'is scheduled or running';
+  return job.type === 'one_time' && !UNSUCCESSFUL.includes(job.status)
+    ? `Another execution of this one-time job ${state}, so its work may be done twice.`
+    : undefined;
 }
 
 /**
  * Asks how to redeliver an execution, offering the options that apply to its job.
- * @param {ExecutionRow} execution
+ * @param {Target} execution
  * @param {() => void} [onChange]
+ * @param {boolean} [onlyIfNeeded] skips the question if nothing can be lost or repeated
  */
-export async function confirmRedelivery(execution, onChange) {
+export async function confirmRedelivery(execution, onChange, onlyIfNeeded = false) {
   const [job, dependents] = await Promise.all([
     get(pathOf(execution, jobPath(execution.job_id))),
     get(pathOf(execution, `/jobs${query({ after: execution.job_id, limit: 1 })}`)),
   ]);
+  if (job.after && execution.outcome === 'skipped') {
+    return confirmBypass(execution, onChange);
+  }
+  const warning = repetitionWarning(execution, job);
   const canResume = (job.handler || job.completion) && execution.outcome !== 'completed';
+  if (onlyIfNeeded && !warning && !canResume) {
+    return redeliver(execution).then(onChange);
+  }
+  const steps = job.handler && canResume ? await loadSteps(pathTo(execution)) : [];
+  if (!warning && repairableChildren(execution, steps) > 0) {
+    return confirmChildRepair(execution, repairableChildren(execution, steps), onChange);
+  }
   const options = [
     ...canResume ? [['resume', 'Resume from the last checkpoint instead of starting over']] : [],
     ...dependents.jobs.length > 0 ? [['include_dependents', 'Also repeat the jobs that depend on it']] : [],
   ];
-  await confirmAction({
+  return confirmAction({
     title: 'Redeliver this execution?',
-    text: 'It is delivered again with the same webhook-id, using the job\'s current settings.',
+    text: html`
+      ${warning && html`<p class="notice warn">${warning}</p>`}
+      It runs again with the same ${job.handler ? 'execution ID' : 'webhook-id'}, using the job's current settings.
+      ${steps.length > 0 && ' Its finished steps aren\'t repeated.'}`,
     inputs: options.map(([, label]) => ({ label, type: 'checkbox' })),
-    action: 'Redeliver',
+    action: warning ? 'Redeliver anyway' : 'Redeliver',
+    risky: Boolean(warning),
     run: (...checked) => {
       const chosen = options.filter((_, i) => checked[i]).map(([name]) => [name, true]);
       return redeliver(execution, Object.fromEntries(chosen)).then(onChange);
     },
   });
-}
-
-/** @type {(row: ExecutionRow, onChange?: () => void) => Promise<void>} asks first if a checkpoint could be lost */
-export async function redeliverRow(row, onChange) {
-  const job = await get(pathOf(row, jobPath(row.job_id)));
-  return job.handler || job.completion ? confirmRedelivery(row, onChange) : redeliver(row).then(onChange);
 }

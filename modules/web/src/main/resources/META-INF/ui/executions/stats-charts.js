@@ -52,8 +52,8 @@ function StatsChart({ stats, title, summary, barOf, filter, format }) {
 }
 
 /** @type {(counts: Counts) => Bar} */
-const callsBar = ({ calls, failed_calls: failed }) =>
-  ({ value: calls, failed, text: `${plural(calls, 'call')}, ${count(failed)} failed` });
+const attemptsBar = ({ calls, failed_calls: failed }) =>
+  ({ value: calls, failed, text: `${plural(calls, 'attempt')}, ${count(failed)} failed` });
 
 /** @type {(counts: Counts) => Bar} */
 const outcomeBar = counts => ({
@@ -64,16 +64,17 @@ const outcomeBar = counts => ({
     .map(([outcome, total]) => `${count(total)} ${statusLabel(outcome).toLowerCase()}`).join(', ') || 'none',
 });
 
-/** @type {(counts: Counts) => Bar} */
-const durationBar = ({ calls, response_time_mean_ms: mean = 0, response_time_max_ms: max = 0 }) =>
-  ({ value: mean, upper: max, text: calls > 0 ? `mean ${elapsed(mean)}, max ${elapsed(max)}` : 'no calls' });
+/** @type {(mean?: number, max?: number) => Bar} */
+const timeBar = (mean, max = 0) => mean === undefined
+  ? { value: 0, text: 'no attempts' }
+  : { value: mean, upper: max, text: `mean ${elapsed(mean)}, max ${elapsed(max)}` };
 
 /** @type {(stats: Api.Statistics) => string} */
 const stepOf = ({ step_ms: ms }) => period(ms < 3_600_000 ? `PT${ms / 60_000}M` : `PT${ms / 3_600_000}H`);
 
-/** @param {{stats: Api.Statistics}} props */
-export const CallsChart = ({ stats }) => html`
-  <${StatsChart} stats=${stats} title="Calls per ${stepOf(stats)}" barOf=${callsBar} filter=${{}}
+/** @param {{stats: Api.Statistics, filter?: Filter}} props */
+export const AttemptsChart = ({ stats, filter = {} }) => html`
+  <${StatsChart} stats=${stats} title="Attempts per ${stepOf(stats)}" barOf=${attemptsBar} filter=${filter}
     summary=${legend(['bar', 'Succeeded'], ['failed', 'Failed'])} />`;
 
 /** @param {{stats: Api.Statistics, filter: Filter}} props */
@@ -83,11 +84,31 @@ export const OutcomeChart = ({ stats, filter }) => html`
       ['bar', `${count(stats.total.outcomes.completed)} completed`],
       ['failed', `${count(failedCount(stats.total))} failed`])} />`;
 
-/** @param {{stats: Api.Statistics, title: string}} props */
-export function DurationChart({ stats, title }) {
-  const { value: mean, upper: max = 0 } = durationBar(stats.total);
+/** @type {(counts: Counts) => Bar} in percent */
+function failureRateBar({ calls, failed_calls: failed }) {
+  const rate = calls > 0 ? failed / calls : 0;
+  return { value: rate * 100, failed: rate * 100, text: `${percent(rate)} of ${plural(calls, 'attempt')}` };
+}
+
+/** @param {{stats: Api.Statistics, filter: Filter}} props */
+export const FailureRateChart = ({ stats, filter }) => html`
+  <${StatsChart} stats=${stats} title="Failure rate" barOf=${failureRateBar} format=${value => percent(value / 100)}
+    filter=${{ ...filter, status: 'failed,timeout,retrying' }}
+    summary=${legend(['failed', failureRateBar(stats.total).text])} />`;
+
+/** @type {(stats: Api.Statistics, title: string, barOf: (counts: Counts) => Bar) => View} */
+function timeChart(stats, title, barOf) {
+  const { value: mean, upper: max = 0 } = barOf(stats.total);
   return html`
-    <${StatsChart} stats=${stats} title=${title} barOf=${durationBar} format=${elapsed}
+    <${StatsChart} stats=${stats} title=${title} barOf=${barOf} format=${elapsed}
       summary=${stats.total.calls > 0
         && legend(['bar', `Mean ${elapsed(mean)}`], ['upper', `Max ${elapsed(max)}`])} />`;
 }
+
+/** @param {{stats: Api.Statistics}} props */
+export const DurationChart = ({ stats }) =>
+  timeChart(stats, 'Duration', counts => timeBar(counts.response_time_mean_ms, counts.response_time_max_ms));
+
+/** @param {{stats: Api.Statistics}} props */
+export const QueueWaitChart = ({ stats }) =>
+  timeChart(stats, 'Queue wait', counts => timeBar(counts.queue_wait_mean_ms, counts.queue_wait_max_ms));

@@ -1,15 +1,11 @@
-// Bulk actions. A dry run provides the counts for the confirmation dialog.
+// Bulk actions on jobs. A dry run provides the counts for the confirmation dialog.
 import { html } from '../standalone.module.js';
-import { confirmAction, toast } from '../components/dialogs.js';
-import { post } from '../lib/api.js';
+import { amount, report, send } from '../components/bulk-requests.js';
+import { confirmAction } from '../components/dialogs.js';
 import { count, plural } from '../lib/format.js';
-import { query } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
 
-/** A request covers 1,000 items, so a dry run stops counting at 10,000. */
-const MAX_DRY_RUN_REQUESTS = 10;
 const MAX_IDS_PER_REQUEST = 1_000;
-const MAX_LISTED_REFUSALS = 3;
 
 /** @type {Record<string, {label: string, verb?: string, past: string, permission: keyof Rights, warning?: string}>} */
 export const JOB_ACTIONS = {
@@ -20,7 +16,8 @@ export const JOB_ACTIONS = {
     verb: 'Run',
     past: 'triggered',
     permission: 'trigger',
-    warning: 'Retrying jobs are not included. Use "Retry now" for them.',
+    warning: 'A job that is running or has finished runs a second time, with a new execution ID. To repair a failure,'
+      + ' use "Redeliver" instead. Retrying jobs are not included.',
   },
   retry: { label: 'Retry now', verb: 'Retry', past: 'retried', permission: 'trigger' },
   move: { label: 'Move', past: 'moved', permission: 'write' },
@@ -33,16 +30,7 @@ export const JOB_ACTIONS = {
   },
 };
 
-/**
- * @typedef {{path: string, filter?: Record<string, any>, ids?: string[]}} Target the items of one paged request
- *
- * @typedef {object} Totals
- * @property {number} done
- * @property {number} skipped
- * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
- * @property {boolean} [more] a dry run stopped before the end
- * @property {Error} [error] a request failed, so the rest weren't sent
- */
+/** @import { Target } from '../components/bulk-requests.js' */
 
 /**
  * Groups selected jobs by namespace.
@@ -64,48 +52,6 @@ export function targetsOf(jobs) {
   return targets;
 }
 
-/** @type {(targets: Target[], body: object, dryRun: boolean) => Promise<Totals>} */
-async function send(targets, body, dryRun) {
-  /** @type {Totals} */
-  const totals = { done: 0, skipped: 0, refusals: [] };
-  for (const { path, filter, ids } of targets) {
-    let cursor;
-    let requests = 0;
-    do {
-      if (dryRun && requests++ === MAX_DRY_RUN_REQUESTS) {
-        return { ...totals, more: true };
-      }
-      let page;
-      try {
-        page = await post(`${path}${query({ ...filter, dry_run: dryRun, cursor })}`, { ...body, ids });
-      } catch (error) {
-        if (dryRun || totals.done === 0 || !(error instanceof Error)) {
-          throw error;
-        }
-        return { ...totals, error };
-      }
-      totals.done += page.done ?? page.taken;
-      totals.skipped += page.refused ?? page.left;
-      totals.refusals = [...totals.refusals, ...page.refusals || []].slice(0, MAX_LISTED_REFUSALS);
-      cursor = page.next_cursor;
-    } while (cursor);
-  }
-  return totals;
-}
-
-/** @type {(totals: Totals, noun: string) => string} */
-const amount = ({ done, more }, noun) => `${more ? 'at least ' : ''}${plural(done, noun)}`;
-
-/** @type {(totals: Totals, summary: string) => void} */
-function report({ skipped, refusals: [first], error }, summary) {
-  const reason = first ? ` (${first.job_id}: ${first.detail})` : '';
-  toast([
-    summary,
-    skipped > 0 && `${count(skipped)} skipped${reason}.`,
-    error && `The action stopped before it was complete. ${error.message}`,
-  ].filter(Boolean).join(' '));
-}
-
 /**
  * Asks for confirmation, then applies an action to jobs.
  * @param {string} action a key of JOB_ACTIONS
@@ -125,6 +71,11 @@ export async function changeJobs(action, targets, onChange) {
   await confirmAction({
     title: `${verb} ${amount(preview, 'job')}?`,
     text: (warning || preview.skipped > 0) && html`
+      ${['cancel', 'delete'].includes(action) && preview.recurring > 0 && html`
+        <p class="notice warn">
+          This includes ${plural(preview.recurring, 'recurring job')}, which will never run again. To discard only${' '}
+          a backlog, use "Empty queue" on the queue's page.
+        </p>`}
       ${warning}
       ${preview.skipped > 0 && html`
         <div>${plural(preview.skipped, 'other job')} will be skipped:</div>
@@ -135,35 +86,12 @@ export async function changeJobs(action, targets, onChange) {
     inputs: action === 'move'
       ? [{ label: 'Move by (such as 1h, or -30m for earlier)', value: '1h', required: true }]
       : [],
-    action: label,
+    action: `${verb} ${amount(preview, 'job')}`,
+    risky: Boolean(warning),
     run: async by => {
       const totals = await send(targets, body(by), false);
       report(totals, `${count(totals.done)} ${past}.`);
       onChange();
-    },
-  });
-}
-
-/**
- * Asks for confirmation, then redelivers all executions that match a filter.
- * @param {Record<string, any>} filter
- */
-export async function redeliverAll(filter) {
-  const targets = [{ path: '/executions/redeliver', filter }];
-  const preview = await send(targets, {}, true);
-  if (preview.done === 0 && !preview.more) {
-    report(preview, 'No executions can be redelivered.');
-    return;
-  }
-  const skipped = `${plural(preview.skipped, 'other execution')} will be skipped (cancelled job, or not due yet).`;
-  await confirmAction({
-    title: `Redeliver ${amount(preview, 'execution')}?`,
-    text: `Each is delivered again with its original webhook-id. ${preview.skipped > 0 ? skipped : ''}`,
-    inputs: [{ label: 'Resume from the last checkpoint where there is one', type: 'checkbox' }],
-    action: 'Redeliver',
-    run: async resume => {
-      const totals = await send(targets, resume ? { resume: true } : {}, false);
-      report(totals, `${plural(totals.done, 'execution')} queued for redelivery.`);
     },
   });
 }

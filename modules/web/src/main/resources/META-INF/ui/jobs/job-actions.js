@@ -2,8 +2,9 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
+import { confirmRedelivery } from '../executions/redelivery.js';
 import { validJson } from '../forms/field-values.js';
-import { post, request } from '../lib/api.js';
+import { get, post, request } from '../lib/api.js';
 import { dateTime, plural } from '../lib/format.js';
 import { jobLink, jobPath, query } from '../lib/links.js';
 import { BROWSER_ZONE, localTime } from '../lib/time.js';
@@ -37,7 +38,7 @@ async function backfill(job, onChange) {
     await confirmAction({
       title: `Run ${plural(preview.taken, 'execution')}?`,
       text: 'They are delivered one at a time, oldest first.',
-      action: 'Backfill',
+      action: `Run ${plural(preview.taken, 'execution')}`,
       run: async () => {
         const { taken, next_from: rest } = await post(path, preview.range);
         const limit = rest ? ` That is the limit of one request. Backfill again from ${dateTime(rest)}.` : '';
@@ -48,10 +49,36 @@ async function backfill(job, onChange) {
   }
 }
 
-/** @param {{job: Api.Job, hasOpen: boolean, can: Rights, onChange: () => void}} props */
-export function JobActions({ job, hasOpen, can, onChange }) {
+/** @type {(job: Api.Job) => Promise<{warning: string, action: string}|undefined>} the risk of running a job now */
+async function triggerRisk(job) {
+  // The page's data can be several seconds old.
+  const [{ executions: [open] }, { status }] = await Promise.all([
+    get(`/executions${query({ job: job.id, status: 'open', limit: 1 })}`),
+    get(jobPath(job.id)),
+  ]);
+  // A trigger takes over the execution of a one-time job that hasn't started.
+  if (open && !(job.type === 'one_time' && status === 'pending')) {
+    return {
+      warning: `An execution of this job is already ${open.state}. This adds a second one, with another ID.`,
+      action: 'Run a second copy',
+    };
+  }
+  if (job.type === 'one_time' && FINAL_STATUSES.includes(status)) {
+    return { warning: 'This one-time job has finished. It runs again, with another ID.', action: 'Run again' };
+  }
+  return job.after && {
+    warning: `This job normally runs after ${job.after.join(', ')}. It will run regardless of their outcomes.`,
+    action: 'Run anyway',
+  };
+}
+
+/**
+ * @param {{job: Api.Job, hasOpen: boolean, failure?: Api.ExecutionDetails, can: Rights, onChange: () => void}} props
+ */
+export function JobActions({ job, hasOpen, failure, can, onChange }) {
   const name = job.name || job.id;
   const path = jobPath(job.id);
+  const isChild = Boolean(job.labels?.parent_execution);
   const active = hasOpen || !FINAL_STATUSES.includes(job.status);
   /** @type {(action: string, result: string, body?: string) => Promise<void>} */
   const send = async (action, result, body) => {
@@ -60,40 +87,53 @@ export function JobActions({ job, hasOpen, can, onChange }) {
   };
   /** @type {(label: string, run: () => Promise<void>) => View} */
   const button = (label, run) => html`<${ActionButton} run=${run}>${label}<//>`;
-  const trigger = () => !job.manual ? send('trigger', 'triggered') : confirmAction({
-    title: `Run ${name}?`,
-    inputs: [{ label: 'Payload for this run (JSON, optional)', multiline: true, rows: 5, class: 'mono' }],
-    action: 'Run now',
-    run: async payload => send('trigger', 'triggered', payload.trim() ? `{"payload":${validJson(payload, '')}}` : '{}'),
-  });
+  const trigger = async () => {
+    const risk = await triggerRisk(job);
+    const payloadInput = { label: 'Payload for this run (JSON, optional)', multiline: true, rows: 5, class: 'mono' };
+    return !job.manual && !risk ? send('trigger', 'triggered') : confirmAction({
+      title: `Run ${name}?`,
+      text: risk && html`<div class="notice warn">${risk.warning}</div>`,
+      inputs: job.manual ? [payloadInput] : [],
+      action: risk?.action ?? 'Run now',
+      risky: Boolean(risk),
+      run: async (payload = '') =>
+        send('trigger', 'triggered', payload.trim() ? `{"payload":${validJson(payload, '')}}` : '{}'),
+    });
+  };
   const cancel = () => confirmAction({
     title: `Cancel ${name}?`,
     text: 'The job stops permanently. Its history is kept.',
     action: 'Cancel job',
+    risky: true,
     run: () => send('cancel', 'cancelled'),
   });
   const remove = () => confirmAction({
     title: `Delete ${name}?`,
     text: 'The job and its history are permanently deleted.',
-    action: 'Delete',
+    action: 'Delete job',
+    risky: true,
     run: async () => {
       await request('DELETE', path);
       toast(`${name}: deleted.`);
       location.hash = '#/jobs';
     },
   });
-  // Triggering a retrying job would add a second execution. A retry keeps the execution and its webhook-id.
+  // Triggering a retrying or failed job would add a second execution. A retry or redelivery keeps the webhook-id.
+  const repair = job.type === 'one_time' && !active && failure && html`
+    <${ActionButton} class="first" run=${() => confirmRedelivery(failure, onChange)}>Redeliver<//>`;
   const run = job.retrying ? button('Retry now', () => send('retry', 'retry started')) : button('Run now', trigger);
   const toggle = job.status === 'paused'
     ? button('Resume', () => send('resume', 'resumed'))
     : button('Pause', () => send('pause', 'paused'));
   return html`
     ${can.trigger && job.status !== 'cancelled' && html`
-      ${run}${(job.cron_expression || job.interval || job.rrule) && button('Backfill', () => backfill(job, onChange))}`}
+      ${repair || ((job.retrying || !isChild) && run)}
+      ${(job.cron_expression || job.interval || job.rrule) && button('Backfill', () => backfill(job, onChange))}`}
     ${can.write && html`
       ${active && toggle}
-      <a class="button" href=${jobLink(job.id, { edit: 1 })}>Edit</a>
-      <a class="button" href="#/jobs/new${query({ like: job.id })}">Clone</a>
-      ${active && button('Cancel', cancel)}
+      ${!isChild && html`
+        <a class="button" href=${jobLink(job.id, { edit: 1 })}>Edit</a>
+        <a class="button" href="#/jobs/new${query({ like: job.id })}">Clone</a>`}
+      ${active && button('Cancel job', cancel)}
       <${ActionButton} class="danger" run=${remove}>Delete<//>`}`;
 }

@@ -1,9 +1,11 @@
 // The filter bar of the Jobs page.
-import { html, useEffect, useRef, useState } from '../standalone.module.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from '../standalone.module.js';
 import { FilterBar, SelectFilter, TextFilter } from '../components/filters.js';
 import { statusLabel } from '../components/status.js';
 import { dateTime } from '../lib/format.js';
+import { executionLink } from '../lib/links.js';
 import { isAll } from '../lib/namespace.js';
+import { takeTypedSearch } from '../lib/shortcuts.js';
 
 const SEARCH_DELAY_MS = 250;
 
@@ -16,16 +18,33 @@ const STATUS_OPTIONS = [
   ...['pending', 'in_progress'].map(statusOption),
   ['Retrying', { retrying: 'true' }],
   ...['paused', 'completed', 'failed', 'timeout', 'cancelled'].map(statusOption),
+  ['Failed or timed out', { status: 'failed,timeout' }],
+  ['Not finished', { status: 'pending,in_progress,paused' }],
   ['Last execution failed', { last_outcome: 'failed,timeout,missed,unknown' }],
 ];
 const TYPE_OPTIONS = [['', 'Any type'], ['recurring', 'Recurring'], ['one_time', 'One-time']];
 const SORT_OPTIONS = [['', 'Newest first'], ['next_due', 'Next due first'], ['created', 'Oldest first']];
 const NO_STATUS = { status: '', retrying: '', last_outcome: '' };
 
+/** @param {string} webhookId */
+function parentLink(webhookId) {
+  const [, id, millis] = /^(?:.*%2F)?(.+)@(\d{1,15})$/.exec(webhookId.replaceAll('%2E', '.')) ?? [];
+  const at = id && new Date(Number(millis)).toISOString();
+  return at ? html`<a href=${executionLink(id, at)}>${id}</a>, ${dateTime(at, undefined, true)}` : webhookId;
+}
+
 /** @param {import('../components/filters.js').FilterProps} props */
 export function JobFilters(props) {
   const { filter, onChange } = props;
   const [search, setSearch] = useState(filter.q || '');
+  const input = useRef(/** @type {HTMLInputElement|null} */ (null));
+  useLayoutEffect(() => {
+    const typed = takeTypedSearch();
+    if (typed !== undefined) {
+      setSearch(typed);
+      input.current?.focus();
+    }
+  }, []);
   const latest = useRef(props);
   latest.current = props;
   useEffect(() => {
@@ -44,7 +63,8 @@ export function JobFilters(props) {
     Object.keys(NO_STATUS).every(name => filter[name] === parameters[name]));
   return html`
     <${FilterBar} ...${props}>
-      <input type="search" placeholder="ID, name or URL" aria-label="Search by ID, name or URL" value=${search}
+      <input type="search" ref=${input} placeholder="ID, name, URL, handler or payload"
+        aria-label="Search by ID, name, URL, handler or payload" value=${search}
         onInput=${event => setSearch(event.target.value)} />
       <select aria-label="Status" value=${status}
         onChange=${event => onChange({ ...NO_STATUS, ...STATUS_OPTIONS[event.target.value][1] })}>
@@ -54,8 +74,10 @@ export function JobFilters(props) {
       <${SelectFilter} name="type" label="Type" options=${TYPE_OPTIONS} ...${props} />
       <${TextFilter} name="label" label="Label" placeholder="Label key:value" ...${props} />
       ${!isAll() && html`<${TextFilter} name="queue" label="Queue" ...${props} />`}
+      <${TextFilter} name="handler" label="Handler" ...${props} />
       <${SelectFilter} name="sort" label="Sort order" options=${SORT_OPTIONS} ...${props} />
     <//>
+    ${filter.parent && html`<div class="notice">Children of ${parentLink(filter.parent)}</div>`}
     ${filter.due_from && filter.due_to && html`
       <div class="notice">Due between ${dateTime(filter.due_from)} and ${dateTime(filter.due_to)}</div>`}`;
 }

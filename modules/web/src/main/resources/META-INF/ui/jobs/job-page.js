@@ -1,15 +1,17 @@
-// A job's page: its settings, next executions, dependencies, trends and history.
+// A job's page: its problems, history, dependencies, settings, next executions and trends.
 import { html } from '../standalone.module.js';
 import { CopyButton } from '../components/controls.js';
 import { muted } from '../components/data.js';
+import { titleOf } from '../components/job-summary.js';
 import { loaded, Page, Panel } from '../components/page.js';
 import { usePages } from '../components/paging.js';
 import { JobStatus } from '../components/status.js';
 import { ExecutionTable } from '../executions/execution-table.js';
 import { LeaseTable, loadLeases } from '../executions/leases.js';
+import { ParentNotice } from '../executions/steps.js';
 import { get } from '../lib/api.js';
 import { dateTime, relative } from '../lib/format.js';
-import { jobPath, query } from '../lib/links.js';
+import { executionPath, jobPath, query } from '../lib/links.js';
 import { displayZone, offsetName } from '../lib/time.js';
 import { useData } from '../lib/use-data.js';
 import { DependencyGraph } from './dependency-graph.js';
@@ -17,25 +19,25 @@ import { Explain } from './explain.js';
 import { JobActions } from './job-actions.js';
 import { loadJob } from './job-api.js';
 import { ExportPanel } from './job-export.js';
+import { LastFailure, loadLastFailure, MissingSecrets } from './job-problems.js';
 import { JobSettings } from './job-settings.js';
 import { JobTrends } from './job-trends.js';
 import { loadUndeliveredOf, UndeliveredWarning } from './notifications.js';
 
-const HISTORY_PAGE_SIZE = 20;
+const HISTORY_PAGE_SIZE = 10;
 
 /** @param {string} id */
 async function load(id) {
-  /** @type {[import('./job-api.js').StoredJob, Api.DueInstants, Api.Job[]]} */
-  const [stored, { next }, undelivered] = await Promise.all([
+  /** @type {[import('./job-api.js').StoredJob, Api.DueInstants, Api.Job[], Api.SettledPage]} */
+  const [stored, { next }, undelivered, { executions: open }] = await Promise.all([
     loadJob(id),
     get(`${jobPath(id)}/next?count=5`),
     loadUndeliveredOf(id),
+    get(`/executions${query({ job: id, status: 'open', limit: HISTORY_PAGE_SIZE })}`),
   ]);
   const canLease = stored.settings.has('handler') || stored.settings.has('completion');
-  // A completed job can still be paused or cancelled during a backfill.
-  const open = `/executions${query({ job: id, status: 'open', limit: 1 })}`;
-  const hasOpen = stored.job.status === 'completed' && (await get(open)).executions.length > 0;
-  return { ...stored, hasOpen, next, undelivered, leases: canLease ? await loadLeases({ job: id }) : [] };
+  const [failure, leases] = await Promise.all([loadLastFailure(stored.job), canLease ? loadLeases({ job: id }) : []]);
+  return { ...stored, open, failure, next, undelivered, leases };
 }
 
 /** @param {PageProps} props */
@@ -46,23 +48,37 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
     source.reload();
     history.source.reload();
   };
-  const content = loaded(source, ({ job, settings, schema, next, undelivered, leases }) => {
+  const content = loaded(source, ({ job, settings, schema, open, failure, next, undelivered, leases }) => {
     const zone = displayZone(job.time_zone);
     /** @type {Api.Execution[]} */
     const executions = history.source.data?.items ?? [];
     // The server also lists an execution that has started and is being retried. That one belongs in the history.
-    const started = [...executions.filter(each => each.attempts.length > 0), ...leases].map(each => each.scheduled_at);
+    const started = [...executions.filter(each => each.attempts.length > 0), ...open].map(each => each.scheduled_at);
+    const rows = [
+      ...open,
+      ...executions.filter(each => !open.some(other => other.webhook_id === each.webhook_id))
+        .map(each => inHistoryOf(job, each)),
+    ];
     const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));
     return html`
+      <${MissingSecrets} job=${job} />
+      ${failure && html`<${LastFailure} job=${job} execution=${failure} />`}
       <div class="row">
         <${JobStatus} job=${job} />
         <span><code>${id}</code><${CopyButton} text=${id} label="the job ID" /></span>
         ${job.reason && html`<bdi class="muted">${job.reason}</bdi>`}
         ${job.paused_until && muted(`until ${dateTime(job.paused_until, zone)}`)}
       </div>
+      ${job.labels?.parent_execution && html`<${Parent} id=${id} at=${job.timestamp} />`}
       <${UndeliveredWarning} jobs=${undelivered} />
       ${leases.length > 0 && html`<${Panel} title="In progress" flush><${LeaseTable} leases=${leases} /><//>`}
       <${DependencyGraph} id=${id} />
+      <${Panel} title="History" flush actions=${html`<a href="#/executions${query({ job: id })}">Filter</a>`}>
+        ${loaded(history.source, () => html`
+          <${ExecutionTable} executions=${rows} showsJob=${false} zone=${zone} can=${can} onChange=${reload}
+            empty="This job hasn't run yet." />`)}
+        ${history.pager}
+      <//>
       <div class="columns">
         <${Panel} title="Settings"><${JobSettings} job=${job} settings=${settings} schema=${schema} zone=${zone} /><//>
         <div class="stack">
@@ -72,18 +88,19 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
         </div>
       </div>
       ${(job.type !== 'one_time' || executions.length > 1) && html`
-        <${JobTrends} id=${id} next=${times} lastChange=${executions[0]?.recorded_at} />`}
-      <${Panel} title="History" flush actions=${html`<a href="#/executions${query({ job: id })}">Filter</a>`}>
-        ${loaded(history.source, ({ items }) => html`
-          <${ExecutionTable} executions=${items.map(each => inHistoryOf(job, each))} showsJob=${false} zone=${zone}
-            can=${can} onChange=${reload} empty="This job hasn't run yet." />`)}
-        ${history.pager}
-      <//>`;
+        <${JobTrends} id=${id} next=${times} lastChange=${executions[0]?.recorded_at} />`}`;
   });
   const job = source.data?.job;
   const actions = job && html`
-    <${JobActions} job=${job} hasOpen=${source.data?.hasOpen} can=${can} onChange=${reload} />`;
-  return html`<${Page} title=${job?.name || id} parent=${['Jobs', '#/jobs']} actions=${actions}>${content}<//>`;
+    <${JobActions} job=${job} hasOpen=${Boolean(source.data?.open.length)} failure=${source.data?.failure}
+      can=${can} onChange=${reload} />`;
+  return html`<${Page} title=${titleOf(job ?? { id })} parent=${['Jobs', '#/jobs']} actions=${actions}>${content}<//>`;
+}
+
+/** @param {{id: string, at: string}} props links a child job to its parent, which only its execution names */
+function Parent({ id, at }) {
+  const parent = useData(() => get(executionPath(id, at)), [id, at]).data?.parent;
+  return parent ? html`<${ParentNotice} parent=${parent} />` : null;
 }
 
 /**

@@ -21,6 +21,7 @@ const VIEWS = {
   cron_expression: expression => html`<code>${expression}</code>`,
   rrule: rule => html`<code>${rule}</code>`,
   webhook_url: (url, job) => html`<code>${job.webhook_method} ${url}</code>`,
+  handler: (handler, { queue }) => html`<a href="#/handlers${query({ queue, handler })}">${handler}</a>`,
   queue: name => html`<a href="#${queuePath(name)}">${name}</a>`,
   after: (/** @type {string[]} */ ids) => html`
     ${ids.slice(0, MAX_LISTED_JOBS).map(id => html`<a class="tag" href=${jobLink(id)}>${id}</a>`)}

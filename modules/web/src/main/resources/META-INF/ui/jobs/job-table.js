@@ -1,11 +1,14 @@
 // A table of jobs, which the user can select.
 import { html } from '../standalone.module.js';
 import { muted, namespaceColumn, relativeTime, table } from '../components/data.js';
+import { JobSummary } from '../components/job-summary.js';
 import { JobStatus } from '../components/status.js';
 import { hostOf, plural } from '../lib/format.js';
 import { jobLink } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
 import { describeSchedule } from './schedule-text.js';
+
+/** @import { JobRow } from './job-search.js' */
 
 /** @type {(job: Api.Job) => View} */
 function nextExecution(job) {
@@ -14,7 +17,7 @@ function nextExecution(job) {
   return job.next_due && !isHidden ? relativeTime(job.next_due) : null;
 }
 
-/** @param {{jobs: Api.Job[], selected: Api.Job[], onSelect: ((jobs: Api.Job[]) => void)|false}} props */
+/** @param {{jobs: JobRow[], selected: JobRow[], onSelect: ((jobs: JobRow[]) => void)|false}} props */
 export function JobTable({ jobs, selected, onSelect }) {
   const allSelected = selected.length === jobs.length;
   return table(jobs, [
@@ -33,11 +36,12 @@ export function JobTable({ jobs, selected, onSelect }) {
     },
     {
       label: 'Job',
-      class: 'lead',
+      class: 'lead job',
       cell: job => html`
-        <a class="main" href=${linkOf(job, jobLink(job.id))}>${job.name || job.id}</a>
-        ${job.name && html`<div class="sub">${job.id}</div>`}
-        ${Object.entries(job.labels || {}).map(([key, value]) => html`<span class="tag">${key}:${value}</span>`)}`,
+        <${JobSummary} id=${job.id} name=${job.name} handler=${job.handler} queue=${job.queue} payload=${job.preview}
+          href=${linkOf(job, jobLink(job.id))} />
+        ${Object.entries(job.labels || {}).filter(([key]) => key !== 'parent_execution')
+          .map(([key, value]) => html`<span class="tag">${key}:${value}</span>`)}`,
     },
     namespaceColumn(),
     {
@@ -45,14 +49,14 @@ export function JobTable({ jobs, selected, onSelect }) {
       class: 'status',
       cell: job => html`
         <${JobStatus} job=${job} />
-        ${job.consecutive_failures && html`
+        ${job.type !== 'one_time' && job.consecutive_failures && html`
           <div><span class="state bad">${plural(job.consecutive_failures, 'consecutive failure')}</span></div>`}`,
     },
     { label: 'Next execution', cell: nextExecution },
     { label: 'Schedule', class: 'text', cell: describeSchedule },
     {
-      label: 'Receiver',
-      cell: job => job.webhook_url ? hostOf(job.webhook_url) : job.handler ? `Worker: ${job.handler}` : muted('None'),
+      label: 'Target',
+      cell: job => job.webhook_url ? hostOf(job.webhook_url) : job.handler ? 'Worker' : muted('None'),
     },
   ], job => `${job.namespace}/${job.id}`);
 }

@@ -32,7 +32,7 @@ export function JobTrends({ id, next, lastChange }) {
         ? html`<${Empty}>The job didn't run in this period.<//>`
         : html`
           <div class="columns">
-            <${OutcomeChart} stats=${stats} filter=${{ job: id }} /><${DurationChart} stats=${stats} title="Duration" />
+            <${OutcomeChart} stats=${stats} filter=${{ job: id }} /><${DurationChart} stats=${stats} />
           </div>
           ${stats.complete === false && html`<small>Only the newest 10,000 executions were counted.</small>`}`)}
     <//>`;

@@ -116,3 +116,6 @@ export const post = (path, body = {}) => request('POST', path, body);
 
 /** @type {(path: string) => Promise<any>} returns the resource, or null if it doesn't exist */
 export const find = path => get(path).catch(error => hasStatus(error, 404) ? null : Promise.reject(error));
+
+/** @type {(path: string) => Promise<any>} returns the resource, or null if the user's key is too restricted */
+export const getIfAllowed = path => get(path).catch(error => hasStatus(error, 403) ? null : Promise.reject(error));

@@ -5,6 +5,8 @@ const numberFormat = new Intl.NumberFormat();
 const relativeFormat = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
 /** @type {[Intl.RelativeTimeFormatUnit, number][]} */
 const UNITS = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1_000]];
+/** @type {[large: string, small: string, secondsPerSmall: number, smallPerLarge: number][]} */
+const UNIT_PAIRS = [['d', 'h', 3_600, 24], ['h', 'min', 60, 60], ['min', 's', 1, 60]];
 
 /** @type {(value: number) => string} */
 export const count = value => numberFormat.format(value);
@@ -45,7 +47,7 @@ export function relative(instant) {
 }
 
 /**
- * Formats a measured duration, such as "82 ms" or "1.5 s".
+ * Formats a measured duration, such as "82 ms", "1.5 s" or "1 min 49 s".
  * @param {number} millis
  */
 export function elapsed(millis) {
@@ -53,10 +55,13 @@ export function elapsed(millis) {
     return `${Math.round(millis)} ms`;
   }
   const seconds = millis / 1_000;
-  if (seconds < 90) {
+  if (seconds < 59.95) {
     return `${seconds.toFixed(1)} s`;
   }
-  return seconds < 5_400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3_600).toFixed(1)} h`;
+  const [large, small, unit, ratio] =
+    UNIT_PAIRS.find(([, , size, per]) => seconds >= size * (per - .5)) ?? UNIT_PAIRS[2];
+  const total = Math.round(seconds / unit);
+  return `${count(Math.floor(total / ratio))} ${large}${total % ratio ? ` ${total % ratio} ${small}` : ''}`;
 }
 
 /**
@@ -106,3 +111,10 @@ export const period = text => duration(text).replace(/^1 (\w+)$/, '$1');
 /** @type {(rate: Api.QueueRate, noun: string) => string} such as "10 calls per minute" */
 export const describeRate = ({ starts, per, burst }, noun) =>
   `${plural(starts, noun)} per ${period(per)}${burst ? ` (burst of ${count(burst)})` : ''}`;
+
+/** @type {(text?: string) => string|undefined} formats the limits that a stored error quotes: "work_timeout PT1H" */
+export const readableLimits = text => text?.replace(/(?<=_timeout |_max_age )PT[\d.HM]*\d[HMS]\b/g, duration);
+
+/** @type {(text: string) => string} the server writes times in UTC, but the rest of the page uses the browser's zone */
+export const inLocalTime = text =>
+  text.replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, at => dateTime(at, undefined, true));

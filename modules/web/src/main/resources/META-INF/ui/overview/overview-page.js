@@ -1,18 +1,22 @@
-// The Overview page: health, call statistics, backlogs and failures.
+// The Overview page: health, statistics, backlogs and failures.
 import { html } from '../standalone.module.js';
 import { namespaceColumn, relativeTime, table, Tile } from '../components/data.js';
 import { Empty, loaded, Page, Panel } from '../components/page.js';
-import { Status } from '../components/status.js';
 import { ExecutionTable } from '../executions/execution-table.js';
-import { CallsChart, DurationChart, RangeTabs, successRate } from '../executions/stats-charts.js';
+import { AttemptsChart, DurationChart, RangeTabs, successRate } from '../executions/stats-charts.js';
+import { HandlerTable } from '../handlers/handler-stats.js';
 import { loadRecentlyUndelivered, UndeliveredWarning } from '../jobs/notifications.js';
 import { get } from '../lib/api.js';
 import { count, elapsed } from '../lib/format.js';
 import { filterOf, namespacePath, query, queuePath } from '../lib/links.js';
 import { currentNamespace, isAll, linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
+import { missingWorkers, QueueHold } from '../queues/queue-parts.js';
 import { FirstSteps } from './first-steps.js';
 import { HealthNotice, loadHealth } from './health.js';
+
+const MAX_HANDLERS = 6;
+const MAX_STUCK_QUEUES = 3;
 
 /** @type {(filter: Record<string, unknown>) => Promise<number>} */
 const countJobs = filter => get(`/jobs${query({ ...filter, limit: 1 })}`).then(page => page.total ?? page.matches);
@@ -22,7 +26,7 @@ async function load(can) {
   // The server keeps totals by status for a whole namespace. Everything else has to be counted.
   const [health, { queues }, { executions }, total, pending, paused, retrying, undelivered, scope] = await Promise.all([
     loadHealth(),
-    get('/queues?limit=1000'),
+    get('/queues?limit=1000&explain=true'),
     get('/executions?limit=5'),
     countJobs({ count: !can.all }),
     countJobs({ status: 'pending', count: !can.all }),
@@ -49,6 +53,7 @@ export function OverviewPage({ route, user, can }) {
     return html`
       ${banner}
       <${UndeliveredWarning} jobs=${undelivered} />
+      <${StuckQueues} queues=${queues} />
       <div class="tiles">
         <${Tile} value=${counts.total} label=${limit ? `Stored jobs (limit ${count(limit)})` : 'Stored jobs'}
           bad=${counts.total >= limit} href="#/jobs" />
@@ -58,7 +63,10 @@ export function OverviewPage({ route, user, can }) {
         <${Tile} value=${counts.paused} label="Paused jobs" href="#/jobs?status=paused" />
       </div>
       ${can.all && html`<${Statistics} range=${range} onRangeChange=${each => setFilter({ range: each })} />`}
-      ${can.overview ? html`<div class="columns"><${Receivers} hosts=${scope.hosts} />${backlogs}</div>` : backlogs}
+      <${HandlerTable} filter=${{ range }} limit=${MAX_HANDLERS} />
+      ${can.overview && scope.hosts.length > 0
+        ? html`<div class="columns"><${Receivers} hosts=${scope.hosts} />${backlogs}</div>`
+        : backlogs}
       <${Panel} title="Latest failures" flush
         actions=${html`<a href="#/executions?status=failed,timeout">All failures</a>`}>
         <${ExecutionTable} executions=${executions} empty="No failed executions." />
@@ -75,25 +83,34 @@ function Statistics({ range, onRangeChange }) {
   return html`
     <${Panel} title="Activity" actions=${html`<${RangeTabs} value=${range} onChange=${onRangeChange} />`}>
       ${loaded(source, stats => {
-        const { calls, failed_calls: failed, lateness_p99_ms: lateness } = stats.total;
+        const { calls, failed_calls: failed, lateness_p99_ms: lateness, queue_wait_p99_ms: wait } = stats.total;
         return html`
           <div class="tiles bare">
-            <${Tile} value=${calls} label="Calls" />
-            <${Tile} value=${failed} label="Failed calls" bad=${failed > 0} />
+            <${Tile} value=${calls} label="Attempts" />
+            <${Tile} value=${failed}
+              label="Failed attempts" bad=${failed > 0} href="#/errors${query({ since: range })}" />
             <${Tile} value=${successRate(stats.total)} label="Executions that completed" />
             <${Tile} value=${lateness === undefined ? '–' : elapsed(lateness)} label="Lateness, p99" />
+            ${wait !== undefined && html`<${Tile} value=${elapsed(wait)} label="Queue wait, p99" />`}
           </div>
           <div class="columns">
-            <${CallsChart} stats=${stats} /><${DurationChart} stats=${stats} title="Response time" />
+            <${AttemptsChart} stats=${stats} /><${DurationChart} stats=${stats} />
           </div>`;
       })}
     <//>`;
 }
 
+/** @param {{queues: Api.Queue[]}} props */
+function StuckQueues({ queues }) {
+  const lines = queues.flatMap(queue => missingWorkers(queue).slice(0, 1).map(({ text }) => html`
+    <div><a href=${linkOf(queue, `#${queuePath(queue.name)}`)}>Queue ${queue.name}</a>: ${text}.</div>`));
+  return lines.length > 0 && html`<div class="notice warn">${lines.slice(0, MAX_STUCK_QUEUES)}</div>`;
+}
+
 /** @param {{hosts: Api.ActivityHost[]}} props */
 const Receivers = ({ hosts }) => html`
   <${Panel} title="Receivers" flush actions=${html`<small>Last hour, or since a restart</small>`}>
-    ${hosts.length === 0 ? html`<${Empty}>No recent calls.<//>` : table(hosts, [
+    ${table(hosts, [
       {
         label: 'Host',
         class: 'lead',
@@ -118,11 +135,11 @@ function Backlogs({ queues }) {
           class: 'lead',
           cell: queue => html`
             <a class="main" href=${linkOf(queue, `#${queuePath(queue.name)}`)}>${queue.name}</a>
-            ${queue.paused && html`<${Status} of="paused" />`}`,
+            <${QueueHold} queue=${queue} />`,
         },
         namespaceColumn(),
         { label: 'Waiting', class: 'number', cell: queue => count(queue.waiting) },
-        { label: 'Oldest', cell: queue => queue.waiting_since && relativeTime(queue.waiting_since) },
+        { label: 'Oldest', class: 'time', cell: queue => queue.waiting_since && relativeTime(queue.waiting_since) },
       ])}
     <//>`;
 }

@@ -17,7 +17,7 @@ const NAME = { name: 'name', type: 'name', required: true, wide: true };
 
 /** @type {(name: string, label: string) => Field} */
 function rateWithBurst(name, label) {
-  const { fields = [], ...rate } = rateField(name, label, 'Calls');
+  const { fields = [], ...rate } = rateField(name, label, 'Starts');
   return { ...rate, fields: [...fields, { name: 'burst', type: 'integer', placeholder: 'Evenly spaced' }] };
 }
 
@@ -32,7 +32,7 @@ async function loadQueue(path) {
 
 /** @type {Field[]} */
 const LIMITS = [
-  { name: 'concurrency', type: 'integer', label: 'Concurrent calls', placeholder: 'No limit' },
+  { name: 'concurrency', type: 'integer', label: 'Concurrency', placeholder: 'No limit' },
   {
     name: 'key_concurrency',
     type: 'integer',

@@ -1,52 +1,59 @@
-// A queue's page: its backlog, workers, open leases and settings.
-import { html } from '../standalone.module.js';
+// A queue's page: its backlog and what holds it up, its statistics, workers, open leases and settings.
+import { html, useState } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { facts, relativeTime, table, Tile } from '../components/data.js';
-import { confirmAction, toast } from '../components/dialogs.js';
-import { Empty, loaded, Page, Panel } from '../components/page.js';
+import { asSentence, Empty, loaded, Page, Panel } from '../components/page.js';
 import { usePages } from '../components/paging.js';
+import { retryAll } from '../executions/bulk-repairs.js';
 import { LeaseTable } from '../executions/leases.js';
+import { RangeTabs } from '../executions/stats-charts.js';
+import { HandlerCharts, HandlerTable } from '../handlers/handler-stats.js';
 import { describeRule } from '../jobs/notifications.js';
-import { get, request } from '../lib/api.js';
-import { count, describeRate, duration, relative } from '../lib/format.js';
+import { get } from '../lib/api.js';
+import { count, describeRate, duration, inLocalTime, plural, relative } from '../lib/format.js';
 import { query, queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { QueueHold, QueuePauseButton } from './queue-parts.js';
+import { deleteQueue, emptyQueue } from './queue-repairs.js';
+
+const MAX_HANDLERS = 10;
+/** The obstacles that don't go away by themselves. */
+const NEEDS_ATTENTION = ['no_worker', 'paused', 'deliveries_paused'];
 
 /** @param {PageProps} props */
 export function QueuePage({ route: { rest: [name] }, can }) {
   /** @type {Source<Api.Queue>} */
-  const source = useData(() => get(queuePath(name)), [name], 3);
+  const source = useData(() => get(`${queuePath(name)}?explain=true`), [name], 3);
+  const [range, setRange] = useState('1h');
   const leases = usePages('/leases', 'leases', { filter: { queue: name }, size: 20, refreshSeconds: 3 });
-  const remove = () => confirmAction({
-    title: `Delete the queue ${name}?`,
-    text: 'This removes its limits and other settings. Its jobs are kept, and run without limits.',
-    action: 'Delete',
-    run: async () => {
-      await request('DELETE', queuePath(name));
-      toast(`${name} was deleted.`);
-      location.hash = '#/queues';
-    },
-  });
   const actions = html`
     <a class="button" href="#/jobs${query({ queue: name })}">Show jobs</a>
+    <a class="button" href="#/errors${query({ queue: name })}">Show errors</a>
+    ${can.trigger && html`<${ActionButton} run=${() => retryAll({ queue: name }, source.reload)}>Retry all now<//>`}
     ${can.write && source.data && html`
       <${QueuePauseButton} queue=${source.data} onChange=${source.reload} />
       <a class="button" href="#${queuePath(name)}?edit=1">Edit</a>
-      <${ActionButton} class="danger" run=${remove}>Delete<//>`}`;
+      <${ActionButton} class="danger" run=${() => emptyQueue(name, undefined, source.reload)}>Empty queue<//>
+      <${ActionButton} class="danger" run=${() => deleteQueue(name)}>Delete<//>`}`;
   /** @param {string} status */
   const executions = status => `#/executions${query({ queue: name, status })}`;
   return html`
     <${Page} title="Queue ${name}" parent=${['Queues', '#/queues']} actions=${actions}>
       ${loaded(source, queue => html`
-        <${QueueHold} queue=${queue} />
+        ${queue.obstacles?.length
+          ? html`<${Obstacles} queue=${queue} can=${can} onChange=${source.reload} />`
+          : html`<${QueueHold} queue=${queue} />`}
         <div class="tiles">
           <${Tile} value=${queue.waiting} href=${executions('waiting')}
             label=${queue.waiting_since ? `Waiting, oldest ${relative(queue.waiting_since)}` : 'Waiting'} />
-          <${Tile} value=${queue.in_flight ?? '–'} label="In flight" href=${executions('running')} />
-          <${Tile} value=${queue.leased ?? 0} label="Open leases" />
+          ${queue.in_flight !== undefined && html`
+            <${Tile} value=${queue.in_flight} label="In flight" href=${executions('running')} />`}
+          <${Tile} value=${queue.leased ?? 0} label="Open leases" href=${executions('running')} />
           <${Tile} value=${queue.workers?.length ?? 0} label="Connected workers" />
         </div>
+        <${HandlerCharts} filter=${{ range, queue: name }}
+          actions=${html`<${RangeTabs} value=${range} onChange=${setRange} />`} />
+        <${HandlerTable} filter=${{ range, queue: name }} limit=${MAX_HANDLERS} />
         <${Workers} queue=${queue} />
         <${Panel} title="Open leases" flush>
           ${loaded(leases.source, ({ items }) => items.length > 0
@@ -57,6 +64,18 @@ export function QueuePage({ route: { rest: [name] }, can }) {
         <${Settings} queue=${queue} />`)}
     <//>`;
 }
+
+/** @param {{queue: Api.Queue, can: Rights, onChange: () => void}} props */
+const Obstacles = ({ queue: { name, obstacles = [] }, can, onChange }) => html`
+  <div class="stack compact">${obstacles.map(({ code, text, handler, waiting = 0 }) => html`
+    <div key="${code}/${handler}" class="notice row ${NEEDS_ATTENTION.includes(code) ? 'warn' : ''}">
+      <span class="grow">${asSentence(inLocalTime(text))}.</span>
+      ${handler && html`<a href="#/executions${query({ queue: name, handler, status: 'waiting' })}">Show them</a>`}
+      ${handler && code === 'no_worker' && can.write && html`
+        <${ActionButton} run=${() => emptyQueue(name, handler, onChange)}>
+          Cancel ${plural(waiting, 'execution')}
+        <//>`}
+    </div>`)}</div>`;
 
 /** @param {{queue: Api.Queue}} props */
 const Workers = ({ queue: { workers = [] } }) => html`
@@ -77,10 +96,10 @@ const Workers = ({ queue: { workers = [] } }) => html`
 /** @param {{queue: Api.Queue}} props */
 const Settings = ({ queue }) => html`
   <${Panel} title="Settings">${facts([
-    ['Concurrent calls', queue.concurrency ? count(queue.concurrency) : 'No limit'],
-    ['Rate', queue.rate ? describeRate(queue.rate, 'call') : 'No limit'],
+    ['Concurrency', queue.concurrency ? count(queue.concurrency) : 'No limit'],
+    ['Rate', queue.rate ? describeRate(queue.rate, 'start') : 'No limit'],
     ['Jobs per concurrency key', queue.key_concurrency ? count(queue.key_concurrency) : 'No limit'],
-    ['Rate per concurrency key', queue.key_rate && describeRate(queue.key_rate, 'call')],
+    ['Rate per concurrency key', queue.key_rate && describeRate(queue.key_rate, 'start')],
     ['Order', queue.order === 'fair' ? 'Fair: concurrency keys take turns' : 'Oldest first'],
     ['Priority', queue.strict_priority && 'Strict: a higher priority always starts first'],
     ['Successful jobs are kept for', queue.keep_completed && duration(queue.keep_completed)],

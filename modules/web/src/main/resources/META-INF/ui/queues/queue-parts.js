@@ -2,8 +2,9 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { toast } from '../components/dialogs.js';
+import { asSentence } from '../components/page.js';
 import { post } from '../lib/api.js';
-import { dateTime, describeRate, plural } from '../lib/format.js';
+import { count, dateTime, describeRate } from '../lib/format.js';
 import { queuePath } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
 
@@ -11,14 +12,19 @@ import { pathOf } from '../lib/namespace.js';
 export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey, ...queue }) => [
   queue.order === 'fair' && 'fair',
   queue.strict_priority && 'strict priority',
-  rate && describeRate(rate, 'call'),
-  concurrency && plural(concurrency, 'concurrent call'),
+  rate && describeRate(rate, 'start'),
+  concurrency && `${count(concurrency)} at a time`,
   perKey > (queue.order === 'fair' ? 0 : 1) && `${perKey} per concurrency key`,
-  queue.key_rate && `${describeRate(queue.key_rate, 'call')} for each key`,
+  queue.key_rate && `${describeRate(queue.key_rate, 'start')} for each key`,
 ].filter(Boolean).join(', ');
 
-/** @param {{queue: Api.Queue}} props explains why a queue starts no calls */
+/** @param {Api.Queue} queue */
+export const missingWorkers = ({ obstacles = [] }) => obstacles.filter(({ code }) => code === 'no_worker');
+
+/** @param {{queue: Api.Queue}} props explains why a queue starts nothing */
 export const QueueHold = ({ queue }) => html`
+  ${missingWorkers(queue).slice(0, 2).map(({ text }) => html`
+    <div><span class="state bad wrap">${asSentence(text)}</span></div>`)}
   ${queue.paused && html`<div class="state warn wrap">Paused${queue.reason && `: ${queue.reason}`}</div>`}
   ${queue.held_until && html`
     <div class="state warn wrap">Throttled by a receiver or handler until ${dateTime(queue.held_until)}</div>`}`;

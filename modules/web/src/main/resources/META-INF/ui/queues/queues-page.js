@@ -10,7 +10,8 @@ import { describeQueueLimits, QueueHold, QueuePauseButton } from './queue-parts.
 
 /** @param {PageProps} props */
 export function QueuesPage({ can }) {
-  const { source, pager } = usePages('/queues', 'queues', { size: 100, refreshSeconds: 5 });
+  const { source, pager } =
+    usePages('/queues', 'queues', { filter: { explain: 'true' }, size: 100, refreshSeconds: 5 });
   const actions = can.write && !isAll() && html`<a class="button first" href="#/queues?new=1">New queue</a>`;
   return html`
     <${Page} title="Queues" actions=${actions}>

@@ -20,6 +20,7 @@ export const SECTIONS = [
     label: 'Executions',
     load: async () => (await import('../executions/executions-page.js')).ExecutionsPage,
   },
+  { name: 'errors', label: 'Errors', load: async () => (await import('../executions/errors-page.js')).ErrorsPage },
   { name: 'jobs', label: 'Jobs', load: async () => (await import('../jobs/jobs-page.js')).JobsPage },
   {
     name: 'timeline',
@@ -28,6 +29,11 @@ export const SECTIONS = [
     inMenu: can => can.all,
   },
   { name: 'queues', label: 'Queues', load: async () => (await import('../queues/queues-page.js')).QueuesPage },
+  {
+    name: 'handlers',
+    label: 'Handlers',
+    load: async () => (await import('../handlers/handlers-page.js')).HandlersPage,
+  },
   {
     name: 'calendars',
     label: 'Calendars',

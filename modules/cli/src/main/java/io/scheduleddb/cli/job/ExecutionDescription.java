@@ -17,7 +17,8 @@ import java.util.StringJoiner;
 /// Prints a human-readable description of one execution.
 record ExecutionDescription(Terminal terminal) {
   private static final List<String> CHILD_STATES =
-      List.of("completed", "failed", "cancelled", "missed", "skipped", "unknown", "open");
+      List.of(
+          "completed", "failed", "timeout", "cancelled", "missed", "skipped", "unknown", "open");
 
   /// @param execution the execution together with its `steps`
   /// @param selected the number of the attempt to print in full, or 0 for the last

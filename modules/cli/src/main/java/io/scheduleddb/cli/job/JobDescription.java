@@ -12,6 +12,7 @@ import io.scheduleddb.cli.terminal.TimeText;
 import io.scheduleddb.cli.terminal.YamlDocuments;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -80,6 +81,7 @@ final class JobDescription {
     line("Status", status(job));
     line("Retrying", PendingRetryText.describe(job, terminal));
     leases(job);
+    waits(job);
     line("Schedule", JobListing.schedule(job));
     line("Except on", JsonFields.list(job, "exclude_calendars"));
     line(
@@ -104,6 +106,29 @@ final class JobDescription {
           .forEach(
               url, "leases", EXECUTIONS_SHOWN, lease -> line("Running", LeaseText.summary(lease)));
     }
+  }
+
+  /// Prints the executions that are suspended or wait for a worker, which the history may not have.
+  private void waits(JsonObject job) {
+    if (job.containsKey("handler")) {
+      RequestUrl url =
+          RequestUrl.of("executions")
+              .with("job", JsonFields.text(job, "id"))
+              .with("status", "waiting");
+      invocation
+          .server()
+          .forEach(
+              url, "executions", EXECUTIONS_SHOWN, each -> line("Waiting for", describeWait(each)));
+    }
+  }
+
+  private String describeWait(JsonObject execution) {
+    Instant until = JsonFields.instant(execution, "resumes_at");
+    return "%s%s (execution %s)"
+        .formatted(
+            JsonFields.text(execution, "waiting_for").replace('_', ' '),
+            until == null ? "" : ", until " + TimeText.local(until, terminal.zone()),
+            TimeText.local(JsonFields.instant(execution, "scheduled_at"), terminal.zone()));
   }
 
   private void settings(JsonObject job) {

@@ -18,6 +18,7 @@ public final class JobFilters {
           "--last-outcome",
           "--retrying",
           "--after",
+          "--parent",
           "--search",
           "--handler",
           "--payload-contains",
@@ -43,6 +44,7 @@ public final class JobFilters {
                 + " timeout, missed, unknown")
         .flag("--retrying", "only jobs with a failed attempt that will be retried")
         .option("--after", "ID", "only jobs that depend directly on this job")
+        .option("--parent", "WEBHOOK-ID", "only the children of this execution")
         .option("-q, --search", "TEXT", "only jobs whose ID, name or URL contains this text")
         .option("--payload-contains", "TEXT", "only jobs whose payload contains this text")
         .option("--contains", "TEXT", "like --search, but also searches the handler and payload");
@@ -59,6 +61,7 @@ public final class JobFilters {
         .with("type", invocation.option("--type"))
         .with("last_outcome", invocation.option("--last-outcome"))
         .with("retrying", invocation.has("--retrying") ? true : null)
+        .with("parent", invocation.option("--parent"))
         .with("after", invocation.option("--after"))
         .with("q", invocation.option("--search"))
         .with("handler", invocation.option("--handler"))

@@ -189,11 +189,11 @@ class DashboardEditingIT {
   @Test
   void queueAndNamespaceFormsKeepConcurrentChanges() throws Exception {
     send("PUT", "/queues/mail", "{\"concurrency\":5}");
-    browser.open("queues").click("mail", "Edit").type("Concurrent calls", "7");
-    browser.type("Calls", "20").type("Per", "1m");
+    browser.open("queues").click("mail", "Edit").type("Concurrency", "7");
+    browser.type("Starts", "20").type("Per", "1m");
     send("PUT", "/queues/mail", "{\"concurrency\":6,\"key_concurrency\":3}");
-    browser.click("Save").sees("set \"Concurrent calls\" to 6").click("Save");
-    browser.sees("was saved.").sees("20 calls per minute");
+    browser.click("Save").sees("set \"Concurrency\" to 6").click("Save");
+    browser.sees("was saved.").sees("20 starts per minute");
     String queue = api.get("/queues/mail").body();
     assertTrue(queue.contains("\"concurrency\":7,\"key_concurrency\":3"), queue);
 

@@ -62,10 +62,10 @@ class DashboardExecutionsIT {
         "the job completes",
         () -> api.get("/namespaces/fresh/jobs/hello").body(),
         it -> it.contains("\"completed\""));
-    browser.click("Overview").click("30 days").sees("Calls per 6 hours").sees("100%");
+    browser.click("Overview").click("30 days").sees("Attempts per 6 hours").sees("100%");
 
     browser.run("document.querySelector('[role=slider]').focus()");
-    browser.press(Keys.END).sees("1 call, 0 failed").press(Keys.ENTER).click("hello");
+    browser.press(Keys.END).sees("1 attempt, 0 failed").press(Keys.ENTER).click("hello");
     browser.sees("Execution of hello").sees("HTTP 200");
   }
 

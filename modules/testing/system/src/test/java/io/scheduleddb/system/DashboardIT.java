@@ -86,7 +86,7 @@ class DashboardIT {
         it -> it.contains("\"status\":\"failed\""));
     browser.open("failures").type("Label", "customer:42").sees("answered 500");
     receiver.on("/broken", Behavior.status(204));
-    browser.click("Redeliver all").sees("Redeliver 1 execution?").confirm("Redeliver");
+    browser.click("Redeliver all").sees("Redeliver 1 execution?").confirm("Redeliver 1 execution");
     browser.sees("1 execution queued for redelivery.");
     Await.LONG.untilValue(
         "the job completes",
@@ -124,7 +124,11 @@ class DashboardIT {
   @Test
   void movesFiveHundredReminders() throws Exception {
     browser.open("jobs").type("Label", "kind:reminder").sees("500 found").click("Move");
-    browser.sees("Move 500 jobs?").type("Move by", "1h").confirm("Move").sees("500 moved.");
+    browser
+        .sees("Move 500 jobs?")
+        .type("Move by", "1h")
+        .confirm("Move 500 jobs")
+        .sees("500 moved.");
     Instant moved = tomorrow.plus(1, ChronoUnit.HOURS);
     assertTrue(api.get("/jobs/reminder-77").body().contains("\"next_due\":\"" + text(moved)));
   }
@@ -158,8 +162,11 @@ class DashboardIT {
           "{\"id\":\"wave-%d\",\"delay\":\"2h\",\"webhook_url\":\"%s\"}"
               .formatted(i, receiver.url("/campain")));
     }
-    browser.open("jobs").type("Search by ID, name or URL", "CAMPAIN").sees("3 found");
-    browser.click("Cancel").confirm("Cancel").sees("3 cancelled.");
+    browser
+        .open("jobs")
+        .type("Search by ID, name, URL, handler or payload", "CAMPAIN")
+        .sees("3 found");
+    browser.click("Cancel").confirm("Cancel 3 jobs").sees("3 cancelled.");
     assertTrue(api.get("/jobs/wave-2").body().contains("\"status\":\"cancelled\""));
   }
 

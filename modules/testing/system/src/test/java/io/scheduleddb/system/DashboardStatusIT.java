@@ -74,7 +74,7 @@ class DashboardStatusIT {
     browser.open("jobs").sees("2 found").select("Status", "Retrying").sees("1 found");
     browser.sees("Retrying, attempt 2 of 14, next at ");
     assertFalse(browser.has("Run now"));
-    browser.click("Retry now").sees("Retry 1 job?").confirm("Retry now").sees("1 retried.");
+    browser.click("Retry now").sees("Retry 1 job?").confirm("Retry 1 job").sees("1 retried.");
     Await.LONG.untilValue(
         "the job has made two attempts",
         () -> api.get("/jobs/flaky").body(),

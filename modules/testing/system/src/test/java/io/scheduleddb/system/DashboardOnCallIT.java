@@ -1,0 +1,197 @@
+package io.scheduleddb.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.Json;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/// Finds and repairs the failures of worker jobs in the dashboard.
+@Timeout(300)
+class DashboardOnCallIT {
+  private static final String NOW = "'delay':'0s'";
+
+  @TempDir private static Path folder;
+  private static NodeUnderTest node;
+  private static Browser browser;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Browser.requireInstalled();
+    node = new NodeUnderTest(folder);
+    browser = new Browser(node.node.url());
+  }
+
+  @AfterAll
+  static void stop() {
+    try (NodeUnderTest _ = node;
+        Browser _ = browser) {}
+  }
+
+  private static ApiClient.Response post(String path, String body) throws Exception {
+    ApiClient.Response response = node.api.post(path, body.replace('\'', '"'));
+    assertTrue(response.isOk(), response::body);
+    return response;
+  }
+
+  /// Creates a job in a queue that is named after its handler.
+  private static void create(String id, String handler, String fields) throws Exception {
+    post("/jobs", "{'id':'%s','queue':'%s','handler':'%2$s',%s}".formatted(id, handler, fields));
+  }
+
+  /// Returns the path of the handler's next lease.
+  private static String lease(String handler) throws Exception {
+    String poll = "{'worker':'host-7','resumable':true,'handlers':['" + handler + "']}";
+    return "/leases/"
+        + Json.objects(post("/queues/" + handler + "/leases", poll).json(), "leases")
+            .getFirst()
+            .get("token");
+  }
+
+  private static void fail(String handler, String error) throws Exception {
+    post(lease(handler) + "/fail", "{'final':true,'error':'" + error + "'}");
+  }
+
+  private static String status(String job) throws Exception {
+    return String.valueOf(node.api.get("/jobs/" + job).json().get("status"));
+  }
+
+  @Test
+  void anOrderNumberLeadsToTheStackTraceAndTheHandlersCharts() throws Exception {
+    create("pay", "charge", NOW + ",'payload':{'order':'ORD-48213','card':1234567890123456789}");
+    post(
+        lease("charge") + "/fail",
+        "{'final':true,'error':'no card','stack_trace':'NPE\\n at Cards.<init>','log':'a\\n<i>b</i>'}");
+    browser
+        .open("queues")
+        .sees("New queue")
+        .run(
+            "for (const key of '/ord-48213') document.body.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}))");
+    browser.sees("Clear filters").sees("1 found").sees("1234567890123456789");
+    assertEquals("ord-48213", browser.run("return document.activeElement.value"));
+    browser.press(Keys.DOWN).press(Keys.ENTER).sees("Last execution: failed").sees("<i>b</i>");
+    assertFalse(browser.has("Run now"));
+    browser.click("Open the execution").sees("Time in queue").sees("host-7");
+    assertEquals("NPE\n at Cards.<init>", browser.code("the stack trace"));
+    assertEquals("a\n<i>b</i>", browser.code("the log"));
+    assertTrue(browser.code("the payload").contains("1234567890123456789"));
+    browser.click("charge").sees("100% of 1 attempt").sees("Queue wait").sees("Redeliver 1");
+    assertEquals(List.of(), browser.accessibilityViolations());
+  }
+
+  @Test
+  void anErrorGroupIsRepairedWithoutRepeatingWork() throws Exception {
+    for (int i = 1; i <= 3; i++) {
+      create("mail-" + i, "mail", NOW);
+      fail("mail", "refused customer 471" + i);
+    }
+    post("/jobs/mail-1/trigger", "{}");
+    String running = lease("mail");
+    browser.open("jobs/mail-1").click("Run now").sees("Run a second copy").press(Keys.ENTER);
+    browser.stopsSeeing("Run a second copy");
+    post(running + "/complete", "{}");
+    create(
+        "mail-4",
+        "mail",
+        NOW + ",'retry':{'initial_backoff':'1h','max_backoff':'1h','jitter':'none'}");
+    post(lease("mail") + "/fail", "{'error':'refused customer 9'}");
+
+    browser.go("errors?handler=mail").sees("refused customer *").click("Retry 1 now");
+    browser.confirm("Retry 1 execution").sees("1 execution retried.");
+    browser.click("Redeliver 3").sees("1 left out").confirm("Redeliver 2 executions");
+    browser.sees("2 executions queued");
+    assertEquals("completed", status("mail-1"));
+  }
+
+  @Test
+  void aStuckQueueSaysWhyAndIsEmptiedWithoutItsSchedules() throws Exception {
+    create("typo", "send-mial", NOW);
+    create("weekly", "send-mial", "'cron_expression':'@yearly'");
+    browser
+        .open("jobs?queue=send-mial")
+        .click("Cancel")
+        .sees("includes 1 recurring job")
+        .sees("Cancel 2 jobs")
+        .confirm("Back");
+    browser.go("queues/send-mial").sees("which no worker offers").click("Pause").sees("is paused.");
+    browser
+        .click("Delete")
+        .sees("ends the pause")
+        .sees("release 1 waiting execution")
+        .confirm("Back");
+    browser
+        .click("Empty queue")
+        .confirm("Cancel 1 waiting execution")
+        .sees("1 execution cancelled.");
+    assertEquals(List.of("cancelled", "pending"), List.of(status("typo"), status("weekly")));
+  }
+
+  @Test
+  void aSkippedJobOffersToRedeliverTheFailureBeforeIt() throws Exception {
+    create("extract", "etl", NOW);
+    create("load", "etl", "'after':['extract']");
+    create("report", "etl", "'after':['load']");
+    fail("etl", "no connection");
+    Await.LONG.until("the last job is skipped", () -> status("report").equals("failed"));
+    browser
+        .open("jobs/report")
+        .click("Redeliver")
+        .sees("Run report anyway")
+        .confirm("Redeliver extract")
+        .sees("queued for redelivery");
+    post(lease("etl") + "/complete", "{}");
+    assertEquals("completed", status("extract"));
+  }
+
+  @Test
+  void aJobsPageNamesTheSecretThatItLacks() throws Exception {
+    node.create("hook", "\"delay\":\"1h\"", "/{secret:gone}");
+    browser.open("jobs/hook").sees("The secret gone doesn't exist.");
+  }
+
+  @Test
+  void aParentLeadsToItsFailedChildAndResumesAfterIt() throws Exception {
+    create("nightly", "sync", NOW);
+    String parent = lease("sync");
+    post(parent + "/step", "{'name':'list','result':[1234567890123456789]}");
+    post(
+        parent + "/children",
+        "{'name':'all','jobs':[{'key':'a','queue':'account','handler':'account'}]}");
+    post(parent + "/suspend", "{'children':'all'}");
+    fail("account", "locked");
+    fail("sync", "incomplete");
+
+    browser.open("jobs/nightly").click("Open the execution").sees("[1234567890123456789]");
+    browser
+        .click("1 failed")
+        .sees("1 found")
+        .click("account")
+        .sees("This is the child a")
+        .click("nightly");
+    browser.click("Restart").sees("Discard 2 steps and restart").confirm("Back");
+    browser
+        .click("Redeliver 1 failed child")
+        .confirm("Redeliver 1 failed child and resume")
+        .sees("1 open");
+    post(lease("account") + "/complete", "{}");
+    post(lease("sync") + "/suspend", "{'name':'settle','delay':'1h'}");
+    browser.go("jobs/nightly").sees("Sleeping until").run("history.back()");
+    browser
+        .sees("1 completed")
+        .click("End sleep")
+        .confirm("End sleep")
+        .sees("The sleep was ended.");
+    post(lease("sync") + "/complete", "{}");
+    assertEquals("completed", status("nightly"));
+  }
+}

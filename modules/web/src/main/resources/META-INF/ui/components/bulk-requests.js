@@ -1,0 +1,66 @@
+// Sends the paged requests of a bulk action or its dry run, and reports their totals.
+import { request } from '../lib/api.js';
+import { count, plural } from '../lib/format.js';
+import { query } from '../lib/links.js';
+import { toast } from './dialogs.js';
+
+/** A dry run stops counting here. */
+const MAX_COUNTED = 10_000;
+const MAX_LISTED_REFUSALS = 3;
+
+/**
+ * @typedef {{path: string, filter?: Record<string, any>, ids?: string[]}} Target the items of one paged request
+ *
+ * @typedef {object} Totals
+ * @property {number} done
+ * @property {number} skipped
+ * @property {number} recurring the part of `done` that concerns recurring jobs
+ * @property {number} completedSince the part of `skipped` whose one-time jobs need no redelivery
+ * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
+ * @property {boolean} [more] a dry run stopped before the end
+ * @property {Error} [error] a request failed, so the rest weren't sent
+ */
+
+/** @type {(targets: Target[], body: object|undefined, dryRun: boolean) => Promise<Totals>} */
+export async function send(targets, body, dryRun) {
+  /** @type {Totals} */
+  const totals = { done: 0, skipped: 0, recurring: 0, completedSince: 0, refusals: [] };
+  for (const { path, filter, ids } of targets) {
+    let cursor;
+    do {
+      if (dryRun && totals.done >= MAX_COUNTED) {
+        return { ...totals, more: true };
+      }
+      let page;
+      try {
+        const url = `${path}${query({ ...filter, dry_run: dryRun, cursor })}`;
+        page = await request('POST', url, body && { ...body, ids });
+      } catch (error) {
+        if (dryRun || totals.done === 0 || !(error instanceof Error)) {
+          throw error;
+        }
+        return { ...totals, error };
+      }
+      totals.done += page.done ?? page.taken ?? page.cancelled;
+      totals.recurring += page.recurring ?? 0;
+      totals.completedSince += page.completed_since ?? 0;
+      totals.skipped += page.refused ?? page.left;
+      totals.refusals = [...totals.refusals, ...page.refusals || []].slice(0, MAX_LISTED_REFUSALS);
+      cursor = page.next_cursor;
+    } while (cursor);
+  }
+  return totals;
+}
+
+/** @type {(totals: Totals, noun: string) => string} */
+export const amount = ({ done, more }, noun) => `${more ? 'at least ' : ''}${plural(done, noun)}`;
+
+/** @type {(totals: Totals, summary: string) => void} */
+export function report({ skipped, refusals: [first], error }, summary) {
+  const reason = first ? ` (${first.job_id}: ${first.detail})` : '';
+  toast([
+    summary,
+    skipped > 0 && `${count(skipped)} skipped${reason}.`,
+    error && `The action stopped before it was complete. ${error.message}`,
+  ].filter(Boolean).join(' '));
+}

@@ -1,0 +1,17 @@
+// Identifies a job in a list row.
+import { html } from '../standalone.module.js';
+
+const GENERATED_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$|[0-9a-f]{20}$/;
+
+/** @type {(job: {id: string, name?: string, handler?: string}) => string} a generated ID tells the reader nothing */
+export const titleOf = ({ id, name, handler }) => name || (GENERATED_ID.test(id) && handler) || id;
+
+/** @param {{id: string, name?: string, handler?: string, queue?: string, payload?: string, href: string}} props */
+export function JobSummary({ id, name, handler, queue, payload, href }) {
+  const title = titleOf({ id, name, handler });
+  const details = [handler !== title && handler, queue && `queue ${queue}`, id !== title && id].filter(Boolean);
+  return html`
+    <a class="main" href=${href}>${title}</a>
+    ${payload && html`<code class="one-line" title=${payload}>${payload}</code>`}
+    ${details.length > 0 && html`<div class="sub one-line" title=${details.join(' · ')}>${details.join(' · ')}</div>`}`;
+}

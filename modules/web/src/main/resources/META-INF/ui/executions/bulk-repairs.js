@@ -1,0 +1,70 @@
+// Redelivers or retries many executions.
+import { html } from '../standalone.module.js';
+import { amount, report, send } from '../components/bulk-requests.js';
+import { confirmAction } from '../components/dialogs.js';
+import { withTimeRange } from '../components/filters.js';
+import { count, plural } from '../lib/format.js';
+import { pathOf } from '../lib/namespace.js';
+
+/** @import { Target } from '../components/bulk-requests.js' */
+
+export const OUTCOMES = ['completed', 'failed', 'timeout', 'missed', 'skipped', 'cancelled', 'unknown'];
+
+/** @type {(filter: Filter) => string} the states of a filter that can be redelivered; empty if there are none */
+export const outcomesOf = ({ status = '' }) => status.split(',').filter(each => OUTCOMES.includes(each)).join();
+
+/** @type {(targets: Target[], onChange: () => void, subject?: View) => Promise<void>} */
+async function confirmRedeliveries(targets, onChange, subject) {
+  const preview = await send(targets, {}, true);
+  const { skipped, completedSince } = preview;
+  const repaired = completedSince > 0
+    ? `${count(completedSince)} left out, because the one-time job has completed since or is running again.`
+    : '';
+  if (preview.done === 0 && !preview.more) {
+    report({ ...preview, skipped: skipped - completedSince }, `No executions can be redelivered. ${repaired}`);
+    return;
+  }
+  await confirmAction({
+    title: `Redeliver ${amount(preview, 'execution')}?`,
+    text: html`
+      ${subject}Each runs again with its original ID. ${repaired}
+      ${skipped > completedSince && ` ${plural(skipped - completedSince, 'other execution')} will be skipped`
+        + ' (such as those of a cancelled job, or after a failed predecessor).'}`,
+    inputs: [{ label: 'Resume from the last checkpoint where there is one', type: 'checkbox' }],
+    action: `Redeliver ${amount(preview, 'execution')}`,
+    run: async resume => {
+      const totals = await send(targets, resume ? { resume: true } : {}, false).finally(onChange);
+      report(totals, `${plural(totals.done, 'execution')} queued for redelivery.`);
+    },
+  });
+}
+
+/** @type {(filter: Filter, onChange: () => void, subject?: View) => Promise<void>} takes the finished matches */
+export const redeliverAll = (filter, onChange, subject) => confirmRedeliveries(
+  [{ path: '/executions/redeliver', filter: { ...withTimeRange(filter), status: outcomesOf(filter) } }],
+  onChange, subject);
+
+/** @type {(jobs: Api.Job[], onChange: () => void) => Promise<void>} redelivers failed one-time jobs */
+export const redeliverJobs = (jobs, onChange) => confirmRedeliveries(jobs.map(job => ({
+  path: pathOf(job, '/executions/redeliver'),
+  filter: { job: job.id, status: 'failed,timeout,missed,unknown,skipped' },
+})), onChange);
+
+/** @type {(filter: Filter, onChange: () => void, subject?: View) => Promise<void>} takes the retrying matches */
+export async function retryAll(filter, onChange, subject) {
+  const targets = [{ path: '/executions/retry', filter: { ...withTimeRange(filter), status: '' } }];
+  const preview = await send(targets, undefined, true);
+  if (preview.done === 0 && !preview.more) {
+    report(preview, 'No executions are waiting for a retry.');
+    return;
+  }
+  await confirmAction({
+    title: `Retry ${amount(preview, 'execution')} now?`,
+    text: html`${subject}Each starts its next attempt without waiting for the backoff. Queue limits still apply.`,
+    action: `Retry ${amount(preview, 'execution')}`,
+    run: async () => {
+      const totals = await send(targets, undefined, false).finally(onChange);
+      report(totals, `${plural(totals.done, 'execution')} retried.`);
+    },
+  });
+}
