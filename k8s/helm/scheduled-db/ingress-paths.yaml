@@ -1,4 +1,4 @@
-# The paths that the Ingress exposes, as in components/tls. Cluster administration, backups, probes and metrics stay
+# The paths that the Ingress and the HTTPRoute expose. Cluster administration, backups, probes and metrics stay
 # internal. ingress-nginx 1.12 rejects a dot in a path of another type than ImplementationSpecific.
 /jobs: Prefix
 /job-schema: Exact

@@ -1,19 +1,28 @@
 # The defaults match the production overlay without its monitoring stack.
 image:
   repository: scheduled-db
-  # The default is that of the production overlay. An empty tag means "v" and the chart's appVersion.
-  tag: v1.0.0
+  # Defaults to the chart's appVersion, which is also the tag of `scripts/container build`.
+  tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# The value of the label `environment`, which is part of every selector. Defaults to the release name.
+# Only for the `condition` of a parent chart.
+enabled: true
+
+# The name of the StatefulSet, and the prefix of all other names. Defaults to RELEASE-scheduled-db. Don't change it after
+# the installation: another name is another cluster, with empty volumes.
+fullnameOverride: ""
+
+# The value of the label `environment`, which is part of every selector. Defaults to fullnameOverride or the release name.
 environment: ""
 
 # The number of nodes. With autoscaling, it is the minimum.
 replicas: 3
 
 autoscaling:
-  # Can't be changed after the installation. To fix the size of the cluster, set maxReplicas to replicas.
+  # Before you change this in an existing installation, follow "Enabling autoscaling later" in k8s/helm.md. Otherwise,
+  # applying the output of `helm template` shrinks the cluster to one node. Helm and Argo CD reject the change.
+  # To fix the size of the cluster, set maxReplicas to replicas instead.
   enabled: true
   maxReplicas: 7
   # In percent of the CPU request. 250 is half of the default limit.
@@ -39,6 +48,12 @@ settings:
 # Further environment variables, such as those from a Secret, in the syntax of a container's `env`.
 env: []
 
+# The settings that name a file, each with the Secret or ConfigMap that holds the file. For example:
+#   SECRETS_KEY_FILE: {secretName: scheduled-db-files, key: secrets.key}
+#   ROLES_FILE: {configMapName: scheduled-db-files, key: roles.json}
+# The administrator's key and the nodes' certificates have their own values below.
+files: {}
+
 # The name of a Secret with CLUSTER_TOKEN, and with ADMIN_KEY if apiKeys is true.
 secretName: ""
 apiKeys: false
@@ -47,6 +62,19 @@ apiKeys: false
 certificatesSecretName: ""
 
 networkPolicy: false
+
+# The Service for clients, NAME-api.
+service:
+  type: ClusterIP
+  annotations: {}
+  loadBalancerSourceRanges: []
+
+# Exposes the same paths as the Ingress. Needs Gateway API 1.2 or later.
+httpRoute:
+  # Naming a Gateway enables the HTTPRoute, as in [{name: public, namespace: gateways, sectionName: https}].
+  parentRefs: []
+  hostnames: []
+  annotations: {}
 
 ingress:
   # Setting a host name enables the Ingress.
@@ -69,8 +97,44 @@ backups:
     size: 16Gi
     className: ""
   rcloneImage: rclone/rclone:1.73.3
+  # Lets the backup pod have a cloud role of its own. By default, it uses the namespace's default account.
+  serviceAccount:
+    create: false
+    # With create, defaults to NAME-backup.
+    name: ""
+    annotations: {}
+  podAnnotations: {}
+  extraVolumes: []
+  extraVolumeMounts: []
 
-podAnnotations: {}
+# Starts the pods without a node, to restore a backup or recover from a lost majority. See k8s/helm.md.
+maintenance: false
+
+# The nodes' account. The chart binds its Role to it, even if it doesn't create it.
+serviceAccount:
+  create: true
+  # With create, defaults to NAME.
+  name: ""
+  annotations: {}
+
+# The following values apply to the nodes and to the backup pod.
+
+# Omits runAsUser, runAsGroup and fsGroup, which are otherwise 65534. OpenShift requires this.
+assignedUid: false
+# Each field replaces that of the default context, which meets the Pod Security Standard `restricted`.
+podSecurityContext: {}
+securityContext: {}
+podLabels: {}
 nodeSelector: {}
 tolerations: []
+
+# The following values apply only to the nodes.
+
+podAnnotations: {}
 priorityClassName: ""
+# Without a podAntiAffinity of your own, the nodes prefer different machines.
+affinity: {}
+# By default, the nodes prefer different zones.
+topologySpreadConstraints: []
+extraVolumes: []
+extraVolumeMounts: []

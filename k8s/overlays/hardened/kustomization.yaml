@@ -1,5 +1,5 @@
-# Production with API keys, node TLS, the network policy, the Ingress and scheduled backups. It needs the Secrets that
-# "The hardened overlay" in ../../security.md lists.
+# Production with API keys, node TLS, the network policy, the Ingress, scheduled backups, stored secrets and signing. It
+# needs the Secrets that "The hardened overlay" in ../../security.md lists.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -27,11 +27,13 @@ transformers:
     prefix: prod-
     fieldSpecs:
       - {kind: Ingress, path: metadata/name}
+      - {kind: HTTPRoute, path: metadata/name}
       - {kind: NetworkPolicy, path: metadata/name}
 # Keep this list at the end of the file, so that appended lines extend it.
 components:
   - ../../components/backups
   - ../../components/api-keys
+  - ../../components/files
   - ../../components/network-policy
   - ../../components/tls
   - ../../components/certificates

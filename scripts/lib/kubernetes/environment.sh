@@ -4,7 +4,7 @@
 # WORK holds the tools and cached images, which outlive a cluster. STATE holds one cluster.
 WORK=$(realpath -m "${K8S_TEST_DIR:-target/k8s-test}")
 STATE=$WORK/cluster
-PREVIOUS=$(realpath -m "${K8S_TEST_PREVIOUS:-$WORK/previous}")
+RELEASES=$(realpath -m "${K8S_TEST_RELEASES:-$WORK/releases}")
 NODE_ADDRESS=10.200.0.1
 CONTROLLERS='cpu cpuacct cpuset memory devices freezer blkio pids systemd'
 CONDA_PACKAGES='kubernetes-server=1.34 kubernetes-node=1.34 kubernetes-client=1.34 kubernetes-helm etcd coredns

@@ -5,6 +5,7 @@
 # $1 is the longest wait that the clients accept, such as PT2S. The default is their request timeout.
 # $2 is how long they retry a refused connection. By default, a refused connection uses up an attempt.
 start_load() {
+  await_service
   rm -f load.stop
   echo "$(field "service/$SET-api" .spec.clusterIP) $SET-api.$NAMESPACE.svc" >load.hosts
   jobs_before=$(job_count)

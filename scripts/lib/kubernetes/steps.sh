@@ -44,6 +44,22 @@ stop_background_processes() {
 
 deploy() {
   scripts/deploy apply "$1" "$NAMESPACE" "scheduled-db:$(project_version)"
+  await_service
+}
+
+# kube-proxy adds a pod to the Service a moment after the rollout has reported it as ready.
+await_service() {
+  await 60 "the Service" api /health/ready --fail
+}
+
+# Copies the manifests and scripts of release $1 to ./previous. scripts/k8s-test has loaded scheduled-db:release-$1.
+use_release() {
+  mkdir previous
+  cp -r "$RELEASES/$1/k8s" "$RELEASES/$1/scripts" previous
+}
+
+pod_uids() {
+  kubectl get pods "$@" --output 'jsonpath={..metadata.uid}'
 }
 
 # Appends the components $2... to overlay $1, as the manual describes.
@@ -64,6 +80,11 @@ replicas() {
 # Keeps the autoscaler from removing the nodes that a scenario adds. No manifest has this field, so it survives an apply.
 disable_scale_down() {
   kubectl patch hpa "$SET-hpa" --patch '{"spec":{"behavior":{"scaleDown":{"selectPolicy":"Disabled"}}}}'
+}
+
+# Keeps the CPU usage of starting nodes from adding a member.
+disable_scale_up() {
+  kubectl patch hpa "$SET-hpa" --patch '{"spec":{"behavior":{"scaleUp":{"selectPolicy":"Disabled"}}}}'
 }
 
 api_url() {

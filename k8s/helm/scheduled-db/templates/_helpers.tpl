@@ -1,6 +1,12 @@
+{{/*
+`helm upgrade --reuse-values` replaces values.yaml with that of the installed chart. A value that chart 1.1 lacks can
+therefore be absent, so the templates must supply its default.
+*/}}
+
 {{/* The name of the StatefulSet, and the prefix of all other names. */}}
 {{- define "scheduled-db.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-scheduled-db" .Release.Name) (hasSuffix "scheduled-db" .Release.Name) -}}
+{{- $name = .Values.fullnameOverride | default $name -}}
 {{- if gt (len $name) 45 -}}
 {{- fail (printf "the release name %q is too long: %q must have at most 45 characters" .Release.Name $name) -}}
 {{- end -}}
@@ -8,7 +14,7 @@
 {{- end }}
 
 {{- define "scheduled-db.environment" -}}
-environment: {{ .Values.environment | default .Release.Name | quote }}
+environment: {{ .Values.environment | default .Values.fullnameOverride | default .Release.Name | quote }}
 {{- end }}
 
 {{- define "scheduled-db.selector" -}}
@@ -36,7 +42,7 @@ metadata:
 {{- end }}
 
 {{- define "scheduled-db.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default (printf "v%s" .Chart.AppVersion) }}
+{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
 
 {{/* The ConfigMap's data. */}}

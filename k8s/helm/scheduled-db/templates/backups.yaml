@@ -2,6 +2,10 @@
 {{- $name := include "scheduled-db.name" . }}
 {{- $backups := .Values.backups }}
 {{- $tls := .Values.certificatesSecretName }}
+{{- $labels := include "scheduled-db.backupLabels" (list . "backup") }}
+{{- $defaults := dict "create" false "name" (printf "%s-backup" $name) }}
+{{- $account := include "scheduled-db.account" (list "backups.serviceAccount" $backups.serviceAccount $defaults) | fromJson }}
+{{ include "scheduled-db.serviceAccount" (list . $account $labels) }}
 apiVersion: v1
 kind: ConfigMap
 {{ include "scheduled-db.backupMetadata" (list . "backup") }}
@@ -24,14 +28,19 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "scheduled-db.backupLabels" (list . "backup") | nindent 8 }}
-        scheduled-db-client: backup
+        {{- include "scheduled-db.podLabels" (list . (set (fromYaml $labels) "scheduled-db-client" "backup")) | nindent 8 }}
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "9102"
         prometheus.io/path: /metrics.txt
         scheduled-db/settings-hash: {{ .Files.Get "backups/backups.sh" | sha256sum | quote }}
+        {{- with $backups.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
     spec:
+      {{- with $account.name }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets: {{ toJson . }}
       {{- end }}
@@ -43,14 +52,7 @@ spec:
       {{- end }}
       automountServiceAccountToken: false
       enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65534
-        runAsGroup: 65534
-        fsGroup: 65534
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+      securityContext: {{ include "scheduled-db.podSecurityContext" . }}
       initContainers:
         - name: rclone
           image: {{ quote $backups.rcloneImage }}
@@ -58,11 +60,7 @@ spec:
           resources:
             requests: {cpu: 10m, memory: 32Mi}
             limits: {cpu: 500m, memory: 256Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{ include "scheduled-db.securityContext" . }}
           volumeMounts:
             - {name: tools, mountPath: /tools}
       containers:
@@ -106,11 +104,7 @@ spec:
             httpGet: {path: /metrics.txt, port: metrics}
             periodSeconds: 30
             timeoutSeconds: 10
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          securityContext: {{ include "scheduled-db.securityContext" . }}
           volumeMounts:
             - {name: scripts, mountPath: /scripts, readOnly: true}
             - {name: tools, mountPath: /tools, readOnly: true}
@@ -120,6 +114,9 @@ spec:
             {{- end }}
             {{- if $tls }}
             - {name: node-ca, mountPath: /etc/scheduled-db/certificates, readOnly: true}
+            {{- end }}
+            {{- with $backups.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes:
         - name: scripts
@@ -137,5 +134,8 @@ spec:
           secret:
             secretName: {{ quote $tls }}
             items: [{key: ca.crt, path: ca.crt}]
+        {{- end }}
+        {{- with $backups.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
 {{- end }}

@@ -21,12 +21,18 @@ spec:
           averageUtilization: {{ .Values.autoscaling.cpuUtilization }}
   behavior:
     scaleUp:
+      {{- if .Values.maintenance }}
+      selectPolicy: Disabled
+      {{- end }}
       stabilizationWindowSeconds: 60
       policies:
         - type: Pods
           value: 1
           periodSeconds: 60
     scaleDown:
+      {{- if .Values.maintenance }}
+      selectPolicy: Disabled
+      {{- end }}
       stabilizationWindowSeconds: 300
       policies:
         - type: Pods

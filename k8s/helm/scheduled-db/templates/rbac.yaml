@@ -1,7 +1,5 @@
-apiVersion: v1
-kind: ServiceAccount
-{{ include "scheduled-db.metadata" (list . "") }}
----
+{{- $account := include "scheduled-db.nodeAccount" . | fromJson }}
+{{ include "scheduled-db.serviceAccount" (list . $account (include "scheduled-db.labels" .)) }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 {{ include "scheduled-db.metadata" (list . "") }}
@@ -23,5 +21,5 @@ roleRef:
   name: {{ include "scheduled-db.name" . }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "scheduled-db.name" . }}
+    name: {{ required "serviceAccount.create is false, so serviceAccount.name must name an account" $account.name | quote }}
     namespace: {{ .Release.Namespace | quote }}

@@ -20,8 +20,15 @@ spec:
 apiVersion: v1
 kind: Service
 {{ include "scheduled-db.metadata" (list . "-api") }}
+  {{- $service := .Values.service | default dict }}
+  {{- with $service.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
-  type: ClusterIP
+  type: {{ $service.type | default "ClusterIP" }}
+  {{- with $service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{ toJson . }}
+  {{- end }}
   selector:
     {{- include "scheduled-db.selector" . | nindent 4 }}
   ports:

@@ -1,5 +1,7 @@
 {{- $name := include "scheduled-db.name" . }}
 {{- $tls := .Values.certificatesSecretName }}
+{{- $account := include "scheduled-db.nodeAccount" . | fromJson }}
+{{- $files := include "scheduled-db.files" . | fromJson }}
 {{- if and .Values.apiKeys (not .Values.secretName) }}
 {{- fail "apiKeys is true, so secretName must name a Secret with ADMIN_KEY and CLUSTER_TOKEN" }}
 {{- end }}
@@ -7,7 +9,7 @@
 {{- $autoscaled := toString .Values.autoscaling.enabled }}
 {{- $installed := dig "metadata" "annotations" "scheduled-db/autoscaled" $autoscaled (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
 {{- if ne $installed $autoscaled }}
-{{- fail (printf "autoscaling.enabled is %s, but must stay %s after the installation" $autoscaled $installed) }}
+{{- fail (printf "autoscaling.enabled is %s, but must stay %s; see \"Enabling autoscaling later\" in k8s/helm.md" $autoscaled $installed) }}
 {{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -29,7 +31,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "scheduled-db.labels" . | nindent 8 }}
+        {{- include "scheduled-db.podLabels" (list . (include "scheduled-db.labels" . | fromYaml)) | nindent 8 }}
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8080"
@@ -37,12 +39,17 @@ spec:
         {{- if $tls }}
         prometheus.io/scheme: https
         {{- end }}
-        scheduled-db/settings-hash: {{ include "scheduled-db.settings" . | sha256sum | quote }}
+        {{- /* Not a hash of the ConfigMap, whose BOOTSTRAP_EXPECT follows replicas but matters only to empty nodes. */}}
+        scheduled-db/settings-hash: {{ toJson .Values.settings | sha256sum | quote }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
-      serviceAccountName: {{ $name }}
+      serviceAccountName: {{ $account.name | quote }}
+      {{- if not $account.create }}
+      # Discovery needs the token, even if the account withholds it by default.
+      automountServiceAccountToken: true
+      {{- end }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets: {{ toJson . }}
       {{- end }}
@@ -57,30 +64,19 @@ spec:
       {{- end }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: 140
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65534
-        runAsGroup: 65534
-        fsGroup: 65534
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+      securityContext: {{ include "scheduled-db.podSecurityContext" . }}
       topologySpreadConstraints:
+        {{- with .Values.topologySpreadConstraints }}
+        {{- toYaml . | nindent 8 }}
+        {{- else }}
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
               {{- include "scheduled-db.selector" . | nindent 14 }}
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    {{- include "scheduled-db.selector" . | nindent 20 }}
+        {{- end }}
+      affinity: {{ include "scheduled-db.override" (list (include "scheduled-db.defaultAffinity" . | fromYaml) .Values.affinity) }}
       containers:
         - name: scheduled-db
           image: {{ include "scheduled-db.image" . | quote }}
@@ -128,11 +124,17 @@ spec:
             - {name: SCHEDULED_DB_URL, value: "https://$(RAFT_ADVERTISE_HOST):8080"}
             - {name: SCHEDULED_DB_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
             {{- end }}
+            {{- range $setting, $file := $files }}
+            - {name: {{ $setting }}, value: /etc/scheduled-db/files/{{ $setting }}/{{ $file.key }}}
+            {{- end }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
+          {{- if .Values.maintenance }}
+          command: [sh, -c, "trap exit TERM; sleep infinity & wait"]
+          {{- else }}
           startupProbe:
             httpGet:
               path: /health/started
@@ -167,11 +169,8 @@ spec:
             preStop:
               exec:
                 command: [sleep, "5"]
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          {{- end }}
+          securityContext: {{ include "scheduled-db.securityContext" . }}
           volumeMounts:
             - name: data
               mountPath: /data
@@ -181,7 +180,13 @@ spec:
             {{- if $tls }}
             - {name: certificates, mountPath: /etc/scheduled-db/certificates, readOnly: true}
             {{- end }}
-      {{- if or .Values.apiKeys $tls }}
+            {{- if $files }}
+            - {name: setting-files, mountPath: /etc/scheduled-db/files, readOnly: true}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      {{- if or .Values.apiKeys $tls $files .Values.extraVolumes }}
       volumes:
         {{- if .Values.apiKeys }}
         - name: admin-key
@@ -193,6 +198,19 @@ spec:
         - name: certificates
           secret:
             secretName: {{ quote $tls }}
+        {{- end }}
+        {{- if $files }}
+        - name: setting-files
+          projected:
+            sources:
+              {{- range $setting, $file := $files }}
+              - {{ if $file.secretName }}secret{{ else }}configMap{{ end }}:
+                  name: {{ $file.secretName | default $file.configMapName | quote }}
+                  items: [{key: {{ quote $file.key }}, path: {{ $setting }}/{{ $file.key }}}]
+              {{- end }}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
       {{- end }}
   volumeClaimTemplates:

@@ -2,12 +2,6 @@
 # shellcheck shell=sh
 # The cluster accepts the network policy, but its network plugin doesn't enforce it.
 
-# Issues tls.crt and tls.key for the subject alternative names $1.
-issue_certificate() {
-  openssl req -x509 -CA ca.crt -CAkey ca.key -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=scheduled-db \
-    -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=serverAuth,clientAuth -addext "subjectAltName=$1" 2>/dev/null
-}
-
 # Prints the HTTP status of path $1 through the Ingress. Further arguments are options of curl.
 ingress_status() {
   path=$1
@@ -16,10 +10,10 @@ ingress_status() {
     "https://scheduled-db.example.com$path"
 }
 
-openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.crt -subj /CN=test-ca 2>/dev/null
+create_ca
 issue_certificate DNS:scheduled-db.example.com
 documented security.md 'create secret tls'
-issue_certificate "DNS:*.$SET.$NAMESPACE.svc,DNS:*.$SET.$NAMESPACE.svc.cluster.local,DNS:$SET-api.$NAMESPACE.svc"
+issue_node_certificate
 documented security.md 'create secret generic scheduled-db-certificates'
 documented security.md 'create secret generic scheduled-db-secrets'
 kubectl create namespace ingress-nginx --dry-run=client --output yaml | kubectl apply --filename -
@@ -27,13 +21,9 @@ documented security.md 'kubectl label namespace'
 documented security.md 'OVERLAY=hardened'
 make k8s-status OVERLAY=hardened | grep "pod/$SET-0" || fail "make k8s-status doesn't show the pods"
 
-# shellcheck disable=SC2034 # used by steps.sh and load.sh
-SCHEME=https TRUST_STORE=$SCRATCH/trust.jks
-"$JAVA_HOME/bin/keytool" -importcert -noprompt -file ca.crt -storetype JKS -keystore "$TRUST_STORE" -storepass unused
-export CURL_CA_BUNDLE="$SCRATCH/ca.crt"
+await_service
 expect "the status without a key" "$(status_of /jobs)" 401
-SCHEDULED_DB_KEY=$(field secret/scheduled-db-secrets .data.ADMIN_KEY | base64 -d)
-export SCHEDULED_DB_KEY
+use_admin_key
 start_load
 
 in_pod health

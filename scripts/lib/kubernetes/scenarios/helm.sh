@@ -13,7 +13,7 @@ await_members 4
 await 120 "the first backup" has_backup
 start_load
 
-documented helm.md 'helm upgrade'
+documented helm.md 'settings.LOG_LEVEL=info'
 expect "the log level" "$(kubectl exec "$SET-0" -- printenv LOG_LEVEL)" info
 documented helm.md 'helm rollback'
 expect "the log level" "$(kubectl exec "$SET-0" -- printenv LOG_LEVEL)" warn

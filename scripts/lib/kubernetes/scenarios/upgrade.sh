@@ -6,7 +6,8 @@ watch_replicas() {
   exec kubectl get "statefulset/$SET" --watch --output 'jsonpath={.spec.replicas}{"\n"}' >replicas.log
 }
 
-"$PREVIOUS/scripts/deploy" apply production "$NAMESPACE" scheduled-db:previous
+use_release 1.0
+previous/scripts/deploy apply production "$NAMESPACE" scheduled-db:release-1.0
 kubectl patch hpa "$SET-hpa" --patch '{"spec":{"maxReplicas":4}}'
 disable_scale_down
 kubectl scale statefulset "$SET" --replicas 4

@@ -57,3 +57,28 @@ spec:
   configMapRef:
     name: text
     key: text
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+spec:
+  parentRefs:
+    - {name: text, namespace: text, sectionName: text}
+  hostnames: [text]
+  rules:
+    - backendRefs:
+        - {name: text, port: number}
+      timeouts: {request: duration}
+      matches:
+        - path: {type: text, value: text}
+---
+apiVersion: keda.sh/v1alpha1
+kind: ScaledObject
+spec:
+  scaleTargetRef: {name: text}
+  minReplicaCount: number
+  maxReplicaCount: number
+  pollingInterval: number
+  cooldownPeriod: number
+  triggers:
+    - type: text
+      metadata: {serverAddress: text, threshold: text, ignoreNullValues: text, query: text}

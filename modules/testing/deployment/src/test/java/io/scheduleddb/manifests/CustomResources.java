@@ -73,6 +73,7 @@ final class CustomResources {
   private static boolean isA(String type, JsonElement value) {
     return switch (type) {
       case "text" -> value.getAsJsonPrimitive().isString();
+      case "number" -> value.getAsJsonPrimitive().isNumber();
       case "truth" -> value.getAsJsonPrimitive().isBoolean();
       case "duration" -> value.getAsString().matches("(\\d+(ms|[smhd]))+");
       default -> throw new IllegalArgumentException(type);

@@ -1,5 +1,6 @@
 package io.scheduleddb.manifests;
 
+import static io.scheduleddb.manifests.Helm.chart;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,21 +9,21 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The Helm chart renders the same objects as the overlays.
+/// The Helm chart renders the same objects as the overlays. They mount files differently, which
+/// [FileSettingsTest] covers.
 class HelmChartTest {
+  private static final String PRODUCTION = "environment=production,image.tag=v1.0.0";
   private static final String HARDENED =
       "apiKeys=true,secretName=scheduled-db-secrets,networkPolicy=true,backups.enabled=true,"
           + "certificatesSecretName=scheduled-db-certificates,ingress.host=";
@@ -38,29 +39,50 @@ class HelmChartTest {
 
   @BeforeEach
   void requireHelm() {
-    String missing = ExternalProgram.missing(ExternalProgram.HELM);
-    Assumptions.assumeTrue(missing == null, missing);
+    Helm.require();
   }
 
   @Test
   void theDefaultsMatchTheMinimalOverlay() {
-    assertEquivalent(Renderings.of("minimal+gitops"), chart("environment=production"));
+    assertEquivalent(Renderings.of("minimal+gitops"), chart(PRODUCTION));
   }
 
   @Test
   void theSecurityOptionsMatchTheHardenedOverlay() {
-    Rendering overlay = Renderings.of("hardened+no-monitoring+gitops");
+    Rendering overlay = Renderings.of("hardened+!files+no-monitoring+gitops");
     String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");
-    assertEquivalent(overlay, chart("environment=production," + HARDENED + host));
+    assertEquivalent(overlay, chart(PRODUCTION, HARDENED + host));
   }
 
   @Test
   void backupsToS3MatchTheComponent() {
-    Rendering overlay = Renderings.of("hardened+backups-s3+no-monitoring+gitops");
+    Rendering overlay = Renderings.of("hardened+!files+backups-s3+no-monitoring+gitops");
     String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");
     assertEquivalent(
-        overlay,
-        chart("environment=production,backups.secretName=scheduled-db-backups," + HARDENED + host));
+        overlay, chart(PRODUCTION, "backups.secretName=scheduled-db-backups," + HARDENED + host));
+  }
+
+  @Test
+  void theRouteAndTheAssignedUidMatchTheComponents() {
+    assertEquivalent(
+        Renderings.of("hardened+!files+!tls+http-route+no-monitoring+assigned-uid+gitops"),
+        chart(
+            PRODUCTION,
+            "assignedUid=true",
+            "httpRoute.parentRefs[0].name=gateway,httpRoute.parentRefs[0].sectionName=https",
+            "httpRoute.hostnames[0]=scheduled-db.example.com",
+            HARDENED));
+  }
+
+  @Test
+  void maintenanceMatchesTheComponentAndStopsTheAutoscaler() {
+    Rendering chart = chart(PRODUCTION, "maintenance=true");
+    Manifest autoscaler = chart.get("HorizontalPodAutoscaler", "prod-scheduled-db-hpa");
+    for (String direction : List.of("scaleUp", "scaleDown")) {
+      JsonObject rules = autoscaler.parts("spec.behavior." + direction).getFirst().json();
+      assertEquals("Disabled", rules.remove("selectPolicy").getAsString());
+    }
+    assertEquivalent(Renderings.of("minimal+gitops+maintenance"), chart);
   }
 
   @Test
@@ -77,6 +99,14 @@ class HelmChartTest {
   @ParameterizedTest
   @CsvSource({
     "apiKeys=true, secretName must name a Secret",
+    "'files.ROLE_FILE.key=a,files.ROLE_FILE.secretName=b', ROLES_FILE",
+    "'files.TLS_CERT_FILE.key=a,files.TLS_CERT_FILE.secretName=b', use certificatesSecretName",
+    "files.ROLES_FILE.key=a, exactly one of secretName and configMapName",
+    "'files.ROLES_FILE.key=a,files.ROLES_FILE.secretName=b,settings.ROLES_FILE=c', must not be in",
+    "podLabels.app=other, podLabels.app",
+    "serviceAccount.create=false, serviceAccount.name",
+    "'backups.enabled=true,backups.serviceAccount.annotations.a=b', create must be true",
+    "httpRoute.hostnames[0]=jobs.example.org, must name a Gateway",
     "replica=3, replica",
     "backups.keep=0, keep",
     "settings.HTTP_PORT=80, settings.HTTP_PORT",
@@ -87,25 +117,12 @@ class HelmChartTest {
     assertTrue(message.substring(message.indexOf(" ended with ")).contains(expected), message);
   }
 
-  private static Rendering chart(String values) {
-    return Rendering.of(
-        Shell.run(
-            Kustomize.K8S,
-            "helm",
-            "template",
-            "prod",
-            "helm/scheduled-db",
-            "--namespace",
-            "default",
-            "--set",
-            values));
-  }
-
   private static void assertEquivalent(Rendering overlay, Rendering chart) {
     chart.manifests().forEach(each -> assertEquals(List.of(), StrictModels.problems(each)));
     assertEquals(References.broken(overlay), References.broken(chart));
     Map<String, JsonElement> expected = normalized(overlay);
     Map<String, JsonElement> actual = normalized(chart);
+    actual.remove("ConfigMap prod-scheduled-db-autoscaling-guard");
     assertEquals(expected.keySet(), actual.keySet());
     expected.forEach((name, object) -> assertEquals(object, actual.get(name), name));
   }

@@ -28,7 +28,8 @@ final class Kustomize {
     Assumptions.assumeTrue(missing == null, missing);
   }
 
-  /// Adds components to an overlay in a copy of the manifests, as a user would, and renders it.
+  /// Adds components to an overlay in a copy of the manifests, as a user would, and renders it. A
+  /// name that starts with `!` removes that component.
   static Rendering render(Path copy, String overlay, List<String> components) {
     Path file = copy.resolve("overlays").resolve(overlay).resolve("kustomization.yaml");
     try {
@@ -47,7 +48,15 @@ final class Kustomize {
     if (!kustomization.contains("\ncomponents:\n")) {
       all.append("components:\n");
     }
-    components.forEach(each -> all.append("  - ../../components/").append(each).append('\n'));
+    for (String component : components) {
+      String line = "  - ../../components/" + component.replace("!", "") + "\n";
+      if (component.startsWith("!")) {
+        int start = all.indexOf(line);
+        all.delete(start, start + line.length());
+      } else {
+        all.append(line);
+      }
+    }
     return all.toString();
   }
 

@@ -16,6 +16,7 @@ final class References {
   static final Set<String> BY_HAND =
       Set.of(
           "scheduled-db-secrets",
+          "scheduled-db-files",
           "scheduled-db-tls",
           "scheduled-db-certificates",
           "scheduled-db-backups",
@@ -47,6 +48,12 @@ final class References {
     rendering.all("Ingress").forEach(references::ingress);
     rendering.all("ServiceMonitor").forEach(references::monitor);
     rendering.all("GrafanaDashboard").forEach(references::dashboard);
+    rendering
+        .all("HTTPRoute")
+        .forEach(each -> references.requireOne("Service", each, "spec.rules.*.backendRefs.*.name"));
+    rendering
+        .all("ScaledObject")
+        .forEach(each -> references.requireOne("Deployment", each, "spec.scaleTargetRef.name"));
     return references.broken;
   }
 
@@ -79,6 +86,7 @@ final class References {
     Stream.of(
             "containers.*.env.*.valueFrom.secretKeyRef.name",
             "containers.*.envFrom.*.secretRef.name",
+            "volumes.*.projected.sources.*.secret.name",
             "volumes.*.secret.secretName")
         .flatMap(path -> pod.texts(path).stream())
         .forEach(name -> require(BY_HAND.contains(name), workload, "Secret " + name));

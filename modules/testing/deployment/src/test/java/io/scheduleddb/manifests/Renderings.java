@@ -34,6 +34,8 @@ final class Renderings {
             "minimal",
             "hardened+backups-s3",
             "production+backups",
+            "production+files+http-route",
+            "examples/kubernetes-keda",
             "examples/kubernetes-workers",
             "examples/kubernetes-job"));
   }

@@ -1,0 +1,12 @@
+# Argo CD renders the chart without cluster access, so the chart can't see that autoscaling.enabled has changed. Updating
+# this object fails instead, which ends the sync before it removes the StatefulSet's replicas.
+apiVersion: v1
+kind: ConfigMap
+{{ include "scheduled-db.metadata" (list . "-autoscaling-guard") }}
+    scheduled-db/guard: autoscaling
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
+    kubernetes.io/description: Before you delete this object, read "Enabling autoscaling later" in k8s/helm.md.
+immutable: true
+data:
+  autoscaling.enabled: {{ quote .Values.autoscaling.enabled }}

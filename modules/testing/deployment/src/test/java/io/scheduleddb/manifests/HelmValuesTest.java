@@ -1,0 +1,134 @@
+package io.scheduleddb.manifests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The chart's values that no overlay has, and its upgrades.
+class HelmValuesTest {
+  @TempDir Path folder;
+
+  @Test
+  void theChartAndTheExamplesUseTheTagThatTheBuildProduces() {
+    String version = Shell.run(Kustomize.K8S, "sh", "../scripts/container", "version").strip();
+    Stream.of(
+            Helm.chart("backups.enabled=true"),
+            Renderings.of("examples/kubernetes-workers"),
+            Renderings.of("examples/kubernetes-job"))
+        .flatMap(each -> each.workloads().stream())
+        .map(each -> each.pod().text("containers.*.image"))
+        .forEach(image -> assertTrue(image.endsWith(":" + version), image));
+  }
+
+  /// `helm upgrade --reuse-values` replaces the chart's defaults in the same way.
+  @Test
+  void theDefaultsOfTheReleasedChartRenderTheSameObjects() throws IOException {
+    Path chart = Kustomize.copy(folder).resolve("helm/scheduled-db");
+    Files.writeString(
+        chart.resolve("values.yaml"),
+        Files.readString(Path.of("src/test/released/values-1.1.yaml")));
+    String values = "image.tag=mine,backups.enabled=true";
+    assertEquals(Helm.chart(values), Helm.render(chart, values));
+  }
+
+  @Test
+  void scalingKeepsThePodTemplate() {
+    Rendering five = Helm.chart("replicas=5,autoscaling.enabled=false");
+    assertEquals("5", five.settings().text("data.BOOTSTRAP_EXPECT"));
+    assertEquals(
+        Helm.chart().database().manifest().parts("spec.template"),
+        five.database().manifest().parts("spec.template"));
+  }
+
+  @Test
+  void enablingAutoscalingChangesAnImmutableObjectInAnEarlierSyncWave() {
+    String name = "prod-scheduled-db-autoscaling-guard";
+    Manifest guard = Helm.chart("autoscaling.enabled=false").get("ConfigMap", name);
+    assertEquals("true", guard.text("immutable"));
+    assertEquals("-1", guard.map("metadata.annotations").get("argocd.argoproj.io/sync-wave"));
+    assertNotEquals(guard.map("data"), Helm.chart().get("ConfigMap", name).map("data"));
+  }
+
+  @Test
+  void securityContextsAndLabelsApplyToAllPods() {
+    Rendering chart =
+        valid(
+            "backups.enabled=true,podLabels.team=billing",
+            "podSecurityContext.runAsUser=1000,podSecurityContext.runAsGroup=0",
+            "securityContext.readOnlyRootFilesystem=false");
+    assertEquals(2, chart.workloads().size());
+    for (WorkloadManifest each : chart.workloads()) {
+      assertEquals("billing", each.labels().get("team"));
+      assertFalse(each.manifest().has("spec.selector.matchLabels.team"));
+      assertEquals(1000, each.pod().number("securityContext.runAsUser"));
+      assertEquals(0, each.pod().number("securityContext.runAsGroup"));
+      assertEquals("true", each.pod().text("securityContext.runAsNonRoot"));
+      assertEquals("false", each.pod().text("containers.*.securityContext.readOnlyRootFilesystem"));
+    }
+  }
+
+  @Test
+  void theRoleIsBoundToAnExistingAccountAndBackupsGetTheirOwn() {
+    Rendering chart =
+        Helm.chart(
+            "serviceAccount.create=false,serviceAccount.name=ours,backups.enabled=true",
+            "backups.serviceAccount.create=true,backups.serviceAccount.annotations.role=s3");
+    assertEquals("ours", chart.database().pod().text("serviceAccountName"));
+    assertEquals("ours", chart.get("RoleBinding", "prod-scheduled-db").text("subjects.*.name"));
+    String account = chart.workloads().getFirst().pod().text("serviceAccountName");
+    assertEquals(List.of(account), chart.all("ServiceAccount").map(Manifest::name).toList());
+    assertEquals("s3", chart.get("ServiceAccount", account).text("metadata.annotations.role"));
+  }
+
+  @Test
+  void placementVolumesAndTheServiceCanBeConfigured() {
+    String required = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
+    Rendering chart =
+        valid(
+            required + "[0].topologyKey=rack",
+            "extraVolumes[0].name=vault,extraVolumes[0].csi.driver=vault",
+            "extraVolumeMounts[0].name=vault,extraVolumeMounts[0].mountPath=/vault",
+            "service.type=LoadBalancer,service.annotations.scheme=internal");
+    Manifest pod = chart.database().pod();
+    assertEquals("rack", pod.text(required + ".*.topologyKey"));
+    assertEquals(List.of("/data", "/vault"), pod.texts("containers.*.volumeMounts.*.mountPath"));
+    Manifest service = chart.get("Service", "prod-scheduled-db-api");
+    assertEquals("LoadBalancer", service.text("spec.type"));
+    assertEquals("internal", service.text("metadata.annotations.scheme"));
+  }
+
+  @Test
+  void aParentChartCanIncludeTwoClustersAndDisableOne() throws IOException {
+    Files.move(Kustomize.copy(folder.resolve("k8s")).resolve("helm"), folder.resolve("charts"));
+    Files.writeString(
+        folder.resolve("Chart.yaml"),
+        """
+        apiVersion: v2
+        name: shop
+        version: 9.0.0
+        dependencies:
+          - {name: scheduled-db, version: "*", alias: a, condition: a.enabled}
+          - {name: scheduled-db, version: "*", alias: b, condition: b.enabled}
+        """);
+    Rendering both = Helm.render(folder, "b.fullnameOverride=second,global.region=eu");
+    assertEquals(2, both.workloads().size());
+    assertEquals(List.of(), References.broken(both));
+    assertEquals(Helm.chart(), Helm.render(folder, "a.enabled=true,b.enabled=false"));
+  }
+
+  private static Rendering valid(String... values) {
+    Rendering chart = Helm.chart(values);
+    chart.manifests().forEach(each -> assertEquals(List.of(), StrictModels.problems(each)));
+    assertEquals(List.of(), References.broken(chart));
+    return chart;
+  }
+}

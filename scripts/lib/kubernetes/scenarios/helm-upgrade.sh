@@ -1,0 +1,20 @@
+# An installation of chart 1.1 upgrades in place under load, to the image of the new chart's version.
+# shellcheck shell=sh
+use_release 1.1
+helm install prod previous/k8s/helm/scheduled-db --set image.tag=release-1.1,backups.enabled=true
+await_members 3
+disable_scale_up
+members=$(peer_ids)
+start_load
+
+# --reuse-values hides the new chart's values.yaml.
+helm upgrade prod k8s/helm/scheduled-db --reuse-values --dry-run=server | grep '"runAsUser":65534' ||
+  fail "with --reuse-values, the pods would lose their user"
+documented helm.md 'reset-then-reuse-values'
+check_load
+expect "the image" "$(field "pod/$SET-0" '.spec.containers[0].image')" "scheduled-db:$(project_version)"
+expect "the list of members" "$(peer_ids)" "$members"
+expect_no_restarts
+kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh now
+helm upgrade prod k8s/helm/scheduled-db --reuse-values --set autoscaling.enabled=false 2>&1 | grep 'must stay true' ||
+  fail "the chart let autoscaling.enabled change"
