@@ -28,8 +28,8 @@ export function releaseTests() {
   });
 
   it('has a chart that deploys this version', async () => {
-    const values = await run(RELEASE, ['tar', '-xOf', `helm/scheduled-db-${VERSION}.tgz`, 'scheduled-db/values.yaml']);
-    assert.equal(/^ {2}tag: (.*)/m.exec(values)[1], VERSION);
+    const chart = await run(RELEASE, ['tar', '-xOf', `helm/scheduled-db-${VERSION}.tgz`, 'scheduled-db/Chart.yaml']);
+    assert.equal(/^appVersion: (.*)/m.exec(chart)[1], VERSION);
   });
 
   it('never replaces a directory of the user', async () => {

@@ -1,5 +1,6 @@
 package shop;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.spring.JobDeclarations;
 import io.scheduleddb.spring.ScheduledDbJobs;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,10 +39,17 @@ class InvoicesTest {
   }
 
   @Test
-  void sendsTheInvoice() {
-    jobs.create(NewJob.in(Duration.ZERO).handler("send-invoice").payload(new Order(1)));
+  void returnsTheInvoice() {
+    String id = jobs.create(NewJob.in(Duration.ZERO).handler("send-invoice").payload(new Order(1)));
     scheduler.advance(Duration.ofSeconds(1));
-    assertTrue(invoices.sent.contains(1L));
+    var execution = scheduler.client().jobs().executions(id).findFirst().orElseThrow();
+    assertEquals(
+        Map.of("number", "INV-1"),
+        scheduler
+            .client()
+            .executions()
+            .await(id, execution.webhookId(), Duration.ofSeconds(30))
+            .result());
   }
 
   @Test
