@@ -30,24 +30,27 @@ class KedaExampleIT {
   void theQueryCountsTheExecutionsThatNeedAWorker() throws Exception {
     String missing = ExternalProgram.missing(ExternalProgram.PROMETHEUS);
     Assumptions.assumeTrue(missing == null, missing);
-    try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of()).awaitHealthy(TIMEOUT);
+    try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of());
         PrometheusProcess prometheus = scrape(node)) {
-      awaitResult(prometheus, List.of("0"));
-
+      node.awaitHealthy(TIMEOUT);
       String job = "{\"delay\":\"%s\",\"queue\":\"%s\",\"handler\":\"report\"}";
-      post(node, "/jobs", job.formatted("1h", "reports"));
-      for (String queue : List.of("other", "reports", "reports", "reports")) {
+      post(node, "/jobs", job.formatted("1h", "idle"));
+      for (String queue : List.of("reports", "busy", "busy", "busy", "paused", "paused")) {
         post(node, "/jobs", job.formatted("0s", queue));
       }
-      awaitResult(prometheus, List.of("3"));
+      String poll = "{\"worker\":\"w\",\"handlers\":[\"report\"],\"max\":1}";
+      post(node, "/queues/busy/leases", poll);
+      post(node, "/queues/paused/leases", poll);
+      post(node, "/queues/paused/pause", "");
 
-      post(
-          node, "/queues/reports/leases", "{\"worker\":\"w\",\"handlers\":[\"report\"],\"max\":1}");
-      post(node, "/queues/reports/pause", "");
-      awaitResult(prometheus, List.of("1"));
+      // No worker has ever polled this queue.
+      awaitResult(prometheus, "reports", List.of("1"));
+      awaitResult(prometheus, "busy", List.of("3"));
+      awaitResult(prometheus, "paused", List.of("1"));
+      awaitResult(prometheus, "idle", List.of("0"));
 
       node.kill();
-      awaitResult(prometheus, List.of());
+      awaitResult(prometheus, "reports", List.of());
     }
   }
 
@@ -69,16 +72,17 @@ class KedaExampleIT {
     assertTrue(response.isOk(), response.body());
   }
 
-  private static void awaitResult(PrometheusProcess prometheus, List<String> expected)
+  private static void awaitResult(PrometheusProcess prometheus, String queue, List<String> expected)
       throws Exception {
     String query =
         Renderings.of("examples/kubernetes-keda")
             .get("ScaledObject", "report-worker")
             .text("spec.triggers.*.metadata.query")
+            .replace("reports", queue)
             .replace("namespace=\"default\"", "namespace=\"here\"");
     Await.within(TIMEOUT)
         .until(
-            "the query returns " + expected,
+            "the query for " + queue + " returns " + expected,
             () ->
                 prometheus.query(query).stream()
                     .map(series -> String.valueOf(((List<?>) series.get("value")).getLast()))
