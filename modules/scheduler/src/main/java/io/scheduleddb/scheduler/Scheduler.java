@@ -52,12 +52,14 @@ import io.scheduleddb.scheduler.notification.TestNotificationSender;
 import io.scheduleddb.scheduler.policy.Backoff;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.FollowingExecutions;
+import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.search.DeferredSearches;
 import io.scheduleddb.scheduler.service.CommandClient;
 import io.scheduleddb.scheduler.service.JobAdmission;
 import io.scheduleddb.scheduler.service.JobIdGenerator;
+import io.scheduleddb.scheduler.service.LeaseReporter;
 import io.scheduleddb.scheduler.service.ReplicatedApiKeyService;
 import io.scheduleddb.scheduler.service.ReplicatedAuditService;
 import io.scheduleddb.scheduler.service.ReplicatedCalendarService;
@@ -204,14 +206,15 @@ public final class Scheduler {
             leaseDecorator.apply(
                 new ReplicatedLeaseService(
                     options.node(),
-                    commandClient,
-                    tokens,
+                    new LeaseReporter(
+                        commandClient,
+                        tokens,
+                        new LeaseRetryRules(retryRules(dueTimes)),
+                        capacity,
+                        fence.log(),
+                        clock),
                     stateMachine.workSignal(),
-                    fence.log(),
-                    retryRules(dueTimes),
-                    capacity,
-                    tracing,
-                    clock)),
+                    tracing)),
             notifications(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)),
             new ReplicatedStepService(commandClient, tokens, jobs));

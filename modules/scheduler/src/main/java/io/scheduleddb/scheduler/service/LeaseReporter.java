@@ -35,7 +35,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies reports, logs them in batches, and explains those that changed nothing.
-record LeaseReporter(
+public record LeaseReporter(
     CommandClient commandClient,
     LeaseTokens tokens,
     LeaseRetryRules retries,

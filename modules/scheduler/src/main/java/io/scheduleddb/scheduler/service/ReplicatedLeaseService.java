@@ -24,14 +24,12 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.step.StepList;
-import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
-import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.WorkerTransitions;
@@ -57,27 +55,17 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final InstantSource clock;
 
   public ReplicatedLeaseService(
-      String node,
-      CommandClient commandClient,
-      LeaseTokens tokens,
-      WorkSignal signal,
-      AppliedLog log,
-      RetryRules retries,
-      Capacity capacity,
-      Tracing tracing,
-      InstantSource clock) {
+      String node, LeaseReporter reporter, WorkSignal signal, Tracing tracing) {
     this.node = node;
-    this.commandClient = commandClient;
+    this.commandClient = reporter.commandClient();
     this.reader = commandClient.reader();
-    this.tokens = tokens;
+    this.tokens = reporter.tokens();
     this.signal = signal;
-    this.log = log;
-    this.reporter =
-        new LeaseReporter(
-            commandClient, tokens, new LeaseRetryRules(retries), capacity, log, clock);
-    this.retries = retries;
+    this.log = reporter.log();
+    this.reporter = reporter;
+    this.retries = reporter.retries().retries();
     this.tracing = tracing;
-    this.clock = clock;
+    this.clock = reporter.clock();
   }
 
   @Override

@@ -72,7 +72,7 @@ final class DependentRunTransitions {
   void waitAgain(Instant due) {
     DependentRun run = newRun(due, node.root(), UNCOUNTED);
     if (after.recurring()) {
-      var _ = context.executions().reopen(job.number(), due, false, true);
+      var _ = RedeliveredSteps.reopen(job.number(), due, false, true, context);
       run = run.skipped(due).waiting(node.root(), node.depth());
     }
     store.put(run);

@@ -50,15 +50,11 @@ record ExecutionLifecycle(ApplyContext context) {
   }
 
   /// Removes the outcome of a finished execution, and returns the number of its last attempt.
+  /// Transitions use [RedeliveredSteps#reopen], which also updates its steps and its parent.
   ///
   /// @param resume whether its next attempt gets its last checkpoint
   int reopen(long job, Instant due, boolean resume) {
-    return reopen(job, due, resume, false);
-  }
 
-  /// @param restart whether its steps are discarded even if it could continue with them
-  int reopen(long job, Instant due, boolean resume, boolean restart) {
-    RedeliveredSteps.reopened(job, due, restart, context);
     int attempts = context.writer().redeliveries().reopen(job, due);
     String checkpoint =
         resume ? context.dependencies().note(job, due, ExecutionNote.CHECKPOINT) : null;

@@ -46,8 +46,15 @@ final class RedeliveredSteps {
         || job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
   }
 
-  /// Called whenever an outcome is removed.
-  static void reopened(long number, Instant due, boolean restart, ApplyContext context) {
+  /// Reopens an execution as [ExecutionLifecycle#reopen] does, together with its steps.
+  ///
+  /// @param restart whether its steps are discarded even if it could continue with them
+  static int reopen(long job, Instant due, boolean resume, boolean restart, ApplyContext context) {
+    reopened(job, due, restart, context);
+    return context.executions().reopen(job, due, resume);
+  }
+
+  private static void reopened(long number, Instant due, boolean restart, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(number));
     var _ = ChildOutcomes.changed(job, due, null, context);
     StepRecords records = context.steps(number, due);

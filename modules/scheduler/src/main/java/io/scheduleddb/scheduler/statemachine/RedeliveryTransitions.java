@@ -64,7 +64,7 @@ public final class RedeliveryTransitions {
     if (withChildren) {
       RedeliveredSteps.redeliverChildren(job, due, context);
     }
-    int before = context.executions().reopen(job.number(), due, options.resume(), restart);
+    int before = RedeliveredSteps.reopen(job.number(), due, options.resume(), restart, context);
     Cause cause = new Cause(Origin.REDELIVERED, null, before, options.reason());
     Job after = open(job, due, cause, context);
     RedeliveryPacing.fill(after, context);
@@ -84,7 +84,8 @@ public final class RedeliveryTransitions {
           && !isSuperseded(job, each.due(), context)
           && rejectionReason(job, each.due(), false, context) == null
           && !DependentRuns.wasSkipped(job, each.due(), context)) {
-        int before = context.executions().reopen(each.job(), each.due(), wanted.resume());
+        int before =
+            RedeliveredSteps.reopen(each.job(), each.due(), wanted.resume(), false, context);
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
         RedeliveryPacing.fill(open(job, each.due(), cause, context), context);
         taken++;
@@ -107,7 +108,7 @@ public final class RedeliveryTransitions {
   static void redeliverChild(Job child, Instant due, ApplyContext context) {
     if (RedeliveredSteps.conflict(child, due, false, context) == null) {
       RedeliveredSteps.redeliverChildren(child, due, context);
-      int before = context.executions().reopen(child.number(), due, false);
+      int before = RedeliveredSteps.reopen(child.number(), due, false, false, context);
       Job after = child.moved(JobStatus.PENDING, due, context.now()).because(null);
       context.writer().update(child, after);
       Instant start = Collections.max(List.of(due, context.now())).plusMillis(1);
@@ -171,7 +172,8 @@ public final class RedeliveryTransitions {
           && RedeliveredSteps.conflict(job, due, false, context) == null
           && isMissing(job, due, presumed, wanted.again())
           && (!wanted.includesDependents() || RepeatedRuns.repeat(job, due, context) == null)) {
-        int before = outcome == null ? 0 : context.executions().reopen(job.number(), due, false);
+        int before =
+            outcome == null ? 0 : RedeliveredSteps.reopen(job.number(), due, false, false, context);
         Cause cause = new Cause(Origin.BACKFILLED, wanted.overlap(), before, wanted.reason());
         job = open(job, due, cause, context);
         taken++;

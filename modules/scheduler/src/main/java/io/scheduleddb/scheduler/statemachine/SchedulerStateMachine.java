@@ -271,7 +271,9 @@ public final class SchedulerStateMachine implements StateMachine {
       case LeaseCommand.ReportLeases report -> LeaseReportTransitions.report(report, context);
       case LeaseCommand.ExpireLease expire -> LeaseTransitions.expire(expire, context);
       case LeaseCommand.ExtendLease extend -> LeaseTransitions.extend(extend, context);
-      case LeaseCommand.ExpireWaiting expire -> WaitingWork.expire(expire, context);
+      case LeaseCommand.ExpireWaiting expire ->
+          WaitingWork.expire(
+              expire, (job, entry) -> Suspensions.wake(job, entry, context), context);
       case DependencyCommand.UnblockDependents _ -> SignalTransitions.unblock(context);
       case DependencyCommand.MarkRestored mark -> GraphTransitions.markRestored(mark, context);
       case QueueCommand.PutQueue put -> QueueTransitions.put(put, context);

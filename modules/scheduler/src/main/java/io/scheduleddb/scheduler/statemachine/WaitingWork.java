@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Limits how long queued executions wait for a worker, under `misfire_max_age` and
@@ -141,7 +142,9 @@ final class WaitingWork {
         && before.schedule().hasInstants() == after.schedule().hasInstants();
   }
 
-  static Reply expire(LeaseCommand.ExpireWaiting command, ApplyContext context) {
+  /// @param wake ends the wait of a suspended execution
+  static Reply expire(
+      LeaseCommand.ExpireWaiting command, BiConsumer<Job, SlotEntry> wake, ApplyContext context) {
     for (QueueTicket ticket :
         context.writer().leases().ticketDeadlines(QueuePromoter.MAX_ADMITTED)) {
       if (Objects.requireNonNull(ticket.deadline()).isAfter(context.now())) {
@@ -150,7 +153,7 @@ final class WaitingWork {
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       SlotEntry entry = context.entry(job, ticket.due());
       if (entry != null && context.isSuspended(entry)) {
-        Suspensions.wake(job, entry, context);
+        wake.accept(job, entry);
       } else if (entry != null
           && !(entry.state() == QUEUED
               && QueuePromoter.missIfTooOld(job, entry, ticket, context))) {
