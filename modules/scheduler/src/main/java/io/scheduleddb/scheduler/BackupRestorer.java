@@ -140,7 +140,8 @@ public final class BackupRestorer {
   /// Returns all signals, and leaves them stored. One command can pass on several.
   private static List<OutcomeSignal> signals(JobStore.Writer writer) {
     List<OutcomeSignal> signals = new ArrayList<>();
-    while (writer.dependencies().firstSignal() instanceof OutcomeSignal signal) {
+    OutcomeSignal signal;
+    while ((signal = writer.dependencies().firstSignal()) != null) {
       signals.add(signal);
       writer.dependencies().remove(signal);
     }

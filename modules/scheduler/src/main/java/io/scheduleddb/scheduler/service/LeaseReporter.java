@@ -87,6 +87,7 @@ public record LeaseReporter(
     for (int i = 0; i < results.length; i++) {
       LeaseReport.Action action = reports.get(i).action();
       LeaseId id = tokens.verify(reports.get(i).token());
+      Problem problem = StepReports.obstacle(action, capacity);
       if (id == null) {
         results[i] = new ReportResult.UnknownToken();
       } else if (action instanceof LeaseReport.Release && !id.isOfWorker()) {
@@ -95,7 +96,7 @@ public record LeaseReporter(
                 Problem.of(
                     Problem.Kind.CONFLICT,
                     "only a worker can release a lease; report a failure instead"));
-      } else if (StepReports.obstacle(action, capacity) instanceof Problem problem) {
+      } else if (problem != null) {
         results[i] = new ReportResult.Rejected(problem);
       } else {
         valid.add(prepared(id, action, limiter.fit(id.job(), reports.get(i).output())));

@@ -12,10 +12,10 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
-import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Purges successful executions early, and ensures that purging never causes a repeated call.
@@ -60,8 +60,9 @@ public final class EarlyPurgeTransitions {
         && !Uniqueness.isInWindow(job, context.now())
         && context.entry(job, due) == null
         // A purge would delete the records of all its children at once.
-        && !(context.steps(job.number(), due) instanceof StepRecords records
-            && Sweeps.isPending(StepSweep.Kind.DELETE_RECORDS, records, null, context));
+        && Stream.ofNullable(context.steps(job.number(), due))
+            .noneMatch(
+                records -> Sweeps.isPending(StepSweep.Kind.DELETE_RECORDS, records, null, context));
   }
 
   private static void remove(Job job, HistoryCommand.Recorded execution, ApplyContext context) {

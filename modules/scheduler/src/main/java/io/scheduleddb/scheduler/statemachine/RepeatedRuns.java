@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.Descendants;
-import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Repeats the part of a run that follows a redelivered or backfilled execution.
@@ -91,8 +91,8 @@ final class RepeatedRuns {
                 || Objects.requireNonNull(context.writer().job(job)).nextDue() != null
             : context.writer().entry(job, due) != null)
         || hasSignals(job, due, context)
-        || (context.steps(job, due) instanceof StepRecords records
-            && records.state().openChildren > 0);
+        || Stream.ofNullable(context.steps(job, due))
+            .anyMatch(records -> records.state().openChildren > 0);
   }
 
   private static boolean hasSignals(long job, Instant due, ApplyContext context) {

@@ -102,11 +102,11 @@ final class SweepTransitions {
   }
 
   private static void cancel(Job child, Instant due, String reason, ApplyContext context) {
+    StepRecords own = context.steps(child.number(), due);
     if (!child.status().isFinal()) {
       context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
       var _ = JobTransitions.cancel(child, reason, null, List.of(), context);
-    } else if (context.steps(child.number(), due) instanceof StepRecords own
-        && own.state().children > 0) {
+    } else if (own != null && own.state().children > 0) {
       Sweeps.begin(StepSweep.Kind.CANCEL, child, own, null, context);
     }
   }

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Leases queued executions to workers.
@@ -68,8 +69,8 @@ public final class WorkerTransitions {
     repeated(request, leases).stream()
         .filter(lease ->
             request.isResumable()
-                || !(context.steps(lease.job(), lease.due()) instanceof StepRecords records
-                    && records.state().steps > 0))
+                || Stream.ofNullable(context.steps(lease.job(), lease.due()))
+                    .noneMatch(records -> records.state().steps > 0))
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       return new Reply.LeasesTaken(taken);

@@ -58,7 +58,8 @@ public final class ExecutionEndpoints {
     JsonBuffer out =
         new ExecutionDetailsWriter(snapshot, webhookId, details, exchange.parts().calls().logUrl())
             .open(new JsonBuffer());
-    if (details.parent() instanceof ParentLink parent) {
+    ParentLink parent = details.parent();
+    if (parent != null) {
       StepWriter.write(
           parent, exchange.parts().scheduling().webhookId(parent.id(), parent.due()), out);
     }

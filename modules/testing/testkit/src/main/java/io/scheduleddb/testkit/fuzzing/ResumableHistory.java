@@ -189,7 +189,8 @@ final class ResumableHistory {
       case 9 ->
           ask(services -> services.queues().put(QueueOrderHistory.settings(QUEUE, random), null));
       case 10, 11, 12, 13 -> {
-        if (parents.get(id) instanceof JobValues values) {
+        JobValues values = parents.get(id);
+        if (values != null) {
           put(values.set(JobSchema.CONCURRENCY_KEY, random.nextBoolean() ? "shared" : null));
         }
       }

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The content of an in-memory store. All values are immutable, so undoing a transaction's
@@ -216,8 +217,8 @@ final class Tables {
     return of(job, pending).values().stream()
         .filter(entry -> !entry.isFirst())
         .filter(entry ->
-            !(leases.get(new ExecutionKey(job, entry.due())) instanceof StoredLease lease
-                && lease.isSuspended()))
+            Stream.ofNullable(leases.get(new ExecutionKey(job, entry.due())))
+                .noneMatch(StoredLease::isSuspended))
         .min(Comparator.naturalOrder())
         .orElse(null);
   }
