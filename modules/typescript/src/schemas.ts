@@ -1031,6 +1031,11 @@ export interface GrantedLease {
   steps?: Step[];
   /** How often a redelivery has discarded the steps */
   restarts?: number;
+  /**
+   * Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a
+   * recurring job can also end the retries without this notice
+   */
+  last_attempt?: boolean;
 }
 
 export interface LeaseReportResult {
