@@ -37,7 +37,7 @@ export class HandlerPass {
     const stored = this.#enter(name, kind);
     const running = work(stored)
       .catch((error: unknown) => {
-        // Nothing was stored, so the handler can try again.
+        // Nothing was stored, so the handler can retry the step.
         this.#used.delete(name);
         this.#count -= stored ? 0 : 1;
         const isUnobserved = (this.#suspension || this.#isUnwinding) && !isSuspension(error);

@@ -2836,7 +2836,7 @@ components:
     explain:
       name: explain
       in: query
-      description: Add `handlers` and `obstacles`, which tell why executions wait
+      description: Add `handlers` and `obstacles`, which explain why executions wait
       schema: {type: boolean, default: false}
     ofErrorType:
       name: error_type

@@ -10,7 +10,7 @@ public final class JsonEscapes {
 
   private JsonEscapes() {}
 
-  /// Replaces each escape sequence with its character. The text needn't be valid JSON.
+  /// Replaces each escape sequence with its character. The text doesn't need to be valid JSON.
   public static String decode(String json) {
     return ESCAPE.matcher(json).replaceAll(escape -> Matcher.quoteReplacement(character(escape)));
   }

@@ -61,7 +61,7 @@ final class ErrorText {
   }
 
   /**
-   * Returns one line with the causes. If the root cause has no message, the line says where it was
+   * Returns one line with the causes. If the root cause has no message, the line shows where it was
    * thrown.
    */
   static String summary(Throwable error) {

@@ -61,7 +61,7 @@ final class HandlerPass {
     notifyAll();
   }
 
-  /** Frees the name of a step that stored nothing, so that the handler can try it again. */
+  /** Frees the name of a step that stored nothing, so that the handler can retry it. */
   synchronized void failed(String name, Throwable error) {
     used.remove(name);
     added -= stored.containsKey(name) ? 0 : 1;

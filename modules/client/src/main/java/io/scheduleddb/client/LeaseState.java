@@ -108,8 +108,8 @@ final class LeaseState {
   }
 
   /**
-   * Returns a report once, which says where an abandoned handler hangs. It waits for the end of the
-   * lease, because it would otherwise start a retry while the work is running.
+   * Returns a report once, which shows where an abandoned handler hangs. It waits for the end of
+   * the lease, because it would otherwise start a retry while the work is running.
    */
   synchronized @Nullable LeaseReport takeHangReport() {
     if (!isAbandoned

@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 
 const GENERATED_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$|[0-9a-f]{20}$/;
 
-/** @type {(job: {id: string, name?: string, handler?: string}) => string} a generated ID tells the reader nothing */
+/** @type {(job: {id: string, name?: string, handler?: string}) => string} a generated ID isn't descriptive */
 export const titleOf = ({ id, name, handler }) => name || (GENERATED_ID.test(id) && handler) || id;
 
 /** @param {{id: string, name?: string, handler?: string, queue?: string, payload?: string, href: string}} props */

@@ -41,7 +41,7 @@ public record AttemptOutput(
         log == null ? null : Utf8Text.lastLines(log, bytes - Utf8Text.size(trace)), trace, result);
   }
 
-  /// Returns what is kept while storage is short.
+  /// Returns the output to keep while storage is short.
   public AttemptOutput shortened() {
     return new AttemptOutput(log, stackTrace, result == null ? null : TRUNCATED)
         .limitedTo(SHORT_TEXT_BYTES);
@@ -52,7 +52,8 @@ public record AttemptOutput(
     return Utf8Text.size(log) + Utf8Text.size(stackTrace) + Utf8Text.size(result);
   }
 
-  /// Writes the member `result`, or the flag that says why it is missing. Writes nothing for null.
+  /// Writes the member `result`, or the flag that indicates why it is missing. Writes nothing for
+  /// null.
   public static void writeResult(@Nullable String result, JsonBuffer out) {
     switch (result) {
       case null -> {}

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What is too large to be listed with an execution.
+/// The input and output of an execution, which are too large for lists.
 ///
 /// @param input null unless the requested attempt is a worker's
 /// @param attempts the details of the attempts that were leases, by number

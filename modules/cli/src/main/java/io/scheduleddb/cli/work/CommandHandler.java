@@ -33,7 +33,7 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
       run(job);
     } catch (JobFailedException e) {
       output.say(id + ": " + e.getMessage());
-      // The worker's own stack says nothing about the command.
+      // The worker's own stack is unrelated to the command.
       e.setStackTrace(new StackTraceElement[0]);
       throw e;
     }
