@@ -5,7 +5,6 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.QueueBacklog;
 import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
