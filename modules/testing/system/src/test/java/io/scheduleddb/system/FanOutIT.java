@@ -45,8 +45,9 @@ class FanOutIT {
       startWorker(cluster);
       Instant due = Instant.now().plusSeconds(5).truncatedTo(ChronoUnit.SECONDS);
       String job =
-          "{'id':'nightly','interval':'PT24H','anchor':'%s','queue':'sync','handler':'parent','heartbeat_timeout':'5s'}";
-      assertEquals(201, leader.api().post("/jobs", job.formatted(due).replace('\'', '"')).status());
+          "{'id':'nightly','interval':'PT24H','anchor':'%s','queue':'sync','handler':'parent','heartbeat_timeout':'5s'}"
+              .formatted(due);
+      assertEquals(201, leader.api().post("/jobs", job.replace('\'', '"')).status());
       String execution = "/jobs/nightly/executions/" + due;
       for (int kill = 0; kill < KILLS; kill++) {
         // The first kill comes as soon as the group exists, while children are still being created.
