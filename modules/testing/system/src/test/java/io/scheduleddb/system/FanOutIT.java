@@ -72,7 +72,9 @@ class FanOutIT {
           1, Json.objects(api.get("/jobs/nightly/executions").json(), "executions").size());
       assertEquals(
           CHILDREN + 1,
-          ((Number) api.get("/jobs?count=true&limit=1").json().get("matches")).intValue());
+          Json.child(api.get("/health").json(), "jobs").values().stream()
+              .mapToInt(count -> ((Number) count).intValue())
+              .sum());
       System.out.printf(
           "%d jobs completed as children of one execution, through %d leader and worker kills%n",
           CHILDREN, KILLS);
