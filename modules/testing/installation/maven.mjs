@@ -36,7 +36,7 @@ export function mavenTests() {
   it('lets a new Spring Boot project pass its tests', async (t) => {
     await staged;
     const project = newProject('spring-boot');
-    const pom = read(`${project}/pom.xml`).replace(/<!-- From docs\/(\w+)\.md -->/g, (_, page) => firstXml(page));
+    const pom = read(`${project}/pom.xml`).replace(/<!-- From docs\/([\w/-]+)\.md -->/g, (_, page) => firstXml(page));
     writeFileSync(`${project}/pom.xml`, pom.replace('/path/to/release', RELEASE));
     const running = await startNode(t, project, [JAVA, ...JAR_ARGUMENTS, 'dev', '--port=0']);
     // The function prefers the wrapper, and falls back to an installed Maven.

@@ -12,7 +12,7 @@ import { PACKAGE } from './support/openapi.js';
 import { until } from './support/until.js';
 
 const read = (name: string) => readFileSync(`${PACKAGE}../../docs/${name}.md`, 'utf8');
-const page = read('typescript');
+const page = read('sdks/typescript');
 const blocks = (language: string, text = page) =>
   [...text.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map((match) => match[1] as string);
 
@@ -67,7 +67,7 @@ describe('the package', () => {
     const node = await TestNode.start();
     t.after(() => node.stop());
     await node.client.jobs.create({ delay: '0s', queue: 'q', handler: 'mail' });
-    write('traced.mjs', blocks('js', read('observing-handlers'))[0] ?? '');
+    write('traced.mjs', blocks('js', read('sdks/observing-handlers'))[0] ?? '');
     write(
       'spans.mjs',
       `import { trace } from '@opentelemetry/api';
@@ -103,7 +103,7 @@ describe('the package', () => {
 
   it('has types with which the examples compile in strict mode', async () => {
     symlinkSync(`${PACKAGE}../../node_modules/@types`, join(project, 'node_modules/@types'));
-    blocks('ts', page + read('observing-handlers') + read('resumable-jobs')).forEach((code, index) =>
+    blocks('ts', page + read('sdks/observing-handlers') + read('guides/resumable-jobs')).forEach((code, index) =>
       write(`example-${index}.ts`, code),
     );
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };

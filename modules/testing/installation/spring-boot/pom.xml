@@ -12,11 +12,11 @@
   <artifactId>shop</artifactId>
   <version>1</version>
 
-  <!-- From docs/installing.md -->
+  <!-- From docs/getting-started/installing.md -->
 
   <dependencies>
-    <!-- From docs/spring.md -->
-    <!-- From docs/testing.md -->
+    <!-- From docs/sdks/spring.md -->
+    <!-- From docs/sdks/testing.md -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>

@@ -2458,7 +2458,7 @@ paths:
       responses:
         '200':
           description: |
-            The Prometheus text format, or OpenMetrics if `Accept` requests it. See docs/metrics.md for the metric names
+            The Prometheus text format, or OpenMetrics if `Accept` requests it. See docs/reference/metrics.md for the metric names
           content:
             text/plain: {schema: {type: string}}
             application/openmetrics-text: {schema: {type: string}}
@@ -2572,7 +2572,7 @@ paths:
       summary: Start a consistency check of all replicas
       description: |
         Every node computes a digest of its content at the same log index, and then shows it as `content` in
-        `/debug/cluster`. A node whose digest differs from the majority's exits; see docs/integrity.md.
+        `/debug/cluster`. A node whose digest differs from the majority's exits; see docs/operations/integrity.md.
       security: [{apiKey: []}]
       responses:
         '202':

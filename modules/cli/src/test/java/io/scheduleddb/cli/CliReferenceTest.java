@@ -14,10 +14,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// Generates `docs/cli-reference.md` from the command tree and checks that the page is current.
+/// Generates `docs/reference/cli.md` from the command tree and checks that the page is current.
 /// `-Dgolden.update` rewrites the page.
 class CliReferenceTest {
-  private static final Path PAGE = Path.of("../../docs/cli-reference.md");
+  private static final Path PAGE = Path.of("../../docs/reference/cli.md");
 
   private static final String INTRODUCTION =
       """
@@ -25,9 +25,9 @@ class CliReferenceTest {
 
       <!-- Generated from the command tree by CliReferenceTest. Do not edit. -->
 
-      This page lists the client commands of `scheduled-db`. For an introduction, see the [CLI guide](cli.md). The
-      operator commands `backup`, `restore`, `recover` and `health` are described in [operating.md](operating.md),
-      `audit verify` in [audit.md](audit.md), and `dev` in [testing.md](testing.md).
+      This page lists the client commands of `scheduled-db`. For an introduction, see the [CLI guide](../guides/cli.md). The
+      operator commands `backup`, `restore`, `recover` and `health` are described in [operations](../operations/cluster.md),
+      `audit verify` in [audit log](../security/audit.md), and `dev` in [testing](../sdks/testing.md).
 
       """;
 

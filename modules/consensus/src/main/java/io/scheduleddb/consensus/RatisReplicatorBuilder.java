@@ -103,7 +103,7 @@ public final class RatisReplicatorBuilder {
     if (free < RatisSettings.FREE_BYTES) {
       throw new IllegalStateException(
           ("only %d KB are free on the disk of %s, but a node needs %d KB to start. See \"Recovering"
-                  + " from a full disk\" in docs/disk.md")
+                  + " from a full disk\" in docs/operations/disk.md")
               .formatted(free >> 10, directory, RatisSettings.FREE_BYTES >> 10));
     }
   }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the policy examples in `docs/schedules.md`. Simulations begin at 12:00.
+/// Runs the policy examples in `docs/guides/schedules.md`. Simulations begin at 12:00.
 class SchedulesTableTest {
-  private static final Path DOCUMENT = Path.of("../../docs/schedules.md");
+  private static final Path DOCUMENT = Path.of("../../docs/guides/schedules.md");
   static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
   private static final Duration MINUTE = Duration.ofMinutes(1);

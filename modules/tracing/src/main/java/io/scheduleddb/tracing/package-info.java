@@ -1,2 +1,2 @@
-/// The only package that depends on OpenTelemetry. `docs/tracing.md` lists the spans.
+/// The only package that depends on OpenTelemetry. `docs/operations/tracing.md` lists the spans.
 package io.scheduleddb.tracing;

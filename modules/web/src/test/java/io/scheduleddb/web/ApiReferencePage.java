@@ -15,7 +15,7 @@ final class ApiReferencePage {
 
       <!-- Generated from openapi.yaml by ApiReferenceTest. Do not edit. -->
 
-      For examples, see the [API guide](api.md). Every node serves this reference as `/openapi.yaml`. To use a namespace
+      For examples, see the [API guide](../guides/api.md). Every node serves this reference as `/openapi.yaml`. To use a namespace
       other than `default`, prefix a path with `/namespaces/{namespace}`. Errors are [problem details](#problem).
 
       """;

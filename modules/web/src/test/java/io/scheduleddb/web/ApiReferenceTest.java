@@ -11,10 +11,10 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/// Checks that `docs/api-reference.md` matches the OpenAPI file. `-Dgolden.update` rewrites the
+/// Checks that `docs/reference/api.md` matches the OpenAPI file. `-Dgolden.update` rewrites the
 /// page.
 class ApiReferenceTest {
-  private static final Path PAGE = Path.of("../../docs/api-reference.md");
+  private static final Path PAGE = Path.of("../../docs/reference/api.md");
 
   @Test
   void thePageMatchesTheOpenApiFile() throws IOException {

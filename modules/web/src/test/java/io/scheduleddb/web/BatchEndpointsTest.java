@@ -88,7 +88,7 @@ final class BatchEndpointsTest {
 
   @Test
   void matchesTheExampleInTheManual() throws IOException {
-    String page = Files.readString(Path.of("../../docs/batches.md"));
+    String page = Files.readString(Path.of("../../docs/guides/batches.md"));
     var response = lines(between(page, "<<'EOF'\n", "EOF"));
     assertEquals(
         between(page, "```json\n", "```").replaceAll("\n *", "").replaceAll(NEXT_DUE, ""),

@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Runs the iCalendar examples in `docs/schedules.md`.
+/// Runs the iCalendar examples in `docs/guides/schedules.md`.
 class IcalendarTableTest {
-  private static final Path DOCUMENT = Path.of("../../docs/schedules.md");
+  private static final Path DOCUMENT = Path.of("../../docs/guides/schedules.md");
 
   private static List<String[]> rows() throws IOException {
     return Files.readString(DOCUMENT)

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// How far an open execution has come. This is the only definition of whether it has started: every
-/// operation switches over the phase, as in the table of `docs/phases.md`.
+/// operation switches over the phase, as in the table of `docs/reference/phases.md`.
 ///
 /// The phase isn't stored. It follows from the entry, the queue ticket, the latest lease, the
 /// slot's grant and the leader's calls in flight.

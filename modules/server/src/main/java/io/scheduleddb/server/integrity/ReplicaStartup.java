@@ -216,7 +216,7 @@ public final class ReplicaStartup {
 
   private static IllegalStateException refusal(String finding, String obstacle, String remedy) {
     return new IllegalStateException(
-        "%s. %s. This node keeps its data and stops. %s. See \"Damaged data\" in docs/integrity.md"
+        "%s. %s. This node keeps its data and stops. %s. See \"Damaged data\" in docs/operations/integrity.md"
             .formatted(finding, obstacle, remedy));
   }
 }

@@ -34,7 +34,7 @@ class DebianPackageIT {
       X_EMPTY=
       """;
 
-  /// The override that `docs/packages.md` gives for ports below 1024.
+  /// The override that `docs/getting-started/packages.md` gives for ports below 1024.
   private static final String LOW_PORTS =
       """
       [Service]

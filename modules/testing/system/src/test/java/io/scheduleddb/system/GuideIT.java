@@ -49,14 +49,14 @@ class GuideIT {
   @ValueSource(
       strings = {
         "README.md",
-        "docs/api.md",
-        "docs/cli.md",
-        "docs/dependencies.md",
-        "docs/webhooks.md",
-        "docs/http.md",
-        "docs/insight.md",
-        "docs/queues.md",
-        "docs/retries.md"
+        "docs/guides/api.md",
+        "docs/guides/cli.md",
+        "docs/guides/dependencies.md",
+        "docs/guides/webhooks.md",
+        "docs/reference/http.md",
+        "docs/guides/explain-and-simulate.md",
+        "docs/guides/queues.md",
+        "docs/guides/retries.md"
       })
   @Timeout(180)
   void printsWhatThePageShows(String page) throws Exception {
@@ -87,12 +87,12 @@ class GuideIT {
   void theTutorialPrintsWhatItShows() throws Exception {
     // A node of its own, because the tutorial lists jobs that other pages also create.
     try (NodeUnderTest own = new NodeUnderTest(folder.resolve("tutorial"))) {
-      runInOneShell(own, "docs/tutorial.md");
+      runInOneShell(own, "docs/getting-started/tutorial.md");
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/workers.md", "docs/long-running-jobs.md"})
+  @ValueSource(strings = {"docs/guides/workers.md", "docs/guides/long-running-jobs.md"})
   @Timeout(180)
   void thePagesAboutLeasesPrintWhatTheyShow(String page) throws Exception {
     runInOneShell(node, page);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("everyday")
 class ImageRunIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
-  private static final Path DOCS = Path.of("../../../docs/metrics.md");
+  private static final Path DOCS = Path.of("../../../docs/reference/metrics.md");
   private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String LIMITS = "{\"concurrency\":1}";

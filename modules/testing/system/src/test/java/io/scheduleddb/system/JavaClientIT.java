@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Uses the Java client as external programs do.
 @Timeout(180)
 class JavaClientIT {
-  private static final String PAGE = "docs/clients.md";
+  private static final String PAGE = "docs/sdks/java.md";
   private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
   private static final int JOBS = 200;
 

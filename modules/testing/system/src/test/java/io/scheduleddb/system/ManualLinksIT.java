@@ -19,9 +19,13 @@ import org.junit.jupiter.api.Test;
 class ManualLinksIT {
   private static final Path TOP = Path.of("../../..").toAbsolutePath().normalize();
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
+  private static final List<Path> RELEASED_PATHS =
+      Stream.of("alerts.md", "disk.md", "integrity.md", "metrics.md", "typescript.md")
+          .map(Path::of)
+          .toList();
 
   private static List<Path> pages() throws IOException {
-    try (Stream<Path> docs = Files.list(TOP.resolve("docs"));
+    try (Stream<Path> docs = Files.walk(TOP.resolve("docs"));
         Stream<Path> kubernetes = Files.list(TOP.resolve("k8s"));
         Stream<Path> examples = Files.walk(TOP.resolve("examples"), 2)) {
       Stream<Path> pages =
@@ -68,8 +72,16 @@ class ManualLinksIT {
     String index = Files.readString(docs.resolve("README.md"));
     for (Path page : pages()) {
       String link = "(" + docs.relativize(page) + ")";
-      assertTrue(
-          !page.startsWith(docs) || page.endsWith("README.md") || index.contains(link), link);
+      if (page.startsWith(docs) && !page.endsWith("README.md")) {
+        assertTrue(index.contains(link) || RELEASED_PATHS.contains(docs.relativize(page)), link);
+      }
+    }
+  }
+
+  @Test
+  void thePathsInReleasedAlertsAndMessagesExist() {
+    for (Path page : RELEASED_PATHS) {
+      assertTrue(Files.exists(TOP.resolve("docs").resolve(page)), page.toString());
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The names, types and labels of metrics, with the label values that the docs list. It is read
-/// from `docs/metrics.md` or from a node, so that the two can be compared.
+/// from `docs/reference/metrics.md` or from a node, so that the two can be compared.
 final class MetricsTable {
   private static final Pattern ROW =
       Pattern.compile("\\| `([a-z_]+)` \\| (counter|gauge|histogram) \\|[^|]*\\|([^|]*)\\|.*");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs the receivers in `docs/webhooks.md` as the page describes.
+/// Runs the receivers in `docs/guides/webhooks.md` as the page describes.
 class ReceiversIT {
   @TempDir private static Path folder;
   private static NodeUnderTest node;
@@ -79,7 +79,7 @@ class ReceiversIT {
 
   private static ListeningProgram start(String language, String file, String command, int port)
       throws Exception {
-    String program = MarkdownPage.text("docs/webhooks.md", language);
+    String program = MarkdownPage.text("docs/guides/webhooks.md", language);
     Files.writeString(folder.resolve(file), program.replace("9000", Integer.toString(port)));
     List<String> line = new ArrayList<>(List.of(command.split(" ")));
     line.add(file);

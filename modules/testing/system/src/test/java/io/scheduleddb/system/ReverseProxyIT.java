@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs each configuration in `docs/reverse-proxy.md` in its proxy, without TLS and on a free port.
+/// Runs each configuration in `docs/operations/reverse-proxy.md` in its proxy, without TLS and on a free port.
 @Timeout(180)
 class ReverseProxyIT {
-  private static final String PAGE = "docs/reverse-proxy.md";
+  private static final String PAGE = "docs/operations/reverse-proxy.md";
   private static final String PUBLIC_URL = "https://example.com/scheduler";
   private static final String JOB = "{\"delay\":\"1h\"}";
 

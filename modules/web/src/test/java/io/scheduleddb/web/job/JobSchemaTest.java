@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// `scripts/test -Dgolden.update` regenerates the documentation.
 class JobSchemaTest {
   private static final Path OPENAPI = Path.of("src/main/resources/META-INF/openapi.yaml");
-  private static final Path PAGE = Path.of("../../docs/job-fields.md");
+  private static final Path PAGE = Path.of("../../docs/reference/job-fields.md");
 
   private static void hold(Path file, String expected) throws IOException {
     if (System.getProperty("golden.update") != null) {
@@ -89,7 +89,7 @@ class JobSchemaTest {
               + OpenApiFields.plain(max);
       case FieldType.Moment _ -> "date and time";
       case FieldType.Interval _ -> "duration, 1 s to 10 years";
-      case FieldType.Times _ -> "an object, see [schedules](schedules.md)";
+      case FieldType.Times _ -> "an object, see [schedules](../guides/schedules.md)";
       case FieldType.Address _ -> "URL";
       case FieldType.Method _ -> "`GET`, `POST`, `PUT`, `PATCH`, `DELETE`, `HEAD`";
       case FieldType.Headers _ -> "an object, at most 64 strings";
@@ -97,8 +97,8 @@ class JobSchemaTest {
       case FieldType.Json _ -> "any JSON";
       case FieldType.Bytes(int max) -> "base64, at most " + max + " bytes after decoding";
       case FieldType.Causes _ -> "a list";
-      case FieldType.OAuth _ -> "object, see [OAuth 2.0](oauth2.md)";
-      case FieldType.Notification _ -> "URL, see [notifications](notices.md)";
+      case FieldType.OAuth _ -> "object, see [OAuth 2.0](../security/oauth2.md)";
+      case FieldType.Notification _ -> "URL, see [notifications](../guides/notifications.md)";
     };
   }
 }

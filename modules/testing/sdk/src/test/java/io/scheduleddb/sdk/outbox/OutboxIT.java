@@ -226,7 +226,7 @@ class OutboxIT extends OutboxTestBase {
 
   @Test
   void theManualShowsTheShippedTableDefinitions() throws Exception {
-    String page = Files.readString(Path.of("../../../docs/outbox.md"));
+    String page = Files.readString(Path.of("../../../docs/sdks/outbox.md"));
     for (String file : List.of("postgresql.sql", "mysql.sql")) {
       Path ddl = Path.of("../../outbox/src/main/resources/io/scheduleddb/outbox", file);
       assertTrue(page.contains(Files.readString(ddl)), file);

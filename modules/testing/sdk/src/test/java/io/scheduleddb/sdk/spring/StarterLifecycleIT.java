@@ -234,7 +234,7 @@ class StarterLifecycleIT {
     try (ChildProgram program =
         ChildProgram.quickStart(
             folder,
-            "spring.md",
+            "sdks/spring.md",
             text -> text,
             classPath,
             "demo.Demo",

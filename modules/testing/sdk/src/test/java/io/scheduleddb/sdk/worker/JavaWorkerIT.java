@@ -233,7 +233,7 @@ class JavaWorkerIT {
     try (ChildProgram program =
         ChildProgram.quickStart(
             folder,
-            "java-workers.md",
+            "sdks/java-workers.md",
             text -> text.replace("http://localhost:8080", NODE.url()),
             ChildProgram.TEST_CLASS_PATH,
             "Greeter")) {
