@@ -38,7 +38,8 @@ class ControlsTableTest {
 
   @Test
   void userActionsMatchTheTable() throws IOException {
-    List<List<String>> rows = ManualTable.rows(Path.of("../../docs/guides/schedules.md"), "Controls");
+    List<List<String>> rows =
+        ManualTable.rows(Path.of("../../docs/guides/schedules.md"), "Controls");
     assertTrue(rows.size() >= 10);
     for (int i = 0; i < rows.size(); i++) {
       Path place = directory.resolve("row" + i);

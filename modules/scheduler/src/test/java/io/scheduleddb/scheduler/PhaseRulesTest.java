@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The rules of `docs/reference/phases.md` that involve several operations, recurring jobs or failovers.
+/// The rules of `docs/reference/phases.md` that involve several operations, recurring jobs or
+/// failovers.
 class PhaseRulesTest {
   @TempDir Path directory;
   private Simulation simulation;

@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs every cell of the table in `docs/reference/phases.md` for every target. The operation takes place in
-/// the first ten seconds. Left alone, an execution starts then or around second 35, a new time is
-/// around second 65, and a pause ends at second 90.
+/// Runs every cell of the table in `docs/reference/phases.md` for every target. The operation takes
+/// place in the first ten seconds. Left alone, an execution starts then or around second 35, a new
+/// time is around second 65, and a pause ends at second 90.
 class PhaseTableTest {
   enum Phase {
     SCHEDULED,
@@ -77,7 +77,8 @@ class PhaseTableTest {
   }
 
   static List<Arguments> cells() throws IOException {
-    List<List<String>> rows = ManualTable.rows(Path.of("../../docs/reference/phases.md"), "Effects");
+    List<List<String>> rows =
+        ManualTable.rows(Path.of("../../docs/reference/phases.md"), "Effects");
     assertEquals(Row.values().length, rows.size());
     List<Arguments> cells = new ArrayList<>();
     Iterator<List<String>> lines = rows.iterator();

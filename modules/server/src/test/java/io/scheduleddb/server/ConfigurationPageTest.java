@@ -21,9 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Checks `docs/reference/configuration.md` against [Setting] and the values that [Configuration] allows. The
-/// name, description, default and allowed values in each row come from the code; the last column is
-/// written manually. After a change, `scripts/test -Dgolden.update` regenerates the table.
+/// Checks `docs/reference/configuration.md` against [Setting] and the values that [Configuration]
+/// allows. The name, description, default and allowed values in each row come from the code; the
+/// last column is written manually. After a change, `scripts/test -Dgolden.update` regenerates the
+/// table.
 class ConfigurationPageTest {
   private static final Path PAGE = Path.of("../../docs/reference/configuration.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z][A-Z_]+)` \\|.*\\|(.*)\\|$");

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Calls every endpoint with each scope and compares the results with the table in
-/// `docs/security/overview.md`. After a change, `scripts/test -Dgolden.update` regenerates the table.
+/// `docs/security/overview.md`. After a change, `scripts/test -Dgolden.update` regenerates the
+/// table.
 final class SecurityPageTest {
   private static final Path PAGE = Path.of("../../docs/security/overview.md");
   private static final String ADMIN = "the-key-of-the-administrator";

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Measures and draws the charts of `docs/operations/scaling.md`. Each point is a separate run. The runs of
-/// different curves are interleaved, so that a temporary slowdown of the machine doesn't distort
-/// just one curve.
+/// Measures and draws the charts of `docs/operations/scaling.md`. Each point is a separate run. The
+/// runs of different curves are interleaved, so that a temporary slowdown of the machine doesn't
+/// distort just one curve.
 final class ChartScenario {
   private final BenchOptions options;
   private final Path folder;

@@ -22,7 +22,8 @@ class FileSettingsTest {
 
   /// Reads the settings from the reference, which another test compares with the server's.
   private static List<String> fileSettings() throws IOException {
-    return Files.readAllLines(Kustomize.K8S.resolveSibling("docs/reference/configuration.md")).stream()
+    return Files.readAllLines(Kustomize.K8S.resolveSibling("docs/reference/configuration.md"))
+        .stream()
         .filter(line -> line.matches("\\| `[A-Z0-9_]+` \\|.*"))
         .map(line -> line.replace("`", "").split(" ?\\| ", -1))
         .filter(cells -> cells[1].endsWith("_FILE") || cells[4].matches("a path|.*\\bfile\\b.*"))

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs each configuration in `docs/operations/reverse-proxy.md` in its proxy, without TLS and on a free port.
+/// Runs each configuration in `docs/operations/reverse-proxy.md` in its proxy, without TLS and on a
+/// free port.
 @Timeout(180)
 class ReverseProxyIT {
   private static final String PAGE = "docs/operations/reverse-proxy.md";

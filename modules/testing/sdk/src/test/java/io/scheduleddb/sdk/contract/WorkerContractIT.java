@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the scenarios of `docs/sdks/worker-contract.md` against all four workers at once, with a real
-/// node and clock. The scenarios share the processes, so the destructive ones come last.
+/// Runs the scenarios of `docs/sdks/worker-contract.md` against all four workers at once, with a
+/// real node and clock. The scenarios share the processes, so the destructive ones come last.
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkerContractIT {
