@@ -28,38 +28,56 @@ final class VersusScenario {
     concurrency = options.number("concurrency", 100);
   }
 
+  /// Starts one of our clients for the node at a URL.
+  @FunctionalInterface
+  private interface ClientFactory {
+    PeerProcess start(String url) throws IOException;
+  }
+
   String typeScriptAndBullMq() throws IOException, InterruptedException {
-    try (BenchCluster nodes = BenchCluster.start(options);
-        PeerProcess ours = PeerProcess.node(nodes.leader().url())) {
-      return versusBullMq(nodes, ours);
-    }
+    return compareQueues(PeerProcess::node);
   }
 
   String javaAndBullMq() throws IOException, InterruptedException {
+    return compareQueues(url -> PeerProcess.java("ClientWorkloads", url));
+  }
+
+  /// Compares with BullMQ, or with the same client on the image that `--with` names.
+  private String compareQueues(ClientFactory clients) throws IOException, InterruptedException {
     try (BenchCluster nodes = BenchCluster.start(options);
-        PeerProcess ours = PeerProcess.java("ClientWorkloads", nodes.leader().url())) {
-      return versusBullMq(nodes, ours);
+        PeerProcess ours = clients.start(nodes.leader().url())) {
+      if (options.has("with")) {
+        if (options.has("quota")) {
+          throw new IllegalArgumentException("--with and --quota can't be combined");
+        }
+        String image = options.text("with", "");
+        try (BenchCluster others = BenchCluster.start(options.with("image", image));
+            PeerProcess theirs = clients.start(others.leader().url())) {
+          return measure(nodes, ours, theirs, image);
+        }
+      }
+      try (RedisServer redis = new RedisServer();
+          PeerProcess theirs = PeerProcess.node(redis.url())) {
+        return measure(nodes, ours, theirs, "BullMQ");
+      }
     }
   }
 
-  private String versusBullMq(BenchCluster nodes, PeerProcess ours)
-      throws IOException, InterruptedException {
-    try (RedisServer redis = new RedisServer();
-        PeerProcess theirs = PeerProcess.node(redis.url())) {
-      PairedRounds rounds = new PairedRounds(nodes, ours, theirs);
-      int singleJobs = Math.ceilDiv(jobs, 5);
-      String table =
-          rounds.measure(
-              options,
-              "BullMQ",
-              () -> {
-                rounds.time("enqueue, 1 caller", "enqueue", singleJobs, 1);
-                rounds.time("enqueue, " + callers + " callers", "enqueue", jobs, callers);
-                rounds.time("drain", "drain", singleJobs + jobs, concurrency);
-                rounds.time("enqueue and work at once", "both", jobs, callers, concurrency);
-              });
-      return table + lateness("Scheduled-DB", ours) + lateness("BullMQ", theirs);
-    }
+  private String measure(BenchCluster nodes, PeerProcess ours, PeerProcess theirs, String peer)
+      throws IOException {
+    PairedRounds rounds = new PairedRounds(nodes, ours, theirs);
+    int singleJobs = Math.ceilDiv(jobs, 5);
+    String table =
+        rounds.measure(
+            options,
+            peer,
+            () -> {
+              rounds.time("enqueue, 1 caller", "enqueue", singleJobs, 1);
+              rounds.time("enqueue, " + callers + " callers", "enqueue", jobs, callers);
+              rounds.time("drain", "drain", singleJobs + jobs, concurrency);
+              rounds.time("enqueue and work at once", "both", jobs, callers, concurrency);
+            });
+    return table + lateness("Scheduled-DB", ours) + lateness(peer, theirs);
   }
 
   /// Measures for `--seconds`, after as many that don't count.
