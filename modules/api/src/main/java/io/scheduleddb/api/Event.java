@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// consumers don't have to parse messages.
 ///
 /// The event is passed as the only parameter of its log record, where the formatter finds it.
-/// `docs/operations/cluster.md` lists the event and field names.
+/// `docs/reference/log-events.md` lists the event and field names.
 ///
 /// @param fields strings, numbers, booleans and instants, in insertion order
 public record Event(String name, Map<String, Object> fields) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests authentication and authorization. [SecurityPageTest] covers the permissions of each scope.
+/// Tests authentication and authorization. [PermissionsPageTest] covers each scope.
 final class AccessTest {
   private static final String ADMIN = "the-key-of-the-administrator";
   private static final Pattern KEY = Pattern.compile("\"key\":\"(sdb_\\w+)\"");

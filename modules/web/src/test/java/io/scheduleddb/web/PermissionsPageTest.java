@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Calls every endpoint with each scope and compares the results with the table in
-/// `docs/security/overview.md`. After a change, `scripts/test -Dgolden.update` regenerates the
+/// `docs/reference/permissions.md`. After a change, `scripts/test -Dgolden.update` regenerates the
 /// table.
-final class SecurityPageTest {
-  private static final Path PAGE = Path.of("../../docs/security/overview.md");
+final class PermissionsPageTest {
+  private static final Path PAGE = Path.of("../../docs/reference/permissions.md");
   private static final String ADMIN = "the-key-of-the-administrator";
   private static final String HEAD =
       """
