@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Upgrades a cluster of each earlier release as in `docs/upgrading.md`, and tests both rollback
-/// procedures of `docs/operations/cluster.md`. It needs the builds of those releases, which
+/// procedures. It needs the builds of those releases, which `scripts/soak upgrade` makes.
 /// `scripts/soak upgrade` makes.
 @Timeout(600)
 class UpgradeIT {
