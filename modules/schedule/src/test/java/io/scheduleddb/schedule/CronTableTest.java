@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the examples in `docs/guides/schedules.md`, except for recurrence rules.
+/// Runs the examples in `schedule-cases.md`, except for recurrence rules.
 class CronTableTest {
   /// Returns the cells of each row of the table that has the given header.
   private static Stream<List<String>> rows(String columns, int minRows) throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("../../docs/guides/schedules.md"));
+    List<String> lines = Files.readAllLines(Path.of("src/test/resources/schedule-cases.md"));
     int head = lines.indexOf(columns);
     assertTrue(head >= 0, "no table " + columns);
     List<List<String>> rows =

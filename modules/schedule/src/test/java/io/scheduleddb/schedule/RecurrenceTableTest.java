@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the examples in the "Recurrence rules" section of `docs/guides/schedules.md`.
+/// Runs the examples in the "Recurrence rules" section of `schedule-cases.md`.
 class RecurrenceTableTest {
   static Stream<String> rows() throws IOException {
-    String text = Files.readString(Path.of("../../docs/guides/schedules.md"));
+    String text = Files.readString(Path.of("src/test/resources/schedule-cases.md"));
     String section = text.substring(text.indexOf("\n## Recurrence rules\n"));
     List<String> rows = section.lines().filter(line -> line.contains("`FREQ=")).toList();
     assertTrue(rows.size() > 10, "the table is cut short");

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the examples of user actions in `docs/guides/schedules.md`.
+/// Runs the examples of user actions in `policy-cases.md`.
 class ControlsTableTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final JobId JOB = new JobId("job");
@@ -39,7 +39,7 @@ class ControlsTableTest {
   @Test
   void userActionsMatchTheTable() throws IOException {
     List<List<String>> rows =
-        ManualTable.rows(Path.of("../../docs/guides/schedules.md"), "Controls");
+        ManualTable.rows(Path.of("src/test/resources/policy-cases.md"), "Controls");
     assertTrue(rows.size() >= 10);
     for (int i = 0; i < rows.size(); i++) {
       Path place = directory.resolve("row" + i);

@@ -77,7 +77,7 @@ class DebounceTest {
   }
 
   static Stream<List<String>> examples() throws IOException {
-    return Files.readAllLines(Path.of("../../docs/guides/relative-schedules.md")).stream()
+    return Files.readAllLines(Path.of("src/test/resources/debounce-cases.md")).stream()
         .filter(line -> line.matches("\\|[^|]+\\| \\d+ \\|.*"))
         .map(line -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList());
   }

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the exclusion examples in `docs/guides/schedules.md`.
+/// Runs the exclusion examples in `policy-cases.md`.
 class ExclusionsTableTest {
-  private static final Path DOCUMENT = Path.of("../../docs/guides/schedules.md");
+  private static final Path DOCUMENT = Path.of("src/test/resources/policy-cases.md");
 
   @TempDir Path directory;
 

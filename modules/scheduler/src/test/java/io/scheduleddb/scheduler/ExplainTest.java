@@ -84,14 +84,14 @@ class ExplainTest {
     return new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
   }
 
-  /// Returns the scenarios of `docs/guides/explain-and-simulate.md`, which run before 12:01 is
+  /// Returns the scenarios of `explain-cases.md`, which run before 12:01 is
   /// explained.
   private Map<String, Runnable> situations() {
     Map<String, Runnable> all = new LinkedHashMap<>();
     all.put("The call succeeded", () -> run(JobSamples.RECURRING, 200, 70));
     all.put("Every attempt got a 500", () -> run(JobSamples.RECURRING, 500, 80));
     all.put(
-        "Every attempt got a 500, with the default [retry policy](retries.md)",
+        "Every attempt got a 500, with the default retry policy",
         () -> {
           simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
           simulation.ask(
@@ -181,7 +181,7 @@ class ExplainTest {
   @Test
   void explanationsMatchTheTable() throws IOException {
     List<String[]> rows =
-        Files.readString(Path.of("../../docs/guides/explain-and-simulate.md"))
+        Files.readString(Path.of("src/test/resources/explain-cases.md"))
             .lines()
             .filter(placement -> placement.startsWith("| ") && placement.contains("Job minutely "))
             .map(placement -> placement.split(" *\\| *", -1))

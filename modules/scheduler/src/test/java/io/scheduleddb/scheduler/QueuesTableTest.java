@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the examples in `docs/guides/queues.md`. Simulations begin at 12:00.
+/// Runs the examples in `queue-cases.md`. Simulations begin at 12:00.
 class QueuesTableTest {
-  private static final Path DOCUMENT = Path.of("../../docs/guides/queues.md");
+  private static final Path DOCUMENT = Path.of("src/test/resources/queue-cases.md");
   private static final Pattern JOB =
       Pattern.compile("(\\w+) ([0-9:]{8})(?: priority (\\d))?(?: key (\\w+))?");
   private static final DateTimeFormatter TIME =

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the policy examples in `docs/guides/schedules.md`. Simulations begin at 12:00.
+/// Runs the policy examples in `policy-cases.md`. Simulations begin at 12:00.
 class SchedulesTableTest {
-  private static final Path DOCUMENT = Path.of("../../docs/guides/schedules.md");
+  private static final Path DOCUMENT = Path.of("src/test/resources/policy-cases.md");
   static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
   private static final Duration MINUTE = Duration.ofMinutes(1);

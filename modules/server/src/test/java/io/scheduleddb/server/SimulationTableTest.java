@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of simulations in `docs/guides/explain-and-simulate.md`, as a client sends them.
+/// The examples of simulations in `request-cases.md`, as a client sends them.
 @Tag("extended")
 class SimulationTableTest {
   @TempDir Path directory;
@@ -29,7 +29,7 @@ class SimulationTableTest {
   @Test
   void jobsDoWhatTheTableSays() throws Exception {
     List<String[]> rows =
-        Files.readString(Path.of("../../docs/guides/explain-and-simulate.md"))
+        Files.readString(Path.of("src/test/resources/request-cases.md"))
             .split("\\| Executions \\|\n\\|---\\|---\\|---\\|\n", -1)[1]
             .lines()
             .takeWhile(line -> line.startsWith("|"))

@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Runs the iCalendar examples in `docs/guides/schedules.md`.
+/// Runs the iCalendar examples in `schedule-cases.md`.
 class IcalendarTableTest {
-  private static final Path DOCUMENT = Path.of("../../docs/guides/schedules.md");
+  private static final Path DOCUMENT = Path.of("src/test/resources/schedule-cases.md");
 
   private static List<String[]> rows() throws IOException {
     return Files.readString(DOCUMENT)

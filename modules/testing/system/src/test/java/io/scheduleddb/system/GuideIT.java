@@ -50,6 +50,7 @@ class GuideIT {
       strings = {
         "README.md",
         "docs/guides/api.md",
+        "docs/guides/calendars.md",
         "docs/guides/cli.md",
         "docs/guides/dependencies.md",
         "docs/guides/webhooks.md",

@@ -89,7 +89,7 @@ class JobSchemaTest {
               + OpenApiFields.plain(max);
       case FieldType.Moment _ -> "date and time";
       case FieldType.Interval _ -> "duration, 1 s to 10 years";
-      case FieldType.Times _ -> "an object, see [schedules](../guides/schedules.md)";
+      case FieldType.Times _ -> "an object, see [calendars](../guides/calendars.md)";
       case FieldType.Address _ -> "URL";
       case FieldType.Method _ -> "`GET`, `POST`, `PUT`, `PATCH`, `DELETE`, `HEAD`";
       case FieldType.Headers _ -> "an object, at most 64 strings";
