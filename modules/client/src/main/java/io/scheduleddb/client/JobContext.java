@@ -27,6 +27,15 @@ public interface JobContext extends Resumable {
   int attempt();
 
   /**
+   * Returns whether the retry policy allows no further attempt, also after a redelivery. Retries
+   * can end without this notice because of {@code retry.max_age} or a recurring job's next
+   * execution. It is false for callbacks, and with a server of release 1.1.
+   */
+  default boolean isLastAttempt() {
+    return false;
+  }
+
+  /**
    * Returns the fencing token, which is higher for every later attempt. Store it with your writes
    * and reject lower ones, so that a worker that has lost its lease cannot overwrite newer data.
    */

@@ -58,6 +58,11 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
+  public boolean isLastAttempt() {
+    return lease.bool("last_attempt").orElse(false);
+  }
+
+  @Override
   public long fence() {
     return lease.integer("fence").orElseThrow();
   }

@@ -1,5 +1,7 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.http.ClientCertificate;
+import io.scheduleddb.client.http.HttpProxy;
 import io.scheduleddb.client.http.NodeClient;
 import io.scheduleddb.client.http.RetryLimits;
 import io.scheduleddb.client.http.ServerTrust;
@@ -146,6 +148,9 @@ public final class ScheduledDbClient {
     private String namespace = DEFAULT;
     private Duration timeLimit = Duration.ofSeconds(10);
     private @Nullable SSLContext tls;
+    private @Nullable Path authorities;
+    private @Nullable ClientCertificate certificate;
+    private @Nullable HttpProxy proxy;
     private PayloadCodec codec = PayloadCodec.plain();
     private boolean combinesCreates = true;
 
@@ -230,16 +235,58 @@ public final class ScheduledDbClient {
      * @throws IllegalArgumentException if the file contains no readable certificate
      */
     public Builder trust(Path authorities) {
-      tls = ServerTrust.of(authorities);
+      tls = ServerTrust.of(authorities, certificate);
+      this.authorities = authorities;
       return this;
     }
 
     /**
-     * Sets the TLS context. Use this if {@link #trust} is not enough, for example for a client
-     * certificate.
+     * Presents a client certificate to servers that ask for one.
+     *
+     * @param chain a PEM file with the certificate, followed by any intermediate certificates
+     * @param key a PEM file with the unencrypted PKCS #8 key, which can be the same file
+     * @throws IllegalArgumentException if a file is invalid, or the key belongs to another
+     *     certificate
+     * @throws IllegalStateException if {@link #sslContext} is set
+     */
+    public Builder clientCertificate(Path chain, Path key) {
+      if (tls != null && authorities == null && certificate == null) {
+        throw conflictingTls();
+      }
+      certificate = ClientCertificate.read(chain, key);
+      tls = ServerTrust.of(authorities, certificate);
+      return this;
+    }
+
+    /**
+     * Sets the TLS context, for example one from a key store. It replaces {@link #trust}.
+     *
+     * @throws IllegalStateException if {@link #clientCertificate} is set
      */
     public Builder sslContext(SSLContext context) {
+      if (certificate != null) {
+        throw conflictingTls();
+      }
       tls = context;
+      authorities = null;
+      return this;
+    }
+
+    private static IllegalStateException conflictingTls() {
+      return new IllegalStateException(
+          "both sslContext and clientCertificate are set; add the certificate to the context instead");
+    }
+
+    /**
+     * Sends all requests, including those of workers, through a forward proxy. By default, the
+     * JVM's settings such as {@code https.proxyHost} apply.
+     *
+     * @param url {@code http://HOST:PORT}, optionally with a user and a password. For HTTPS nodes,
+     *     a password needs an empty system property {@code jdk.http.auth.tunneling.disabledSchemes}
+     * @throws IllegalArgumentException if the URL is invalid
+     */
+    public Builder proxy(String url) {
+      proxy = HttpProxy.of(url);
       return this;
     }
 
@@ -260,14 +307,18 @@ public final class ScheduledDbClient {
 
     /** Creates the client. */
     public ScheduledDbClient build() {
-      HttpClient http = NodeClient.newHttpClient(nodes, tls, CONNECT_TIMEOUT);
+      HttpClient http = NodeClient.newHttpClient(nodes, tls, proxy, CONNECT_TIMEOUT);
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
       List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
       return new ScheduledDbClient(requests(http, urls), requests(http, nodes), combinesCreates);
     }
 
     private Requests requests(HttpClient http, List<URI> urls) {
-      return new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit, codec);
+      Map<String, String> all = new LinkedHashMap<>(headers);
+      if (proxy != null) {
+        all.putAll(proxy.headers(urls));
+      }
+      return new Requests(new NodeClient(http, urls, all, RetryLimits.NONE), timeLimit, codec);
     }
   }
 }

@@ -145,6 +145,11 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public boolean isLastAttempt() {
+    return job.isLastAttempt();
+  }
+
+  @Override
   public long fence() {
     return job.fence();
   }

@@ -65,11 +65,23 @@ public final class NodeClient {
    */
   public static HttpClient newHttpClient(
       List<URI> nodes, @Nullable SSLContext tls, Duration connectTimeout) {
+    return newHttpClient(nodes, tls, null, connectTimeout);
+  }
+
+  /** Creates an HTTP client that uses a proxy, or the JVM's proxy settings if that is null. */
+  public static HttpClient newHttpClient(
+      List<URI> nodes,
+      @Nullable SSLContext tls,
+      @Nullable HttpProxy proxy,
+      Duration connectTimeout) {
     HttpClient.Builder http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(connectTimeout);
+    if (proxy != null) {
+      http.proxy(proxy.selector());
+    }
     if (tls != null) {
       http.sslContext(tls);
     } else if (nodes.stream().allMatch(each -> each.getScheme().equals("http"))) {

@@ -22,7 +22,15 @@ public final class ServerTrust {
 
   /** Returns a context that trusts only the certificate authorities in a PEM file. */
   public static SSLContext of(Path authorities) {
-    return of(authorities, List.of());
+    return of(authorities, null);
+  }
+
+  /**
+   * Returns a context with an optional client certificate. Without authorities, it trusts those of
+   * the platform.
+   */
+  public static SSLContext of(@Nullable Path authorities, @Nullable ClientCertificate certificate) {
+    return context(authorities == null ? null : read(authorities, List.of()), certificate);
   }
 
   /** Returns a context that trusts the authorities in a PEM file and those of the platform. */
@@ -37,10 +45,10 @@ public final class ServerTrust {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot load the platform's CA certificates", e);
     }
-    return of(authorities, platform);
+    return context(read(authorities, platform), null);
   }
 
-  private static SSLContext of(Path authorities, List<Certificate> others) {
+  private static TrustManager[] read(Path authorities, List<Certificate> others) {
     try {
       List<Certificate> all =
           new ArrayList<>(
@@ -55,7 +63,7 @@ public final class ServerTrust {
       for (Certificate each : all) {
         store.setCertificateEntry("ca-" + store.size(), each);
       }
-      return context(managers(store));
+      return managers(store);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException(authorities + " has no certificates that can be read", e);
     }
@@ -65,11 +73,7 @@ public final class ServerTrust {
    * Returns a context that trusts nothing, so that plain HTTP clients skip loading the trust store.
    */
   static SSLContext none() {
-    try {
-      return context(new TrustManager[0]);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no TLS in this runtime", e);
-    }
+    return context(new TrustManager[0], null);
   }
 
   /**
@@ -82,10 +86,14 @@ public final class ServerTrust {
     return factory.getTrustManagers();
   }
 
-  private static SSLContext context(TrustManager @Nullable [] trust)
-      throws GeneralSecurityException {
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust, null);
-    return context;
+  private static SSLContext context(
+      TrustManager @Nullable [] trust, @Nullable ClientCertificate certificate) {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(certificate == null ? null : certificate.managers(), trust, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("no TLS in this runtime", e);
+    }
   }
 }
