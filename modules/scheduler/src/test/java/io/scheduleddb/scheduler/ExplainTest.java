@@ -84,8 +84,7 @@ class ExplainTest {
     return new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
   }
 
-  /// Returns the scenarios of `explain-cases.md`, which run before 12:01 is
-  /// explained.
+  /// Returns the scenarios of `explain-cases.md`, which run before 12:01 is explained.
   private Map<String, Runnable> situations() {
     Map<String, Runnable> all = new LinkedHashMap<>();
     all.put("The call succeeded", () -> run(JobSamples.RECURRING, 200, 70));

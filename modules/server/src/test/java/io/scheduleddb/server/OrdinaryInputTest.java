@@ -125,7 +125,8 @@ class OrdinaryInputTest {
   @Test
   void matchesTheTableInTheManual() throws Exception {
     List<List<String>> rows =
-        ManualTable.rows(Path.of("src/test/resources/request-cases.md"), "Times, durations and zones");
+        ManualTable.rows(
+            Path.of("src/test/resources/request-cases.md"), "Times, durations and zones");
     assertEquals(10, rows.size());
     for (List<String> row : rows) {
       isInterpretedAsIntended(row.get(0), row.get(1));
