@@ -1,14 +1,19 @@
 package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.web.job.JobForm;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,5 +155,63 @@ final class UniqueJobsTest {
     expect(200, "'duplicate':true.*'existing':2", server.post("/jobs/batch?dry_run=true", batch));
     expect(200, "", send("PATCH", "/jobs/a", "2", "{\"unique_key\":null}"));
     expect(200, "'existing':1", server.post("/jobs/batch?dry_run=true", batch));
+  }
+
+  @Test
+  void duplicatesOfALargeJobDoNotEachHoldACopy() {
+    String payload = "x".repeat(250_000);
+    expect(201, "", create("a", ",'payload':'" + payload + "'"));
+    JobService jobs = server.scheduler.services().jobs();
+    assertEquals(0, jobs.create(JobForm.read(job("b", ""), null)).job().spec().length());
+    assertTrue(create("b", "").body().contains(payload));
+    expect(
+        200,
+        "'existing':200",
+        server.post("/jobs/batch?atomic=true", Collections.nCopies(200, job("b", "")).toString()));
+    String many = Collections.nCopies(300, job("b", "")).toString();
+    expect(413, "split it", server.post("/jobs/batch?atomic=true", many));
+    expect(200, "'existing':300", server.post("/jobs/batch", many));
+  }
+
+  @Test
+  void aRepeatedRequestReturnsTheWholeJobAfterItHasGrown() {
+    for (int round = 0; round < 2; round++) {
+      String payload = round == 0 ? "" : "'payload':'x{2000}'";
+      expect(201 - round, payload, send("POST", "/jobs", "post", job("a", "")));
+      expect(200, payload, send("PUT", "/jobs/a", "put", job("a", ",'name':'n'")));
+      expect(200, payload, send("PATCH", "/jobs/a", "patch", "{}"));
+      send("PUT", "/jobs/a", "grow", job("a", ",'payload':'" + "x".repeat(2_000) + "'"));
+    }
+  }
+
+  @Test
+  void aRestrictedKeyIsCheckedAgainstTheLabelsOfALargeHolder() {
+    try (KeyedClient admin = KeyedClient.administrator()) {
+      admin.expect(
+          201,
+          "POST",
+          "/jobs",
+          job("a", ",'labels':{'t':'a'},'payload':'" + "x".repeat(2_000) + "'"));
+      Map.of("a", 200, "b", 409)
+          .forEach((team, status) -> {
+            String labels = ",'labels':{'t':'" + team + "'}";
+            KeyedClient client =
+                new KeyedClient(
+                    admin.server(),
+                    new HttpWorker(admin)
+                        .send(
+                            201,
+                            "POST",
+                            "/keys",
+                            "{'name':'" + team + "','scopes':['write']" + labels + "}")
+                        .getString("key"));
+            assertFalse(
+                client.expect(status, "POST", "/jobs", job("b", labels)).body().contains("xxx"));
+            expect(
+                200,
+                "'status':" + status,
+                client.expect(200, "POST", "/jobs/batch", "[" + job("b", labels) + "]"));
+          });
+    }
   }
 }

@@ -34,6 +34,8 @@ public record JobSpec(
   /// The latest start time. Later instants encode the states of waiting executions.
   public static final Instant LAST_START = Instant.parse("9999-12-31T23:59:59.997Z");
 
+  private static final int MAX_SUMMARY_CHARS = 512;
+
   public JobSpec {
     Invariant.check(jitter == null || jitter.toMillis() >= 1, "jitter below 1 ms", id);
   }
@@ -178,5 +180,23 @@ public record JobSpec(
         exclude,
         placement,
         notifications);
+  }
+
+  /// Returns this spec if it is small, and otherwise a copy without the fields that can be large.
+  public JobSpec summary() {
+    return length() <= MAX_SUMMARY_CHARS
+        ? this
+        : new JobSpec(
+            id,
+            schedule,
+            bounds,
+            policies,
+            new Target.None(null, Duration.ofSeconds(1), Target.Proof.NONE),
+            retry,
+            JobMetadata.NONE,
+            jitter,
+            new JobExclusions(exclude.calendars(), null),
+            placement,
+            JobNotifications.NONE);
   }
 }

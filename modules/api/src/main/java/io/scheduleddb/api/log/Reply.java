@@ -26,6 +26,13 @@ public sealed interface Reply {
       this(job, created, Match.NONE);
     }
 
+    /// Returns the reply to a request that has found a job instead of storing one. Thousands of
+    /// small requests can find large jobs, and every replica holds the replies, so they have only
+    /// [JobSpec#summary].
+    public static Stored found(Job job, Match match) {
+      return new Stored(job.withSpec(job.spec().summary()), false, match);
+    }
+
     /// Returns whether the client's call created the job, with this request or an earlier try.
     public boolean isNewToClient() {
       return created || match == Match.OWN_RETRY;
@@ -36,10 +43,12 @@ public sealed interface Reply {
     }
   }
 
-  /// Why a create returned an existing job.
+  /// Why a request returned an existing job.
   enum Match {
-    /// It didn't, or the caller repeated their idempotency key.
+    /// It didn't.
     NONE,
+    /// The caller repeated their idempotency key.
+    IDEMPOTENCY_KEY,
     /// A client library repeated a request with a key or an ID that it had generated.
     OWN_RETRY,
     /// The job has the same ID and content.

@@ -32,6 +32,10 @@ public interface JobService {
   /// Creates a job. If the same request was already processed, returns the job that it created.
   Reply.Stored create(JobDraft draft);
 
+  /// Replaces the summary in a reply from [Reply.Stored#found] with the whole job. A job that has
+  /// been deleted in the meantime keeps its summary.
+  Reply.Stored withWholeJob(Reply.Stored stored);
+
   /// Like [#create], but asynchronous, so concurrent proposals can share log entries. The future
   /// completes on the apply thread, and fails with a `ProblemException` if the state machine
   /// rejects the job. Errors that are detected before submission are thrown directly.

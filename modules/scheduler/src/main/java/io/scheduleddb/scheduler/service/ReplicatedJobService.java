@@ -119,6 +119,12 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
+  public Reply.Stored withWholeJob(Reply.Stored stored) {
+    Job job = stored.match() == Reply.Match.NONE ? null : reader.job(stored.job().number());
+    return job == null ? stored : new Reply.Stored(job, false, stored.match());
+  }
+
+  @Override
   public void together(Runnable proposals) {
     commandClient.replicator().together(proposals);
   }

@@ -82,7 +82,7 @@ final class NewJobs {
                 key,
                 create.fingerprint(),
                 context,
-                (job, use) -> new Reply.Stored(job, false, match(key, use)));
+                (job, use) -> Reply.Stored.found(job, match(key, use)));
     if (repeated != null) {
       return repeated;
     }
@@ -96,7 +96,7 @@ final class NewJobs {
     }
     Job holder = UniqueJobs.holder(create.spec(), context);
     if (holder != null && (job == null || job.number() == holder.number())) {
-      return new Reply.Stored(holder, false, Reply.Match.UNIQUE_KEY);
+      return Reply.Stored.found(holder, Reply.Match.UNIQUE_KEY);
     }
     return job == null ? null : sameIdReply(create, job, context);
   }
@@ -107,10 +107,8 @@ final class NewJobs {
     return stored != null
             && origin != IdOrigin.SERVER
             && stored.equals(origin.stored(create.fingerprint()))
-        ? new Reply.Stored(
-            job,
-            false,
-            create.idOrigin() == IdOrigin.LIBRARY ? Reply.Match.OWN_RETRY : Reply.Match.ID)
+        ? Reply.Stored.found(
+            job, create.idOrigin() == IdOrigin.LIBRARY ? Reply.Match.OWN_RETRY : Reply.Match.ID)
         : Refusals.refused(
             Problem.Kind.CONFLICT,
             "job \""
@@ -121,7 +119,7 @@ final class NewJobs {
   private static Reply.Match match(String key, KeyUse use) {
     return use.due() != null
         ? Reply.Match.UNIQUE_KEY
-        : IdempotencyKey.isGenerated(key) ? Reply.Match.OWN_RETRY : Reply.Match.NONE;
+        : IdempotencyKey.isGenerated(key) ? Reply.Match.OWN_RETRY : Reply.Match.IDEMPOTENCY_KEY;
   }
 
   /// Returns whether [#remember] would store an idempotency key.

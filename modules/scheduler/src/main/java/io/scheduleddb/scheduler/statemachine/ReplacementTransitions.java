@@ -41,7 +41,9 @@ final class ReplacementTransitions {
   static Reply replace(JobCommand.ReplaceJob request, ApplyContext context) {
     Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
-            request.key(), context, (job, _) -> new Reply.Stored(job, false));
+            request.key(),
+            context,
+            (job, _) -> Reply.Stored.found(job, Reply.Match.IDEMPOTENCY_KEY));
     if (repeated != null) {
       return repeated;
     }

@@ -47,7 +47,10 @@ final class StorageQuotas {
     boolean limited = context.has(LogFeature.STORAGE_QUOTAS);
     return switch (command) {
       case JobCommand.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
-      case JobCommand.CreateJobs create -> limited ? newJobs(create.jobs(), context) : null;
+      case JobCommand.CreateJobs create -> {
+        Reply.Refused tooLarge = UniqueJobs.tooLargeHolders(create, context);
+        yield tooLarge == null && limited ? newJobs(create.jobs(), context) : tooLarge;
+      }
       case JobCommand.CreateChildren _ -> null; // Only its transition knows which are new.
       case JobCommand.ReplaceJob replace ->
           limited && !IdempotencyTransitions.isUsed(replace.key(), context)

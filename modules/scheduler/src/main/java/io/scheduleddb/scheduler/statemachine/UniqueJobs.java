@@ -5,6 +5,8 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Instant;
@@ -18,7 +20,28 @@ import org.jspecify.annotations.Nullable;
 /// its state, so no way of ending a job can forget to free its key. Every command that creates a
 /// job or makes a finished one run again takes the key.
 public final class UniqueJobs {
+  private static final int MAX_HOLDER_BYTES_PER_BATCH = 64 << 20;
+
   private UniqueJobs() {}
+
+  /// Returns a refusal if reading the last holders of a batch's keys takes too long for one
+  /// command, or null.
+  static Reply.@Nullable Refused tooLargeHolders(
+      JobCommand.CreateJobs batch, ApplyContext context) {
+    long bytes = 0;
+    for (JobCommand.CreateJob create : batch.jobs()) {
+      Job last = lastHolder(create.spec(), context);
+      bytes += last == null ? 0 : last.spec().length();
+      if (bytes > MAX_HOLDER_BYTES_PER_BATCH) {
+        return new Reply.Refused(
+            Problem.of(
+                Problem.Kind.TOO_LARGE,
+                "the unique keys of the atomic batch refer to more than %d bytes of stored jobs; split it, or omit atomic"
+                    .formatted(MAX_HOLDER_BYTES_PER_BATCH)));
+      }
+    }
+    return null;
+  }
 
   /// Returns the job that holds a key in the committed state, or null.
   public static @Nullable Job holder(
@@ -29,11 +52,15 @@ public final class UniqueJobs {
 
   /// Returns the job that holds the key of `spec`, or null.
   static @Nullable Job holder(JobSpec spec, ApplyContext context) {
+    return ifHolding(lastHolder(spec, context), context.writer(), context.now());
+  }
+
+  private static @Nullable Job lastHolder(JobSpec spec, ApplyContext context) {
     Uniqueness unique = spec.policies().unique();
     JobStore.Writer writer = context.writer();
     Long number =
         unique == null ? null : writer.uniqueKeys().lastHolder(spec.id().namespace(), unique.key());
-    return number == null ? null : ifHolding(writer.job(number), writer, context.now());
+    return number == null ? null : writer.job(number);
   }
 
   private static @Nullable Job ifHolding(

@@ -27,17 +27,35 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public Reply.Stored create(JobDraft draft) {
     jobs.require(draft);
-    return shown(jobs.all().create(draft));
+    return checked(jobs.all().create(draft));
   }
 
-  /// Restricts a reply with an existing job, which others may have created or changed.
-  private Reply.Stored shown(Reply.Stored stored) {
+  /// Throws if a request has found a job that the key doesn't cover.
+  private Reply.Stored checked(Reply.Stored stored) {
+    if (!isCovered(stored)) {
+      // A summary may lack the labels.
+      var _ = withWholeJob(stored);
+    }
+    return stored;
+  }
+
+  private boolean isCovered(Reply.Stored stored) {
+    return jobs.binding().covers(stored.job().spec());
+  }
+
+  /// Also restricts the job, which others may have created or changed.
+  @Override
+  public Reply.Stored withWholeJob(Reply.Stored stored) {
+    if (stored.match() == Reply.Match.NONE) {
+      return stored;
+    }
+    Job job = jobs.all().withWholeJob(stored).job();
     if (stored.isDuplicate()) {
-      jobs.requireHolder(stored.job());
+      jobs.requireHolder(job);
     }
     // A key that can write has its headers masked only if it lacks the scope `read`.
-    Job job = stored.isDuplicate() && jobs.masks() ? stored.job().bare() : stored.job();
-    return stored.created() ? stored : new Reply.Stored(jobs.shown(job), false, stored.match());
+    return new Reply.Stored(
+        jobs.shown(stored.isDuplicate() && jobs.masks() ? job.bare() : job), false, stored.match());
   }
 
   @Override
@@ -50,7 +68,13 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public CompletableFuture<Reply.Stored> propose(JobDraft draft) {
     jobs.require(draft);
-    return jobs.all().propose(draft).thenApply(this::shown);
+    // The check may read the store, which must not delay the thread that completes proposals.
+    return jobs.all()
+        .propose(draft)
+        .thenCompose(stored ->
+            isCovered(stored)
+                ? CompletableFuture.completedFuture(stored)
+                : CompletableFuture.supplyAsync(() -> checked(stored)));
   }
 
   @Override
@@ -100,13 +124,8 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public Reply.Stored replace(JobDraft draft, @Nullable IdempotencyKey key, Precondition expected) {
-    Reply.Stored stored =
-        jobs.hidingHolder(
-            () -> jobs.all().replace(draft, key, jobs.requireReplaceable(draft, expected)));
-    // A repeated request returns the job as it is now, and others may have changed it since.
-    return key == null || stored.created()
-        ? stored
-        : new Reply.Stored(jobs.shown(stored.job()), false);
+    return jobs.hidingHolder(
+        () -> jobs.all().replace(draft, key, jobs.requireReplaceable(draft, expected)));
   }
 
   @Override

@@ -116,7 +116,8 @@ public final class JobReplaceEndpoints {
             key,
             () -> patched(exchange, id, key, expected, _ -> patch, review::check));
     review.replaced(stored, scheduling);
-    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(stored.job())));
+    Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
+    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)));
   }
 
   private static @Nullable IdempotencyKey patchKey(ApiRequest exchange, String patch) {

@@ -58,8 +58,9 @@ public final class JobWriteEndpoints {
   /// Builds the response for a job that was stored, by this request or an earlier identical one.
   static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
     JsonBuffer out = new JsonBuffer();
-    write(scheduling, stored, out);
-    return respond(stored, out);
+    Reply.Stored whole = scheduling.withWholeJob(stored);
+    write(scheduling, whole, out);
+    return respond(whole, out);
   }
 
   private static ApiResponse respond(Reply.Stored stored, JsonBuffer body) {
@@ -69,7 +70,7 @@ public final class JobWriteEndpoints {
         .with(location(stored.job().id()));
   }
 
-  /// Writes the job as the body of [#stored] has it.
+  /// Writes a whole job as the body of [#stored] has it.
   static void write(JobService scheduling, Reply.Stored stored, JsonBuffer out) {
     PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
     JobWriter.write(stored, outlook(scheduling, stored.job()), retry, out);

@@ -69,7 +69,10 @@ final class SeparateCreates {
         if (isMinimal) {
           response.stored(i, stored);
         } else {
-          response.stored(i, stored, out -> JobWriteEndpoints.write(scheduling, stored, out));
+          response.stored(
+              i,
+              stored,
+              out -> JobWriteEndpoints.write(scheduling, scheduling.withWholeJob(stored), out));
         }
       } catch (CompletionException e) {
         if (!(e.getCause() instanceof ProblemException refusal)) {
