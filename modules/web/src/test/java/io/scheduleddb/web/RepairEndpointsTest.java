@@ -158,6 +158,11 @@ final class RepairEndpointsTest {
     assertEquals(
         "exit code *: \"pg\": disk missing,exit code *: \"pg\": disk full",
         column(admin, "/executions/errors", "groups", "pattern"));
+    String dryRun = "/executions/redeliver?dry_run&error=";
+    admin.expect(200, "POST", dryRun + "full", "", "'taken':1");
+    KeyedClient blind = admin.issue("'scopes':['trigger']");
+    blind.expect(200, "POST", dryRun + "full", "", "'taken':0");
+    blind.expect(200, "POST", dryRun + "exit", "", "'taken':2");
     String group = column(admin, "/executions/errors?error=full", "groups", "id");
     assertEquals("full", column(admin, "/executions?error_group=" + group, "executions", "job_id"));
   }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// @param text text that the last attempt's error message, a command's output or the execution's
 ///   reason must contain, ignoring case; null for any
 /// @param group an [ErrorGroup#id]; null for any
-public record ErrorFilter(Set<ErrorType> types, @Nullable String text, @Nullable String group) {
+/// @param searchesOutput false to ignore the output of commands
+public record ErrorFilter(
+    Set<ErrorType> types, @Nullable String text, @Nullable String group, boolean searchesOutput) {
   /// Matches every execution.
   public static final ErrorFilter ANY = new ErrorFilter(Set.of(), null);
 
@@ -22,7 +24,7 @@ public record ErrorFilter(Set<ErrorType> types, @Nullable String text, @Nullable
 
   /// Creates a filter for any group.
   public ErrorFilter(Set<ErrorType> types, @Nullable String text) {
-    this(types, text, null);
+    this(types, text, null, true);
   }
 
   /// Returns whether an execution with this error and reason matches.
@@ -31,7 +33,7 @@ public record ErrorFilter(Set<ErrorType> types, @Nullable String text, @Nullable
         && (text == null
             || contains(error.message(), text)
             || contains(reason, text)
-            || contains(error.output(), text))
+            || (searchesOutput && contains(error.output(), text)))
         && (group == null || group.equals(error.group().id()));
   }
 

@@ -114,11 +114,12 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
         from,
         to,
         exchange.in(),
-        errors(query),
+        errors(query, exchange.rights().mayRead()),
         FilterParameters.content(exchange));
   }
 
-  private static ErrorFilter errors(QueryParameters query) {
+  /// Searches output only for readers, because the counts of dry runs would reveal it.
+  private static ErrorFilter errors(QueryParameters query, boolean mayRead) {
     String text = query.one("error");
     if (text != null && text.length() > MAX_ERROR_LENGTH) {
       throw QueryParameters.bad(
@@ -130,7 +131,8 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
           "error_group",
           "\"" + group + "\" must be the ID of an error group, which has 16 hexadecimal digits");
     }
-    return new ErrorFilter(query.some("error_type", ErrorType.class, ErrorType::text), text, group);
+    return new ErrorFilter(
+        query.some("error_type", ErrorType.class, ErrorType::text), text, group, mayRead);
   }
 
   private static List<String> values(QueryParameters query, String name) {
