@@ -14,6 +14,7 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
@@ -171,5 +172,19 @@ class WorkerAvailabilityTest {
           simulation.askServices(services -> services.leases().report(List.of(report))));
       assertEquals(isUpgraded ? "w1" : null, workers.attempts("job-" + format).getFirst().worker());
     }
+  }
+
+  @Test
+  void theManyWorkersOfAnotherNamespaceHideNoOutage() {
+    minutely(Misfire.SKIP, Overlap.ALLOW);
+    for (int round = 0; round < 8; round++) {
+      for (int i = 0; i < 600; i++) {
+        simulation.apply(
+            new LeaseCommand.TakeLeases(
+                new LeaseRequest("other/q", List.of("h"), round + "-" + i, 1, null), "node-1"));
+      }
+      simulation.advance(Duration.ofSeconds(4));
+    }
+    assertEquals(List.of(Outcome.MISSED), observed.outcomes());
   }
 }

@@ -13,8 +13,11 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -45,7 +48,10 @@ final class WorkerPresence {
   /// The last activity of each worker, oldest first.
   private final SequencedMap<Worker, Activity> workers = new LinkedHashMap<>();
 
-  private Instant forgottenUntil = Instant.MIN;
+  private final Map<NamespaceName, Integer> counts = new HashMap<>();
+
+  /// The last activity that each namespace has lost to the limit, while that is recent.
+  private final Map<NamespaceName, Instant> forgottenUntil = new HashMap<>();
 
   WorkerPresence(JobStore.Reader reader) {
     this.reader = reader;
@@ -57,9 +63,30 @@ final class WorkerPresence {
     List<String> handlers = merged(before == null ? null : before.handlers, active.handlers());
     // Workers without a name can't be distinguished.
     workers.putLast(worker, new Activity(now, worker.name == null ? null : handlers));
-    if (workers.size() > MAX_WORKERS) {
-      forgottenUntil = Objects.requireNonNull(workers.pollFirstEntry()).getValue().at;
+    if (before == null) {
+      counts.merge(NamespaceName.of(worker.queue), 1, Integer::sum);
     }
+    if (workers.size() > MAX_WORKERS) {
+      forgetOne(now.minus(MisfireRules.GRACE));
+    }
+  }
+
+  /// Forgets an inactive worker, or else one of the namespace that has the most.
+  private void forgetOne(Instant since) {
+    NamespaceName largest =
+        Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    Map.Entry<Worker, Activity> oldest =
+        workers.entrySet().stream()
+            .filter(each ->
+                !each.getValue().at.isAfter(since)
+                    || NamespaceName.of(each.getKey().queue).equals(largest))
+            .findFirst()
+            .orElseThrow();
+    NamespaceName namespace = NamespaceName.of(oldest.getKey().queue);
+    forgottenUntil.put(namespace, oldest.getValue().at);
+    forgottenUntil.values().removeIf(at -> !at.isAfter(since));
+    counts.computeIfPresent(namespace, (_, count) -> count == 1 ? null : count - 1);
+    workers.remove(oldest.getKey());
   }
 
   /// Combines two polls, because several processes may share a name. Null means unknown.
@@ -79,7 +106,7 @@ final class WorkerPresence {
   /// @param availableSince since when workers have been able to poll
   List<QueueHandler> absent(List<QueueTicket> tickets, Instant availableSince, Instant now) {
     Instant since = now.minus(MisfireRules.GRACE);
-    if (availableSince.isAfter(since) || forgottenUntil.isAfter(since)) {
+    if (availableSince.isAfter(since)) {
       return List.of();
     }
     List<QueueHandler> absent = new ArrayList<>();
@@ -118,11 +145,12 @@ final class WorkerPresence {
   }
 
   private boolean wasActive(QueueHandler handler, Instant since) {
-    return workers.reversed().entrySet().stream()
-        .takeWhile(each -> each.getValue().at.isAfter(since))
-        .anyMatch(each ->
-            each.getKey().queue.equals(handler.queue())
-                && each.getValue().mayOffer(handler.handler()));
+    return forgottenUntil.getOrDefault(NamespaceName.of(handler.queue()), since).isAfter(since)
+        || workers.reversed().entrySet().stream()
+            .takeWhile(each -> each.getValue().at.isAfter(since))
+            .anyMatch(each ->
+                each.getKey().queue.equals(handler.queue())
+                    && each.getValue().mayOffer(handler.handler()));
   }
 
   private boolean holdsLease(QueueHandler handler) {

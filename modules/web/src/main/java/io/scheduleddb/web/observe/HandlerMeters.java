@@ -3,14 +3,19 @@ package io.scheduleddb.web.observe;
 import io.helidon.metrics.api.Counter;
 import io.helidon.metrics.api.Tag;
 import io.helidon.metrics.api.Timer;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.HandlerKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /// The metrics of each queue and handler. Users choose these names, so their number is limited, and
 /// further ones are counted as [HandlerKey#OTHER]. Thread-safe.
@@ -29,6 +34,8 @@ final class HandlerMeters {
 
   /// In the order of their last attempts.
   private final SequencedMap<HandlerKey, Series> handlers = new LinkedHashMap<>(16, 0.75f, true);
+
+  private final Map<NamespaceName, Integer> counts = new HashMap<>();
 
   private static final class Series {
     private final Counter failures;
@@ -80,16 +87,35 @@ final class HandlerMeters {
 
   private Series add(HandlerKey key, Instant now) {
     if (handlers.size() == MAX_HANDLERS) {
-      Series idle = Objects.requireNonNull(handlers.firstEntry()).getValue();
-      if (idle.lastAttempt.isAfter(now.minus(MAX_IDLE))) {
+      HandlerKey replaced = replaceable(NamespaceName.of(key.queue()), now);
+      if (replaced == null) {
         return other;
       }
-      handlers.pollFirstEntry();
-      List.of(idle.failures, idle.duration, idle.queueWait)
+      Series removed = Objects.requireNonNull(handlers.remove(replaced));
+      counts.computeIfPresent(
+          NamespaceName.of(replaced.queue()), (_, count) -> count == 1 ? null : count - 1);
+      List.of(removed.failures, removed.duration, removed.queueWait)
           .forEach(meterFactory.registry()::remove);
     }
     Series series = new Series(meterFactory, key);
     handlers.put(key, series);
+    counts.merge(NamespaceName.of(key.queue()), 1, Integer::sum);
     return series;
+  }
+
+  /// Returns an idle handler, or one of a namespace that has more than its share, or null.
+  private @Nullable HandlerKey replaceable(NamespaceName newcomer, Instant now) {
+    Map.Entry<HandlerKey, Series> oldest = Objects.requireNonNull(handlers.firstEntry());
+    if (!oldest.getValue().lastAttempt.isAfter(now.minus(MAX_IDLE))) {
+      return oldest.getKey();
+    }
+    Map.Entry<NamespaceName, Integer> largest =
+        Collections.max(counts.entrySet(), Map.Entry.comparingByValue());
+    return largest.getValue() <= counts.getOrDefault(newcomer, 0) + 1
+        ? null
+        : handlers.keySet().stream()
+            .filter(key -> NamespaceName.of(key.queue()).equals(largest.getKey()))
+            .findFirst()
+            .orElseThrow();
   }
 }

@@ -43,11 +43,34 @@ final class HandlerMetersTest {
     }
   }
 
+  @Test
+  void namespacesShareTheLimitEqually() {
+    try (RunningServer server = RunningServer.serving()) {
+      for (String queue : List.of("a/q", "b/q")) {
+        IntStream.range(0, 150).forEach(i -> count(server, new HandlerKey(queue, "h" + i), 0));
+      }
+      assertEquals(
+          50,
+          server
+              .get("/metrics")
+              .body()
+              .lines()
+              .filter(line ->
+                  line.startsWith("scheduled_db_handler_duration_seconds_count")
+                      && line.contains("b/q"))
+              .count());
+    }
+  }
+
   private static void count(RunningServer server, String handler, int second) {
+    count(server, new HandlerKey("q", handler), second);
+  }
+
+  private static void count(RunningServer server, HandlerKey key, int second) {
     Instant at = Instant.ofEpochSecond(second);
     Attempt attempt =
         new Attempt(
             1, "n1", 1, Duration.ZERO, new Attempt.Result(at, at, 0, null, null, null, null));
-    server.rest.telemetry().deliveries().handled(new HandlerKey("q", handler), attempt);
+    server.rest.telemetry().deliveries().handled(key, attempt);
   }
 }
