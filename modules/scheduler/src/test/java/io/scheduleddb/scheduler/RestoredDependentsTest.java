@@ -3,6 +3,10 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
@@ -104,6 +108,42 @@ class RestoredDependentsTest {
           follow(old, "delayed", AfterOutcome.COMPLETED, 15, "root");
         })) {
       assertEquals(List.of(Outcome.UNKNOWN, Outcome.COMPLETED), restored.outcomes("delayed"));
+    }
+  }
+
+  @Test
+  void everyOutcomeThatWasNotPassedOnYetCounts() {
+    List<String> roots = List.of("a", "b", "c");
+    try (Simulation restored =
+        restore(old -> {
+          for (String root : roots) {
+            old.apply(JobSamples.once(root, Simulation.in(10)));
+            follow(old, "after-" + root, AfterOutcome.COMPLETED, 0, root);
+          }
+          old.store()
+              .write(writer -> {
+                for (String root : roots) {
+                  Job job = writer.job(new JobId(root));
+                  writer.entries(job.number()).forEach(writer::remove);
+                  var ending =
+                      new OutcomeSignal.Ending(
+                          Outcome.COMPLETED, null, SlotEntry.Origin.SCHEDULED, false);
+                  writer
+                      .dependencies()
+                      .put(
+                          new OutcomeSignal(
+                              writer.dependencies().node(job.number()).root(),
+                              DependentRun.ONCE,
+                              job.number(),
+                              1,
+                              0,
+                              ending));
+                }
+                return roots;
+              });
+        })) {
+      roots.forEach(
+          root -> assertEquals(List.of(Outcome.UNKNOWN), restored.outcomes("after-" + root), root));
     }
   }
 }

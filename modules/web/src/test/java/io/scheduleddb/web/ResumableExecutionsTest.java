@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -326,5 +327,64 @@ final class ResumableExecutionsTest {
       worker.advance(1);
     }
     assertEquals("300", at(take(), "/steps/0/cancelled"));
+  }
+
+  @Test
+  void aRestrictedKeyCannotRepeatChildrenThroughTheirParent() {
+    JsonObject parent = fanOut(2, GROUP);
+    worker.report(200, worker.take(), "fail", "{'final':true}");
+    worker
+        .client()
+        .issue("'scopes':['read','write','trigger'],'queues':['q']")
+        .expect(
+            403,
+            "POST",
+            HttpWorker.path(parent) + "/redeliver",
+            "{'failed_children':true}",
+            "the filter parent");
+    assertEquals("1", at(steps(parent), "/steps/0/failed"));
+  }
+
+  @Test
+  void aRepeatedRunWaitsForTheChildrenOfADependentAndThenRestartsIt() {
+    worker.send(201, "POST", "/jobs", "{'id':'root','interval':'1h','queue':'q','handler':'h'}");
+    worker.send(201, "POST", "/jobs", "{'id':'next','after':['root'],'queue':'q','handler':'h'}");
+    worker.advance(3_601);
+    JsonObject root = take();
+    worker.report(200, root, "complete", "");
+    worker.advance(1);
+    JsonObject dependent = take();
+    worker.report(200, dependent, "children", children(1, ""));
+    worker.report(200, dependent, "fail", "{'final':true}");
+    redeliver(409, root, "{'include_dependents':true}");
+    worker.report(200, take(), "complete", "");
+    redeliver(202, root, "{'include_dependents':true}");
+    worker.report(200, take(), "complete", "");
+    worker.advance(1);
+    assertEquals("'next' [] 1", at(take(), "/job_id", "/steps", "/restarts"));
+  }
+
+  @Test
+  void aResumedExecutionStaysAheadOfLaterJobs() {
+    JsonObject lease = start("");
+    worker.create("later", "");
+    for (int i = 0; i < 3; i++) {
+      worker.report(200, lease, "suspend", "{'name':'s%d','delay':'10m'}".formatted(i));
+      worker.advance(601);
+      lease = worker.poll(",'resumable':true").getFirst();
+      assertEquals("p.1", lease.getString("job_id"));
+    }
+  }
+
+  @Test
+  void aTriggeredExecutionIsNotPurgedInABackoffAfterALongSleep() {
+    worker.report(200, start(""), "complete", "");
+    worker.send(202, "POST", "/jobs/p.1/trigger", "");
+    worker.advance(1);
+    worker.report(200, take(), "suspend", "{'name':'s','delay':'31d'}");
+    worker.advance(Duration.ofDays(31).toSeconds());
+    worker.report(200, take(), "fail", "{'retry_after':'2h'}");
+    worker.advance(7_300);
+    assertEquals("2 true", at(take(), "/attempt", "/steps/0/done"));
   }
 }
