@@ -199,8 +199,8 @@ final class SqliteReader implements JobStore.Reader {
   }
 
   @Override
-  public List<Attempt> attempts(long job, Instant due) {
-    return read(session -> new HistoryTable(session).attempts(job, due));
+  public List<Attempt> lastAttempts(long job, Instant due, int limit) {
+    return read(session -> new HistoryTable(session).lastAttempts(job, due, limit));
   }
 
   @Override

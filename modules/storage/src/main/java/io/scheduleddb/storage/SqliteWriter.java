@@ -464,8 +464,8 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public List<Attempt> attempts(long job, Instant due) {
-    return history.attempts(job, due);
+  public List<Attempt> lastAttempts(long job, Instant due, int limit) {
+    return history.lastAttempts(job, due, limit);
   }
 
   @Override

@@ -187,7 +187,12 @@ public interface JobStore extends AutoCloseable {
     DependencyStore.Writer dependencies();
 
     /// Returns the recorded attempts of an execution, in order.
-    List<Attempt> attempts(long job, Instant due);
+    default List<Attempt> attempts(long job, Instant due) {
+      return lastAttempts(job, due, Integer.MAX_VALUE);
+    }
+
+    /// Returns up to `limit` of the latest attempts of an execution, in order.
+    List<Attempt> lastAttempts(long job, Instant due, int limit);
 
     /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge:
     ///
@@ -274,7 +279,12 @@ public interface JobStore extends AutoCloseable {
     List<Execution> executions(long job, @Nullable Instant before, int limit);
 
     /// Returns the attempts of an execution so far, in order.
-    List<Attempt> attempts(long job, Instant due);
+    default List<Attempt> attempts(long job, Instant due) {
+      return lastAttempts(job, due, Integer.MAX_VALUE);
+    }
+
+    /// Returns up to `limit` of the latest attempts of an execution, in order.
+    List<Attempt> lastAttempts(long job, Instant due, int limit);
 
     /// Like [#executions(long, Instant, int)], but loads only as many executions as fit in
     /// `maxBytes` and returns the scheduled times of the rest.

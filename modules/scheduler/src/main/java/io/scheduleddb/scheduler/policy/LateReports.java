@@ -13,11 +13,10 @@ import java.util.List;
 public final class LateReports {
   private LateReports() {}
 
-  /// @param attempts the recorded attempts of the lease's execution
+  /// @param attempts the last [AttemptOutput#MAX_ATTEMPTS] attempts of the lease's execution
   public static boolean isAwaited(
       LeaseId lease, List<Attempt> attempts, DependencyStore.Reader notes) {
-    return attempts.reversed().stream()
-            .limit(AttemptOutput.MAX_ATTEMPTS)
+    return attempts.stream()
             .anyMatch(attempt ->
                 attempt.number() == lease.attempt()
                     && (!lease.isOfWorker() || attempt.fence() == lease.fence())

@@ -149,7 +149,10 @@ public record LeaseReporter(
     return report.action() instanceof LeaseReport.Fail
         && !report.output().equals(AttemptOutput.NONE)
         && reader.job(id.job()) != null
-        && LateReports.isAwaited(id, reader.attempts(id.job(), id.due()), reader.dependencies());
+        && LateReports.isAwaited(
+            id,
+            reader.lastAttempts(id.job(), id.due(), AttemptOutput.MAX_ATTEMPTS),
+            reader.dependencies());
   }
 
   /// Adds the verdict to a failure, and brings the report into the form that the log stores.
@@ -200,7 +203,7 @@ public record LeaseReporter(
     SlotEntry entry = entry(id);
     Outcome outcome = entry == null ? reader.outcome(id.job(), id.due()) : null;
     StoredLease latest = reader.leases().lease(id.job(), id.due());
-    List<Attempt> attempts = reader.attempts(id.job(), id.due());
+    List<Attempt> attempts = reader.lastAttempts(id.job(), id.due(), 1);
     Attempt last = attempts.isEmpty() ? null : attempts.getLast();
     boolean superseded =
         latest != null && !latest.id().equals(id) && latest.attempt() >= id.attempt();

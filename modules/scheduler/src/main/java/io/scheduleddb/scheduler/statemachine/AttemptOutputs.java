@@ -51,7 +51,7 @@ final class AttemptOutputs {
     List<Attempt> attempts =
         report.output().equals(AttemptOutput.NONE)
             ? List.of()
-            : context.writer().attempts(id.job(), id.due());
+            : context.writer().lastAttempts(id.job(), id.due(), AttemptOutput.MAX_ATTEMPTS);
     if (LateReports.isAwaited(id, attempts, context.dependencies())) {
       AttemptOutput late = report.output();
       String log =
@@ -84,7 +84,7 @@ final class AttemptOutputs {
     if (excerpt == null || !(excerpt.isEmpty() || ExecutionInputs.fillsExcerpt(excerpt))) {
       return excerpt;
     }
-    int attempt = context.writer().attempts(job, due).getLast().number();
+    int attempt = context.writer().lastAttempts(job, due, 1).getLast().number();
     return Objects.requireNonNullElse(
         context.dependencies().note(job, due, ExecutionNote.result(attempt)), excerpt);
   }

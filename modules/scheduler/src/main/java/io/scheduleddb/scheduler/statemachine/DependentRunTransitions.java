@@ -323,7 +323,7 @@ final class DependentRunTransitions {
   }
 
   private int lastAttempt(Instant due) {
-    List<Attempt> attempts = context.writer().attempts(job.number(), due);
+    List<Attempt> attempts = context.writer().lastAttempts(job.number(), due, 1);
     return attempts.isEmpty() ? 0 : attempts.getLast().number();
   }
 

@@ -98,7 +98,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
     Instant execution =
         due.equals(DependentRun.ONCE) ? context.dependencies().lastEnded(predecessor) : due;
     List<Attempt> attempts =
-        execution == null ? List.of() : context.writer().attempts(predecessor, execution);
+        execution == null ? List.of() : context.writer().lastAttempts(predecessor, execution, 1);
     Attempt.Result last = attempts.isEmpty() ? null : attempts.getLast().result();
     if (last != null && last.errorMessage() != null) {
       return last.errorMessage();

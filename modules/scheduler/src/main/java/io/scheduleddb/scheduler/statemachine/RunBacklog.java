@@ -57,7 +57,7 @@ final class RunBacklog {
         || !(ExecutionPhase.of(job, retry, null, context) instanceof ExecutionPhase.InBackoff)) {
       return;
     }
-    List<Attempt> attempts = context.writer().attempts(job.number(), retry.due());
+    List<Attempt> attempts = context.writer().lastAttempts(job.number(), retry.due(), 1);
     if (attempts.isEmpty() || attempts.getLast().result().retryAfter() == null) {
       context.executions().start(job, retry);
     }

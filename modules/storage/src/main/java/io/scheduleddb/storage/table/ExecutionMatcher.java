@@ -29,7 +29,9 @@ final class ExecutionMatcher {
       AttemptTable.selectLast("error_type, http_status, error_message, excerpt");
   private static final String HANDLER = "SELECT 1 FROM spec WHERE number = ? AND handler = ?";
   private static final String CONTENT =
-      "SELECT " + ContentScan.COLUMNS + " FROM spec CROSS JOIN job USING (number) WHERE number = ?";
+      "SELECT size, "
+          + ContentScan.COLUMNS
+          + " FROM spec CROSS JOIN job USING (number) WHERE number = ?";
 
   private final Session session;
   private final HistoryEntry.Filter filter;
@@ -107,18 +109,18 @@ final class ExecutionMatcher {
 
   private boolean hasContent(long job, Instant due) {
     ContentFilter.Fields ofJob =
-        query(CONTENT).number(job).first(row -> ContentScan.fields(row, filter.content()));
+        query(CONTENT)
+            .number(job)
+            .first(row -> {
+              queries += row.code() / ContentScan.BYTES_PER_LOOKUP;
+              return ContentScan.fields(row, filter.content());
+            });
     if (ofJob == null) {
       return false;
     }
-    ContentFilter.Fields fields =
-        ofJob.withPayload(ExecutionInputTable.note(session, job, due, ExecutionNote.PAYLOAD));
-    queries +=
-        1
-            + (fields.payload() == null
-                ? 0
-                : fields.payload().length() / ContentScan.BYTES_PER_LOOKUP);
-    return filter.content().matches(fields);
+    String own = ExecutionInputTable.note(session, job, due, ExecutionNote.PAYLOAD);
+    queries += 1 + (own == null ? 0 : own.length() / ContentScan.BYTES_PER_LOOKUP);
+    return filter.content().matches(ofJob.withPayload(own));
   }
 
   private boolean hasError(long job, Instant due, @Nullable String reason) {

@@ -89,9 +89,12 @@ public final class HistorySearch {
       return found.page(null);
     }
     Place place = start(after);
-    for (int seen = 0; seen < MAX_EXAMINED && matcher.queries() < MAX_EXAMINED; seen += BATCH) {
+    for (int seen = 0; seen < MAX_EXAMINED; seen += BATCH) {
       List<Line> lines = lines(place);
       for (Line line : lines) {
+        if (matcher.queries() >= MAX_EXAMINED) {
+          return found.page(place);
+        }
         HistoryEntry settled = shown(line);
         if (settled != null && found.size() == limit) {
           return found.page(place);

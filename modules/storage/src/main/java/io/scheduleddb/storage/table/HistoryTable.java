@@ -103,7 +103,22 @@ public final class HistoryTable {
 
   /// Returns the attempts of one execution.
   public List<Attempt> attempts(long job, Instant due) {
-    return tries(job, due, due, Long.MAX_VALUE).of(due);
+    return lastAttempts(job, due, Integer.MAX_VALUE);
+  }
+
+  /// Returns up to `limit` of the latest attempts of one execution, in order.
+  public List<Attempt> lastAttempts(long job, Instant due, int limit) {
+    Deque<Attempt> attempts = new ArrayDeque<>();
+    session
+        .sql(ATTEMPTS)
+        .number(job)
+        .instant(due)
+        .instant(due)
+        .each(row -> {
+          attempts.addFirst(readAttempt(row.skip(1)));
+          return attempts.size() < limit;
+        });
+    return List.copyOf(attempts);
   }
 
   private AttemptCollector tries(long job, Instant from, Instant to, long maxBytes) {

@@ -20,6 +20,11 @@ public final class QueueBacklogQuery {
   /// The number of jobs that one batch examines.
   private static final int MAX_JOBS = 10_000;
 
+  /// After this many executions, each further handler is counted only up to the minimum.
+  private static final int MAX_COUNTED = 5 * QueueStore.Load.MOST;
+
+  private static final int MIN_COUNTED_PER_HANDLER = 1_000;
+
   private static final String OLDEST_JOB =
       "SELECT number FROM spec INDEXED BY spec_by_queue WHERE queue = ? AND number <= ? ORDER BY number DESC LIMIT 1 OFFSET ?";
   private static final String ENTRIES =
@@ -95,16 +100,17 @@ public final class QueueBacklogQuery {
   public static QueueDemand demand(Session session, String queue) {
     QueueDemand demand = new QueueDemand();
     String handler = "";
+    int rowsLeft = MAX_COUNTED;
     for (int i = 0; i < QueueDemand.MAX_HANDLERS; i++) {
       handler = session.sql(NEXT_HANDLER).text(queue).text(handler).first(Row::textOrNull);
       if (handler == null) {
         break;
       }
       SqlStatement count = session.sql(COUNT_READY).text(queue).text(handler);
-      demand.add(
-          handler,
-          Stage.READY,
-          Objects.requireNonNull(count.number(QueueStore.Load.MOST).first(Row::code)));
+      int limit = Math.clamp(rowsLeft, MIN_COUNTED_PER_HANDLER, QueueStore.Load.MOST);
+      int ready = Objects.requireNonNull(count.number(limit).first(Row::code));
+      demand.add(handler, Stage.READY, ready);
+      rowsLeft -= ready;
     }
     for (Stage stage : List.of(Stage.TURN, Stage.KEY)) {
       session

@@ -176,8 +176,8 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
-  public List<Attempt> attempts(long job, Instant due) {
-    return store.committed(tables -> List.copyOf(tables.attempts(job, due, due).values()));
+  public List<Attempt> lastAttempts(long job, Instant due, int limit) {
+    return store.committed(tables -> tables.lastAttempts(job, due, limit));
   }
 
   private static Optional<JobStore.PauseEnd> end(Job job) {

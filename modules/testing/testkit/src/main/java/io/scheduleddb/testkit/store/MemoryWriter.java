@@ -107,8 +107,8 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public List<Attempt> attempts(long job, Instant due) {
-    return List.copyOf(tables().attempts(job, due, due).values());
+  public List<Attempt> lastAttempts(long job, Instant due, int limit) {
+    return tables().lastAttempts(job, due, limit);
   }
 
   @Override

@@ -300,4 +300,11 @@ final class Tables {
   private static boolean isIn(OpenExecutions.Range range, Instant time) {
     return range.first() <= time.toEpochMilli() && time.toEpochMilli() <= range.last();
   }
+
+  List<Attempt> lastAttempts(long job, Instant due, int limit) {
+    return attempts(job, due, due).descendingMap().values().stream()
+        .limit(limit)
+        .toList()
+        .reversed();
+  }
 }
