@@ -57,8 +57,8 @@ final class AbandonedHandlers {
     return Math.max(0, Math.max(0, handlers.size() - MARGIN) - concurrency);
   }
 
-  synchronized boolean occupyAllSlots() {
-    return occupiedSlots() >= concurrency;
+  synchronized boolean occupyAllSlotsBut(int reserved) {
+    return occupiedSlots() >= concurrency - reserved;
   }
 
   /**

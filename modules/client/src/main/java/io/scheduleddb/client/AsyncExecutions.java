@@ -36,7 +36,7 @@ public final class AsyncExecutions {
       String jobId, String webhookId, RequestOption... options) {
     return requests.send(
         ApiRequest.get("/jobs", jobId, "executions", webhookId).with(options),
-        response -> new Execution(response.json()));
+        response -> new Execution(response.json(), jobId));
   }
 
   /** Runs {@link Executions#steps} asynchronously. */
@@ -70,7 +70,7 @@ public final class AsyncExecutions {
             ApiRequest.get("/jobs", jobId, "executions", webhookId)
                 .parameter("wait", wait)
                 .timeLimit(requests.timeLimitForWaiting(wait)),
-            response -> new Execution(response.json()))
+            response -> new Execution(response.json(), jobId))
         .whenComplete((execution, thrown) -> {
           if (thrown != null) {
             result.completeExceptionally(thrown);
@@ -89,7 +89,7 @@ public final class AsyncExecutions {
         ApiRequest.post("/jobs", jobId, "executions", webhookId, "cancel")
             .with(options)
             .repeatable(),
-        response -> new Execution(response.json()));
+        response -> new Execution(response.json(), jobId));
   }
 
   /** Runs {@link Executions#redeliver} asynchronously. */

@@ -242,7 +242,10 @@ public final class AsyncJobs {
   public CompletableFuture<Page<Execution>> executions(
       String id, @Nullable String cursor, RequestOption... options) {
     return requests.page(
-        ApiRequest.get(JOBS, id, "executions").with(options), cursor, "executions", Execution::new);
+        ApiRequest.get(JOBS, id, "executions").with(options),
+        cursor,
+        "executions",
+        json -> new Execution(json, id));
   }
 
   /** Runs {@link Jobs#changeAll} asynchronously. */

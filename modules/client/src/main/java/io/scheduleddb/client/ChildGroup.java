@@ -115,6 +115,11 @@ public final class ChildGroup extends ApiObject {
       return Payloads.decode(result(), type, codec);
     }
 
+    /** Returns {@link #result()} as the result of the child's task. */
+    public <R extends @Nullable Object> R resultOf(Task<?, R> task) {
+      return task.resultOf(json(), codec);
+    }
+
     /** Returns whether the result was too large to store. */
     public boolean isResultTruncated() {
       return Results.isTruncated(json());

@@ -8,14 +8,21 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a job for one scheduled time, with its attempts and outcome. */
 public final class Execution extends ApiObject {
+  private final @Nullable String jobId;
+
   /** Creates an execution from the JSON that the API returns. */
   public Execution(JsonObject json) {
-    super(json);
+    this(json, null);
   }
 
-  /** Returns the job's ID. It is present only in lists that span all jobs. */
+  Execution(JsonObject json, @Nullable String jobId) {
+    super(json);
+    this.jobId = jobId;
+  }
+
+  /** Returns the job's ID. It is present in every execution that the client returns. */
   public Optional<String> jobId() {
-    return json().string("job_id");
+    return json().string("job_id").or(() -> Optional.ofNullable(jobId));
   }
 
   /** Returns the scheduled time. */

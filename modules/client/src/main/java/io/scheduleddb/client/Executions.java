@@ -39,6 +39,11 @@ public final class Executions {
     return Requests.await(async.get(jobId, webhookId, options));
   }
 
+  /** Returns the current state of a listed execution, with its result and logs. */
+  public Execution get(Execution execution, RequestOption... options) {
+    return get(execution.jobId().orElseThrow(), execution.webhookId(), options);
+  }
+
   /** Returns the steps, sleeps and groups of children of an execution, oldest first. */
   public List<Step> steps(String jobId, String webhookId, RequestOption... options) {
     return Requests.await(async.steps(jobId, webhookId, options));
@@ -51,6 +56,23 @@ public final class Executions {
    */
   public Execution await(String jobId, String webhookId, Duration timeout) {
     return Requests.await(async.await(jobId, webhookId, timeout));
+  }
+
+  /**
+   * Waits for a triggered or redelivered execution, like {@link #await(String, String, Duration)}.
+   */
+  public Execution await(Occurrence started, Duration timeout) {
+    return await(started.jobId(), started.webhookId(), timeout);
+  }
+
+  /** Waits for a listed execution, like {@link #await(String, String, Duration)}. */
+  public Execution await(Execution execution, Duration timeout) {
+    return await(execution.jobId().orElseThrow(), execution.webhookId(), timeout);
+  }
+
+  /** Cancels a listed execution that is open. */
+  public Execution cancel(Execution execution, RequestOption... options) {
+    return cancel(execution.jobId().orElseThrow(), execution.webhookId(), options);
   }
 
   /**
@@ -71,6 +93,11 @@ public final class Executions {
    */
   public Occurrence redeliver(String jobId, String webhookId, RequestOption... options) {
     return Requests.await(async.redeliver(jobId, webhookId, options));
+  }
+
+  /** Runs a listed execution again. */
+  public Occurrence redeliver(Execution execution, RequestOption... options) {
+    return redeliver(execution.jobId().orElseThrow(), execution.webhookId(), options);
   }
 
   /**

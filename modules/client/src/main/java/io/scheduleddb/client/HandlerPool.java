@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,7 @@ final class HandlerPool {
   private final @Nullable StepOrigin origin;
   private final ThreadPoolExecutor threads;
   private final Map<LeaseState, JobContext> running = new ConcurrentHashMap<>();
+  private final Map<LeaseState, Runnable> onLeave = new HashMap<>();
 
   /**
    * The leases that need heartbeats: those of the running handlers, and those whose outcome no node
@@ -111,11 +113,16 @@ final class HandlerPool {
    * Starts a handler, unless the pool is closed or an earlier handler is in its way.
    *
    * @param whenDone runs after the handler has ended, before its report is created
+   * @param whenLeft runs once, when the handler has ended or is abandoned. It must not block
    * @return empty if the handler was started, or else the report with which a worker declines the
    *     lease
    */
   synchronized Optional<LeaseReport> start(
-      JsonObject lease, LeaseState state, WorkHandler handler, Runnable whenDone) {
+      JsonObject lease,
+      LeaseState state,
+      WorkHandler handler,
+      Runnable whenDone,
+      Runnable whenLeft) {
     Optional<LeaseReport> overLimit = refusalOverLimit(lease);
     if (overLimit.isPresent()) {
       return overLimit;
@@ -131,6 +138,7 @@ final class HandlerPool {
     held.add(state);
     try {
       threads.execute(() -> run(job, state, handler, whenDone));
+      onLeave.put(state, whenLeft);
       return Optional.empty();
     } catch (RejectedExecutionException closed) {
       running.remove(state);
@@ -182,9 +190,9 @@ final class HandlerPool {
   private synchronized void ended(JobContext job, LeaseState state, LeaseReport report) {
     running.remove(state);
     executions.remove(job.webhookId());
-    updateCapacity(abandoned.remove(state, job.jobId()));
+    updateCapacity(state, abandoned.remove(state, job.jobId()));
     Runnable send = () -> reports.add(report, job, () -> held.remove(state));
-    if (report.isFailure() && state.isTimedOut() && !timer.isShutdown()) {
+    if (report.isFailure() && state.isExpiring() && !timer.isShutdown()) {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
     } else if (!state.isCompletedEarly()) {
       send.run();
@@ -226,10 +234,14 @@ final class HandlerPool {
                 job.isTimedOut() ? "work_timeout" : EnumNames.of(reason),
                 freesSlot ? "" : ". Too many are abandoned to free its slot; restart the process"),
         state.stack("The handler's current stack"));
-    updateCapacity(freesSlot);
+    updateCapacity(state, freesSlot);
   }
 
-  private synchronized void updateCapacity(boolean freesSlot) {
+  private synchronized void updateCapacity(LeaseState state, boolean freesSlot) {
+    Runnable whenLeft = onLeave.remove(state);
+    if (whenLeft != null) {
+      whenLeft.run();
+    }
     threads.setCorePoolSize(
         (int) Math.min(Integer.MAX_VALUE, (long) concurrency + abandoned.count()));
     if (freesSlot) {

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Counts the handlers that a worker can still start, so that it leases only that many jobs. */
-final class HandlerSlots {
+final class HandlerSlots implements PollSlots {
   /**
    * How long a poll waits for a full set of slots. Without this wait, a worker with short handlers
    * would ask for the first slot that becomes free, and lease only a few jobs per request.
@@ -24,7 +24,8 @@ final class HandlerSlots {
   }
 
   /** Waits for at least one slot and takes as many as one poll can use. Returns 0 once closed. */
-  int take() throws InterruptedException {
+  @Override
+  public int take() throws InterruptedException {
     lock.lock();
     try {
       do {
@@ -44,7 +45,8 @@ final class HandlerSlots {
     }
   }
 
-  void give(int count) {
+  @Override
+  public void give(int count) {
     lock.lock();
     try {
       boolean wasEmpty = free == 0;
@@ -57,7 +59,8 @@ final class HandlerSlots {
     }
   }
 
-  void close() {
+  @Override
+  public void close() {
     lock.lock();
     try {
       isClosed = true;

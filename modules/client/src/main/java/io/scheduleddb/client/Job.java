@@ -66,7 +66,7 @@ public final class Job extends ApiObject {
     return requiredString("type").equals("recurring");
   }
 
-  /** Returns the next scheduled time, or empty if the job has finished or is paused. */
+  /** Returns the next scheduled time, or empty if the job has none. */
   public Optional<Instant> nextDue() {
     return json().instant("next_due");
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +37,9 @@ final class LeasePoller {
 
   private final Requests requests;
   private final WorkerSettings settings;
-  private final HandlerSlots slots;
+  private final PollSlots slots;
   private final HandlerPool pool;
-  private final ConnectionStatus status;
+  private final WorkerLanes.Lane lane;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
   private volatile @Nullable Poll open;
@@ -63,15 +64,15 @@ final class LeasePoller {
   LeasePoller(
       Requests requests,
       WorkerSettings settings,
-      HandlerSlots slots,
+      PollSlots slots,
       HandlerPool pool,
-      ConnectionStatus status) {
+      WorkerLanes.Lane lane) {
     this.requests = requests;
     this.settings = settings;
     this.slots = slots;
     this.pool = pool;
-    this.status = status;
-    thread = new Thread(this::run, "scheduled-db-poll-" + settings.queue());
+    this.lane = lane;
+    thread = new Thread(this::run, "scheduled-db-poll-" + lane.queue());
   }
 
   void start() {
@@ -84,7 +85,16 @@ final class LeasePoller {
     try {
       for (int free = slots.take(); free > 0; free = slots.take()) {
         int max = Math.min(MAX_LEASES, free + lookahead);
-        startHandlers(poll(new Poll(UUID.randomUUID().toString(), max, handlers().keySet())), free);
+        Set<String> names = names();
+        if (names.isEmpty()) {
+          slots.pollFailed();
+          if (closed.await(RETRY_PAUSE_MS, TimeUnit.MILLISECONDS)) {
+            return;
+          }
+          continue;
+        }
+        List<JsonObject> leases = poll(new Poll(UUID.randomUUID().toString(), max, names));
+        startHandlers(leases, slots.admit(free, leases.size()));
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -104,6 +114,7 @@ final class LeasePoller {
         try {
           return ask(poll);
         } catch (RuntimeException e) {
+          slots.pollFailed();
           failed(e);
         }
       }
@@ -121,15 +132,15 @@ final class LeasePoller {
       synchronized (this) {
         confirmation = requested;
         // A poll that doesn't wait finds out sooner whether the connection works.
-        boolean waits = isAnswered && confirmation.isDone();
-        response = send(poll, waits ? WAIT : Duration.ZERO);
-        waiting = waits ? response : null;
+        Duration wait = isAnswered && confirmation.isDone() ? slots.maxWait(WAIT) : Duration.ZERO;
+        response = send(poll, wait);
+        waiting = wait.isZero() ? null : response;
       }
       isAnswered = false;
       try {
         List<JsonObject> leases = Requests.await(response);
         isAnswered = true;
-        status.succeeded();
+        lane.status().succeeded();
         confirmation.complete(true);
         return leases;
       } catch (ApiException e) {
@@ -146,6 +157,9 @@ final class LeasePoller {
 
   /** Cuts a waiting poll short, and returns a future that the next answered poll completes. */
   synchronized CompletableFuture<Boolean> pollNow() {
+    if (names().isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
     if (requested.isDone()) {
       requested = new CompletableFuture<>();
     }
@@ -156,7 +170,7 @@ final class LeasePoller {
   }
 
   private CompletableFuture<List<JsonObject>> send(Poll poll, Duration wait) {
-    ApiRequest request = ApiRequest.post("/queues", settings.queue(), "leases");
+    ApiRequest request = ApiRequest.post("/queues", lane.queue(), "leases");
     return requests.send(
         (isResumable ? request.field("resumable", true) : request)
             .field("worker", settings.name())
@@ -171,7 +185,7 @@ final class LeasePoller {
 
   private void failed(RuntimeException e) {
     if (closed.getCount() > 0) {
-      status.failed(e);
+      lane.status().failed(e);
       try {
         settings.onPollFailure().accept(e);
       } catch (RuntimeException thrown) {
@@ -182,6 +196,11 @@ final class LeasePoller {
 
   private Map<String, WorkHandler> handlers() {
     return Objects.requireNonNull(settings.handlers().get());
+  }
+
+  /** Returns the lane's handlers. One of several lanes can have none. */
+  private Set<String> names() {
+    return handlers().keySet().stream().filter(lane.handlers()).collect(Collectors.toSet());
   }
 
   private void startHandlers(List<JsonObject> leases, int takenSlots) {
@@ -211,7 +230,7 @@ final class LeasePoller {
     }
     Duration stopTimeout = handler.stopTimeout().orElse(settings.stopTimeout());
     LeaseState state = new LeaseState(lease, settings.heartbeatInterval(lease), stopTimeout);
-    pool.start(lease, state, handler, () -> {})
+    pool.start(lease, state, handler, () -> {}, slots::handlerLeft)
         .ifPresent(refusal -> {
           pool.decline(lease, refusal);
           slots.give(1);
@@ -225,6 +244,7 @@ final class LeasePoller {
    * open} is cleared before the thread checks {@code closed} and starts a handler.
    */
   void close() {
+    slots.close();
     closed.countDown();
     Poll poll = open;
     if (poll != null) {

@@ -22,7 +22,7 @@ final class LeaseState {
   private static final long REPORT_MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final long intervalNanos;
-  private final long workTimeoutNanos;
+
   private final long stopTimeoutNanos;
   private final boolean hasShutdownReturns;
   private final long startedAt = System.nanoTime();
@@ -30,6 +30,9 @@ final class LeaseState {
   /** Null if the server doesn't accept logs and stack traces. */
   private final @Nullable AttemptDetails details;
 
+  private long workTimeoutNanos;
+  private boolean isTimeoutShortened;
+  private boolean isRetryForbidden;
   private long stoppedAt;
   private boolean isHangReported;
   private boolean isAbandoned;
@@ -144,11 +147,36 @@ final class LeaseState {
     return isCompletedEarly;
   }
 
+  synchronized void shortenWorkTimeout(Duration timeout) {
+    isTimeoutShortened = timeout.toNanos() < workTimeoutNanos;
+    workTimeoutNanos = Math.min(workTimeoutNanos, timeout.toNanos());
+  }
+
+  /** Returns whether the handler has timed out, and the server is about to notice that too. */
+  synchronized boolean isExpiring() {
+    return isTimedOut() && !isTimeoutShortened;
+  }
+
+  synchronized void forbidRetry() {
+    isRetryForbidden = true;
+  }
+
+  synchronized boolean isRetryForbidden() {
+    return isRetryForbidden;
+  }
+
   private LeaseReport failureReport(Throwable failure) {
     boolean controlsRetry =
         failure instanceof JobFailedException e && (e.isPermanent() || e.retryDelay().isPresent());
     if (stopReason != StopReason.SHUTDOWN || controlsRetry) {
-      return LeaseReport.fail(token, failure);
+      boolean isRateLimited = failure instanceof JobFailedException e && e.isRateLimited();
+      LeaseReport report = LeaseReport.fail(token, failure);
+      if (isTimeoutShortened && isTimedOut()) {
+        report.with(
+            "error",
+            "the handler exceeded its workTimeout of " + Duration.ofNanos(workTimeoutNanos));
+      }
+      return report.with("final", isRetryForbidden && !isRateLimited ? true : null);
     }
     Throwable reported =
         failure instanceof JobFailedException

@@ -22,7 +22,7 @@ final class LeaseSteps {
   private final StepRequests requests;
   private final LeaseState state;
   private final PayloadCodec codec;
-  private final String queue;
+  private final StepOrigin origin;
 
   LeaseSteps(JsonObject lease, LeaseState state, @Nullable StepOrigin origin) {
     if (origin == null) {
@@ -36,7 +36,7 @@ final class LeaseSteps {
     this.requests = new StepRequests(origin, state);
     this.state = state;
     this.codec = origin.namespaced().codec();
-    this.queue = origin.queue();
+    this.origin = origin;
   }
 
   HandlerPass pass() {
@@ -161,7 +161,8 @@ final class LeaseSteps {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>(job.fields(codec));
       fields.put("key", key);
       if (fields.containsKey("handler")) {
-        fields.putIfAbsent("queue", queue);
+        origin.limits().of(String.valueOf(fields.get("handler"))).addDefaults(fields);
+        fields.putIfAbsent("queue", origin.queue());
       }
       definitions.add(fields);
     });

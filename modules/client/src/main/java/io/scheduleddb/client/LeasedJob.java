@@ -59,7 +59,7 @@ final class LeasedJob implements JobContext {
 
   @Override
   public boolean isLastAttempt() {
-    return lease.bool("last_attempt").orElse(false);
+    return lease.bool("last_attempt").orElse(false) || state.isRetryForbidden();
   }
 
   @Override
@@ -239,6 +239,9 @@ final class LeasedJob implements JobContext {
   @Nullable LeaseReport run(List<HandlerInterceptor> interceptors, WorkHandler handler)
       throws Exception {
     try {
+      if (origin != null) {
+        origin.limits().apply(lease, this, state);
+      }
       call(interceptors, handler, this);
     } finally {
       hasEnded = true;

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The definition of a job to create. Start with the factory method for its schedule:
@@ -91,6 +93,13 @@ public final class NewJob extends JobSettings<NewJob> {
     return new NewJob().set("after", List.of(jobIds));
   }
 
+  /** Defines a job that runs when the jobs of these handles have ended. */
+  public static NewJob after(JobHandle<?> first, JobHandle<?>... others) {
+    return after(
+        Stream.concat(Stream.of(first.id()), Arrays.stream(others).map(JobHandle::id))
+            .toArray(String[]::new));
+  }
+
   /** Defines a job that runs this long after the last of the given jobs has ended. */
   public static NewJob after(Duration delay, String... jobIds) {
     return after(jobIds).schedule(Schedules.in(delay));
@@ -113,7 +122,7 @@ public final class NewJob extends JobSettings<NewJob> {
    * Sets the job's ID. If it is omitted, the server generates one. Creating an identical job with
    * the same ID again is not an error.
    *
-   * @param id 1 to 128 characters from {@code A-Z a-z 0-9 . _ ~ -}
+   * @param id 1 to 128 characters from {@code A-Z a-z 0-9 . _ ~ - :}
    */
   public NewJob id(String id) {
     return set("id", id);

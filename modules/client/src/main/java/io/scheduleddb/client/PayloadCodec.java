@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts payloads, results and checkpoints to and from JSON. Pass one to {@link
- * ScheduledDbClient.Builder#payloadCodec} to use records and other classes with your own JSON
- * library. Implementations must be thread-safe.
+ * ScheduledDbClient.Builder#payloadCodec} to use any class with your own JSON library.
+ * Implementations must be thread-safe.
  */
 public interface PayloadCodec {
   /**
@@ -23,7 +23,10 @@ public interface PayloadCodec {
    */
   @Nullable Object fromJson(String json, Type type) throws Exception;
 
-  /** Returns the default codec, which supports maps, lists, strings, numbers and booleans. */
+  /**
+   * Returns the default codec, which supports records, enums, maps, lists, sets, strings, numbers,
+   * booleans, {@code UUID}, {@code Instant}, {@code LocalDate} and {@code Duration}.
+   */
   static PayloadCodec plain() {
     return PlainCodec.INSTANCE;
   }

@@ -40,6 +40,11 @@ public final class Predecessor extends ApiObject {
     return Payloads.decode(result(), type, codec);
   }
 
+  /** Returns {@link #result()} as the result of the predecessor's task. */
+  public <R extends @Nullable Object> R resultOf(Task<?, R> task, PayloadCodec codec) {
+    return task.resultOf(json(), codec);
+  }
+
   /** Returns whether the result was too large to store. The limit is 64 KB of JSON. */
   public boolean isResultTruncated() {
     return Results.isTruncated(json());

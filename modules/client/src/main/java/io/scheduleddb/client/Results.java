@@ -22,7 +22,7 @@ final class Results {
     boolean isText =
         json.value("result") instanceof String text && !text.matches("(?s)\\s*[\\[{\"].*");
     if ((isTruncated(json) && !isText) || isOmitted(json)) {
-      throw new IllegalStateException(
+      throw new ResultTooLargeException(
           "the result%s is not available, because %s"
               .formatted(
                   json.string("job_id").map(id -> " of the job \"" + id + "\"").orElse(""),

@@ -79,6 +79,40 @@ public final class ScheduledDbClient {
     return new Builder(nodes);
   }
 
+  /** Creates a job of a task that runs now. */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload) {
+    return enqueue(task, payload, NewJob.now());
+  }
+
+  /** Creates a job of a task that runs after a delay. */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload, Duration delay) {
+    return enqueue(task, payload, NewJob.in(delay));
+  }
+
+  /**
+   * Creates a job of a task, like {@link Jobs#enqueue}.
+   *
+   * @param settings the time and further fields, such as {@code NewJob.now().uniqueKey("order-7")}
+   * @throws IllegalArgumentException if neither the task nor the settings have a queue
+   */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload, NewJob settings, RequestOption... options) {
+    NewJob job = task.job(payload, settings);
+    if (job.fields().get("queue") == null) {
+      throw new IllegalArgumentException(
+          task + " has no queue; define it with withQueue, or in Spring use ScheduledDbJobs");
+    }
+    EnqueuedJob stored = jobs.enqueue(job, options);
+    return new StoredJobHandle<>(requests, jobs, task, stored.id(), stored.isDuplicate());
+  }
+
+  /** Returns the handle of an existing job of a task. This sends no request. */
+  public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
+    return new StoredJobHandle<>(requests, jobs, task, id, /* isDuplicate= */ false);
+  }
+
   /** Returns the operations on jobs. */
   public Jobs jobs() {
     return jobs;

@@ -7,5 +7,6 @@ package io.scheduleddb.client;
  * @param clusterWide sends the requests that need only a token
  * @param namespaced creates children
  * @param queue the default queue of children
+ * @param limits the options of the handlers, which also give children their defaults
  */
-record StepOrigin(Requests clusterWide, Requests namespaced, String queue) {}
+record StepOrigin(Requests clusterWide, Requests namespaced, String queue, HandlerLimits limits) {}

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the jobs of a queue and runs them in this process. A worker only connects outward.
@@ -31,13 +32,12 @@ import java.util.regex.Pattern;
  * none is reachable, and keeps the JVM alive until it is closed.
  */
 public final class Worker implements AutoCloseable {
-  private static final int MAX_LEASES_PER_POLL = 100;
-  private static final int MAX_POLLERS = 8;
 
   private final WorkerSettings settings;
-  private final HandlerSlots slots;
+  private final int reservedSlots;
   private final HandlerPool pool;
-  private final ConnectionStatus status;
+  private final WorkerLanes lanes;
+  private final List<List<LeasePoller>> pollersByLane = new ArrayList<>();
   private final List<LeasePoller> pollers = new ArrayList<>();
   private final Duration shutdownTimeout;
   private boolean isClosed;
@@ -45,24 +45,31 @@ public final class Worker implements AutoCloseable {
   private Worker(Builder builder, WorkerSettings settings) {
     this.settings = settings;
     int concurrency = builder.concurrency;
-    int count = Math.min(MAX_POLLERS, (concurrency - 1) / MAX_LEASES_PER_POLL + 1);
-    slots = new HandlerSlots(concurrency, Math.min(MAX_LEASES_PER_POLL, concurrency / count));
+    reservedSlots = builder.reservedSlots;
+    lanes =
+        new WorkerLanes(
+            builder.queue, concurrency, builder.options, reservedSlots, builder.reservedFor);
     pool =
         new HandlerPool(
             builder.clusterWide.independent(),
             new StepOrigin(
                 builder.clusterWide.independent(),
                 builder.requests.independent(),
-                settings.queue()),
+                builder.queue,
+                new HandlerLimits(builder.options, builder.requests.independent())),
             concurrency,
             builder.threads,
             builder.interceptors,
-            () -> slots.give(1));
-    status = new ConnectionStatus("Polling the queue \"" + settings.queue() + "\"");
+            lanes::freeSlot);
     shutdownTimeout = builder.shutdownTimeout;
-    Requests requests = builder.requests.independent();
-    for (int i = 0; i < count; i++) {
-      pollers.add(new LeasePoller(requests, settings, slots, pool, status));
+    for (WorkerLanes.Lane lane : lanes.all()) {
+      Requests requests = builder.requests.independent();
+      List<LeasePoller> own =
+          lane.pollers().stream()
+              .map(slots -> new LeasePoller(requests, settings, slots, pool, lane))
+              .toList();
+      pollersByLane.add(own);
+      pollers.addAll(own);
     }
   }
 
@@ -79,16 +86,16 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Returns whether abandoned handlers occupy all slots. The worker then fetches no jobs until one
-   * of them ends, so a liveness check should fail.
+   * Returns whether abandoned handlers occupy all unreserved slots. The worker then fetches no jobs
+   * until one of them ends, so a liveness check should fail.
    */
   public boolean isExhausted() {
-    return pool.abandoned().occupyAllSlots();
+    return pool.abandoned().occupyAllSlotsBut(reservedSlots);
   }
 
   /**
    * Replaces all handlers, without affecting running attempts. Jobs for a new name are fetched from
-   * the next poll on, within five seconds.
+   * the next poll on, within five seconds. A name keeps its {@link HandlerOptions}.
    *
    * @throws IllegalArgumentException if a name is invalid
    * @throws IllegalStateException if there is no handler, or more than 100
@@ -104,17 +111,22 @@ public final class Worker implements AutoCloseable {
    * @return whether a poll was answered within the timeout
    */
   public boolean pollNow(Duration timeout) {
-    CompletableFuture<Object> answered =
-        CompletableFuture.anyOf(
-            pollers.stream().map(LeasePoller::pollNow).toArray(CompletableFuture[]::new));
+    CompletableFuture<Boolean> answered =
+        CompletableFuture.allOf(
+                pollersByLane.stream().map(Worker::pollLane).toArray(CompletableFuture[]::new))
+            .thenApply(all -> true);
     return Requests.await(
-            answered.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS))
-        .equals(true);
+        answered.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  private static CompletableFuture<Object> pollLane(List<LeasePoller> lane) {
+    return CompletableFuture.anyOf(
+        lane.stream().map(LeasePoller::pollNow).toArray(CompletableFuture[]::new));
   }
 
   /** Returns why the latest poll failed, or empty if it succeeded. */
   public Optional<RuntimeException> pollFailure() {
-    return status.failure();
+    return lanes.all().stream().flatMap(lane -> lane.status().failure().stream()).findFirst();
   }
 
   /**
@@ -129,7 +141,6 @@ public final class Worker implements AutoCloseable {
       return;
     }
     isClosed = true;
-    slots.close();
     pollers.forEach(LeasePoller::close);
     try {
       pool.drain(shutdownTimeout);
@@ -145,7 +156,7 @@ public final class Worker implements AutoCloseable {
 
   /** Configures a worker. Each setter returns the same instance. */
   public static final class Builder {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]{1,128}");
+
     private static final int MAX_HANDLERS = 100;
     private static final int MAX_NAME_LENGTH = 128;
 
@@ -154,6 +165,9 @@ public final class Worker implements AutoCloseable {
     private final String queue;
     private final Map<String, WorkHandler> handlers = new LinkedHashMap<>();
     private final List<HandlerInterceptor> interceptors = new ArrayList<>();
+    private final Map<String, HandlerOptions> options = new LinkedHashMap<>();
+    private Set<String> reservedFor = Set.of();
+    private int reservedSlots;
     private String name = defaultName();
     private int concurrency = 10;
     private Duration heartbeatInterval = Duration.ofSeconds(5);
@@ -165,21 +179,12 @@ public final class Worker implements AutoCloseable {
     Builder(Requests requests, Requests clusterWide, String queue) {
       this.requests = requests;
       this.clusterWide = clusterWide;
-      this.queue = checkedName("queue", queue);
+      this.queue = Names.queue(queue);
     }
 
     private static String defaultName() {
       String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), "java");
       return host.substring(0, Math.min(host.length(), 100)) + "-" + ProcessHandle.current().pid();
-    }
-
-    private static String checkedName(String kind, String name) {
-      if (!NAME.matcher(name).matches()) {
-        throw new IllegalArgumentException(
-            "invalid %s name \"%s\": expected 1 to 128 characters from A-Z a-z 0-9 . _ ~ -"
-                .formatted(kind, name));
-      }
-      return name;
     }
 
     private static Map<String, WorkHandler> checkedHandlers(
@@ -188,7 +193,7 @@ public final class Worker implements AutoCloseable {
         throw new IllegalStateException(
             "a worker needs 1 to " + MAX_HANDLERS + " handlers, but has " + handlers.size());
       }
-      handlers.keySet().forEach(name -> checkedName("handler", name));
+      handlers.keySet().forEach(name -> Names.handler(name));
       return Map.copyOf(handlers);
     }
 
@@ -205,15 +210,54 @@ public final class Worker implements AutoCloseable {
      * @throws IllegalArgumentException if the name is invalid or already has a handler
      */
     public Builder handle(String name, WorkHandler handler) {
-      if (handlers.putIfAbsent(checkedName("handler", name), handler) != null) {
+      return handle(name, HandlerOptions.none(), handler);
+    }
+
+    /** Adds a handler with its own queue or limits. */
+    public Builder handle(String name, HandlerOptions options, WorkHandler handler) {
+      if (handlers.putIfAbsent(Names.handler(name), handler) != null) {
         throw new IllegalArgumentException("the worker already has a handler \"" + name + "\"");
       }
+      this.options.put(name, options);
       return this;
     }
 
     /** Adds a handler that receives the payload as an object; see {@link WorkHandler#of}. */
     public <T> Builder handle(String name, Class<T> payloadType, WorkHandler.Typed<T> handler) {
       return handle(name, WorkHandler.of(payloadType, handler));
+    }
+
+    /** Adds the handler of a task. If the task has another queue, the worker polls that one too. */
+    public <P extends @Nullable Object, R extends @Nullable Object> Builder handle(
+        Task<P, R> task, TaskFunction<P, R> handler) {
+      return handle(task, HandlerOptions.none(), handler);
+    }
+
+    /** Adds the handler of a task, with its own limits. */
+    public <P extends @Nullable Object, R extends @Nullable Object> Builder handle(
+        Task<P, R> task, HandlerOptions options, TaskFunction<P, R> handler) {
+      return handle(task.name(), options.forTask(task), task.handler(handler));
+    }
+
+    /** Adds the handler of a task that has no result. */
+    public <P> Builder consume(Task<P, @Nullable Void> task, WorkHandler.Typed<P> handler) {
+      return handle(
+          task.name(),
+          HandlerOptions.none().forTask(task),
+          job -> handler.handle(task.payloadOf(job), job));
+    }
+
+    /**
+     * Fetches the jobs of some handlers separately, so that they don't wait behind the backlog of
+     * the others.
+     *
+     * @param slots how many of the {@link #concurrency} slots the other handlers must leave to
+     *     them, which can be zero
+     */
+    public Builder reserve(int slots, Set<String> handlers) {
+      reservedSlots = slots;
+      reservedFor = Set.copyOf(handlers);
+      return this;
     }
 
     /** Adds an interceptor for all handlers. The first one added is the outermost. */
@@ -283,11 +327,17 @@ public final class Worker implements AutoCloseable {
      * @throws IllegalStateException if there is no handler, or more than 100
      */
     public Worker start() {
+      if (reservedSlots < 0
+          || reservedSlots >= concurrency
+          || !handlers.keySet().containsAll(reservedFor)) {
+        throw new IllegalStateException(
+            "%d slots are reserved for %s; expected 0 to %d slots for some of %s"
+                .formatted(reservedSlots, reservedFor, concurrency - 1, handlers.keySet()));
+      }
       Worker worker =
           new Worker(
               this,
               new WorkerSettings(
-                  queue,
                   name,
                   new AtomicReference<>(checkedHandlers(handlers)),
                   stopTimeout,

@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 
 /** The settings that a worker's polling threads share. {@link Worker.Builder} describes them. */
 record WorkerSettings(
-    String queue,
     String name,
     AtomicReference<Map<String, WorkHandler>> handlers,
     Duration stopTimeout,

@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PayloadCodecTest {
@@ -52,6 +56,7 @@ class PayloadCodecTest {
 
   @Test
   void withoutACodecTheErrorNamesTheRemedy() {
+    job.payload(Optional.of(new Order(1)));
     var thrown =
         assertThrows(IllegalArgumentException.class, () -> job.toJson(PayloadCodec.plain()));
     assertTrue(thrown.getMessage().contains("PayloadCodec"), thrown.getMessage());
@@ -64,5 +69,46 @@ class PayloadCodecTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> Payloads.decode(1L << 40, Integer.class, PayloadCodec.plain()));
+  }
+
+  enum Size {
+    SMALL
+  }
+
+  record Box<T>(Set<T> items, Size size, Instant packedAt, int count) {}
+
+  @Test
+  void thePlainCodecConvertsNestedGenericRecords() {
+    var value =
+        Map.of(
+            "a",
+            new Box<>(
+                Set.of(new Box<>(Set.of(new Order(Long.MAX_VALUE)), null, null, 1)),
+                Size.SMALL,
+                Instant.EPOCH,
+                2));
+    Type type = new TypeRef<Map<String, Box<Box<Order>>>>() {}.type();
+    assertEquals(
+        value,
+        Payloads.decode(Payloads.encode(value, PayloadCodec.plain()), type, PayloadCodec.plain()));
+  }
+
+  @Test
+  void thePlainCodecNamesTheFieldThatDoesNotFit() {
+    Map.of(
+            "{}",
+            "count: the value is missing",
+            "{\"count\":1.5}",
+            "count: ",
+            "{\"size\":\"BIG\"}",
+            "size: the value is \"BIG\"")
+        .forEach((json, expected) -> {
+          String message =
+              assertThrows(
+                      IllegalArgumentException.class,
+                      () -> PayloadCodec.plain().fromJson(json, Box.class))
+                  .getMessage();
+          assertTrue(message.startsWith(expected), message);
+        });
   }
 }

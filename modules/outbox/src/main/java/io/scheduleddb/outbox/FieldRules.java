@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FieldRules {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]{1,128}");
+  private static final Pattern ID = Pattern.compile("[A-Za-z0-9._~:-]{1,128}");
   private static final Pattern LABEL_KEY = Pattern.compile("[A-Za-z0-9._/-]{1,63}");
   private static final Pattern METHOD = Pattern.compile("(?i)GET|POST|PUT|PATCH|DELETE|HEAD");
   private static final Pattern URL =
@@ -108,7 +109,11 @@ final class FieldRules {
   }
 
   private void name() {
-    require(matches(NAME), "1 to 128 characters from A-Z a-z 0-9 . _ ~ -");
+    if (List.of("id", "after", "handler").contains(field)) {
+      require(matches(ID), "1 to 128 characters from A-Z a-z 0-9 . _ ~ - :");
+    } else {
+      require(matches(NAME), "1 to 128 characters from A-Z a-z 0-9 . _ ~ -");
+    }
   }
 
   private void names(int max) {

@@ -1,8 +1,10 @@
 package io.scheduleddb.outbox;
 
+import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.Task;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, replaces and cancels jobs in the caller's JDBC transaction. Each operation is a row in a
@@ -80,6 +83,36 @@ public final class Outbox implements AutoCloseable {
   public Outbox start() {
     thread.start();
     return this;
+  }
+
+  /** Creates a job of a task that runs when the connection's transaction commits. */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Connection connection, Task<P, R> task, P payload) throws SQLException {
+    return enqueue(connection, task, payload, NewJob.now());
+  }
+
+  /** Creates a job of a task that runs after a delay. */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Connection connection, Task<P, R> task, P payload, Duration delay) throws SQLException {
+    return enqueue(connection, task, payload, NewJob.in(delay));
+  }
+
+  /**
+   * Creates a job of a task, like {@link #create}. Use the handle only after the commit.
+   *
+   * @param settings the time and further fields, such as {@code NewJob.now().id("order-7")}
+   */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Connection connection, Task<P, R> task, P payload, NewJob settings) throws SQLException {
+    return job(task, create(connection, task.job(payload, settings)));
+  }
+
+  /**
+   * Returns the handle of a committed job, which may still be in the outbox. Its methods throw an
+   * {@link IllegalStateException} if there is no such job. Its cancellation is committed at once.
+   */
+  public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
+    return new OutboxJobHandle<>(client.job(task, id), table, transactions, thread, clock);
   }
 
   /**

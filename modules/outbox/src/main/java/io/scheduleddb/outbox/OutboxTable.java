@@ -68,11 +68,13 @@ final class OutboxTable {
     String product = connection.getMetaData().getDatabaseProductName();
     String file =
         switch (product) {
-          case "PostgreSQL" -> "postgresql.sql";
+          case "PostgreSQL", "H2" -> "postgresql.sql";
           case "MySQL", "MariaDB" -> "mysql.sql";
           default ->
               throw new SQLFeatureNotSupportedException(
-                  "unsupported database " + product + "; expected PostgreSQL, MySQL or MariaDB");
+                  "unsupported database "
+                      + product
+                      + "; expected PostgreSQL, MySQL, MariaDB or H2");
         };
     try (InputStream in = Objects.requireNonNull(OutboxTable.class.getResourceAsStream(file))) {
       String ddl = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -107,6 +109,19 @@ final class OutboxTable {
     String sql =
         "SELECT id FROM {table} WHERE id <= ? AND " + IS_PENDING + " ORDER BY id DESC LIMIT 1";
     return query(connection, row -> row.getLong(1), sql, maxId).stream().findFirst();
+  }
+
+  boolean hasPending(Connection connection, String jobId) throws SQLException {
+    return !lines(connection, List.of(jobId)).isEmpty();
+  }
+
+  /** Returns the problem of a job's last rejected row. */
+  Optional<String> rejection(Connection connection, String jobId) throws SQLException {
+    String sql =
+        "SELECT problem FROM {table} WHERE job_id = ? AND NOT "
+            + IS_PENDING
+            + " ORDER BY id DESC LIMIT 1";
+    return query(connection, row -> row.getString(1), sql, jobId).stream().findFirst();
   }
 
   /** Returns a page of pending rows, without locking them. */

@@ -29,8 +29,16 @@ record ApplicationQueue(String name) {
         checked("the default for scheduled-db.queue", application.strip().replace(' ', '-')));
   }
 
-  /** Returns a name if it is valid for a queue, a job or a handler. */
-  static String checked(String source, String name) {
+  /** Returns a name if it is valid for a job or a handler. */
+  static String checkedId(String source, String name) {
+    if (!NAME.matcher(name.replace(':', '.')).matches()) {
+      throw new IllegalArgumentException(
+          source + " is \"" + name + "\"; expected 1 to 128 characters from A-Z a-z 0-9 . _ ~ - :");
+    }
+    return name;
+  }
+
+  private static String checked(String source, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
           source + " is \"" + name + "\"; expected 1 to 128 characters from A-Z a-z 0-9 . _ ~ -");

@@ -2,12 +2,15 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.AbandonedHandler;
 import io.scheduleddb.client.HandlerInterceptor;
+import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -23,12 +26,16 @@ import org.springframework.context.SmartLifecycle;
 final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle {
   private static final Log LOG = LogFactory.getLog(EmbeddedWorker.class);
 
+  /** One in this many slots is kept for the scheduled methods. */
+  private static final int SLOTS_PER_RESERVED_SLOT = 10;
+
   private final ConfigurableListableBeanFactory beans;
   private final ScheduledDbClient client;
   private final ApplicationQueue queue;
   private final JobDeclarations declarations;
   private final ScheduledDbProperties.WorkerProperties properties;
   private final Map<String, WorkHandler> handlers = new TreeMap<>();
+  private volatile @Nullable Map<String, HandlerOptions> options;
   private volatile @Nullable Worker worker;
   private volatile @Nullable Thread synchronizer;
   private volatile List<ListedTasks.Entry> scheduledMethods = List.of();
@@ -50,6 +57,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
   @Override
   public void afterSingletonsInstantiated() {
     JobMethods methods = JobMethods.find(beans, queue);
+    options = methods.options();
     beans
         .getBeanProvider(ScheduledJobCustomizer.class)
         .orderedStream()
@@ -81,7 +89,12 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
               .heartbeatInterval(properties.heartbeatInterval())
               .stopTimeout(properties.stopTimeout())
               .shutdownTimeout(properties.shutdownTimeout());
-      handlers.forEach(builder::handle);
+      handlers.forEach((name, handler) ->
+          builder.handle(name, Objects.requireNonNull(options().get(name)), handler));
+      Set<String> scheduled = declarations.declared().enabled().keySet();
+      if (!scheduled.isEmpty() && scheduled.size() < handlers.size()) {
+        builder.reserve(properties.concurrency() / SLOTS_PER_RESERVED_SLOT, scheduled);
+      }
       beans.getBeanProvider(HandlerInterceptor.class).orderedStream().forEach(builder::intercept);
       worker = builder.start();
       declarations.use(worker);
@@ -133,5 +146,15 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
 
   List<ListedTasks.Entry> scheduledMethods() {
     return scheduledMethods;
+  }
+
+  /** Returns the options by handler, also for a bean that creates jobs while it is initialized. */
+  Map<String, HandlerOptions> options() {
+    Map<String, HandlerOptions> known = options;
+    if (known == null) {
+      known = JobMethods.find(beans, queue, /* mayCreateBeans= */ false).options();
+      options = known;
+    }
+    return known;
   }
 }

@@ -68,9 +68,10 @@ final class HiddenMethods implements LazyInitializationExcludeFilter, BeanPostPr
   }
 
   private static boolean hasAnnotatedMethod(Class<?> type) {
-    return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
-        .anyMatch(method ->
-            AnnotatedElementUtils.hasAnnotation(method, JobHandler.class)
-                || AnnotatedElementUtils.hasAnnotation(method, ScheduledJob.class));
+    return TaskHandler.class.isAssignableFrom(type)
+        || Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
+            .anyMatch(method ->
+                AnnotatedElementUtils.hasAnnotation(method, JobHandler.class)
+                    || AnnotatedElementUtils.hasAnnotation(method, ScheduledJob.class));
   }
 }

@@ -7,16 +7,39 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a bean's method for each job that has this handler and is in the application's queue.
+ * Runs a bean's method for each job that has this handler and is in the application's queue or in
+ * {@link #queue}.
  *
  * <p>The method can have one parameter for the payload, which the application's mapper converts,
  * and one of type {@link io.scheduleddb.client.JobContext}. Its return value becomes the
  * execution's result. An exception fails the attempt, which is then retried.
+ *
+ * <p>{@link #maxAttempts} and {@link #workTimeout} are upper limits for all jobs of the handler,
+ * however they were created. {@link ScheduledDbJobs} also stores them in jobs that set none. All
+ * strings can contain property placeholders.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface JobHandler {
-  /** The name that jobs give as their {@code handler}. It can contain property placeholders. */
-  String value();
+  /** The name that jobs give as their {@code handler}. Omit it only in a {@link TaskHandler}. */
+  String value() default "";
+
+  /** The queue for the handler's jobs. It still runs those in the application's queue. */
+  String queue() default "";
+
+  /** Earlier values of {@link #queue}, whose remaining jobs the handler also runs. */
+  String[] previousQueues() default {};
+
+  /**
+   * The maximum number of calls at once on each instance, within {@code
+   * scheduled-db.worker.concurrency}.
+   */
+  String concurrency() default "";
+
+  /** The maximum number of attempts per execution, from 1 to 100. */
+  String maxAttempts() default "";
+
+  /** The longest time that one attempt may take, such as {@code 30s}, up to 30 days. */
+  String workTimeout() default "";
 }

@@ -1,13 +1,17 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,25 +29,35 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The annotated methods of all beans. They are found from the beans' types, so lazy beans are
- * included without being created.
+ * included without being created. Only a {@link TaskHandler} is created, to ask for its task.
  */
 final class JobMethods {
   private final ConfigurableListableBeanFactory beans;
   private final ApplicationQueue queue;
+  private final boolean mayCreateBeans;
+  private final Map<String, HandlerOptions> options = new TreeMap<>();
   private final Map<String, WorkHandler> handlers = new TreeMap<>();
   private final Map<String, NewJob> jobs = new TreeMap<>();
   private final List<ListedTasks.Entry> scheduled = new ArrayList<>();
   private final Set<String> disabled = new TreeSet<>();
 
-  private JobMethods(ConfigurableListableBeanFactory beans, ApplicationQueue queue) {
+  private JobMethods(
+      ConfigurableListableBeanFactory beans, ApplicationQueue queue, boolean mayCreateBeans) {
+    this.mayCreateBeans = mayCreateBeans;
     this.beans = beans;
     this.queue = queue;
   }
 
   /** Finds and validates the methods. Throws if an annotation or a signature is invalid. */
   static JobMethods find(ConfigurableListableBeanFactory beans, ApplicationQueue queue) {
-    JobMethods methods = new JobMethods(beans, queue);
-    for (String name : beans.getBeanNamesForType(Object.class)) {
+    return find(beans, queue, /* mayCreateBeans= */ true);
+  }
+
+  /** Finds the methods. While beans are being created, creating another could cause a cycle. */
+  static JobMethods find(
+      ConfigurableListableBeanFactory beans, ApplicationQueue queue, boolean mayCreateBeans) {
+    JobMethods methods = new JobMethods(beans, queue, mayCreateBeans);
+    for (String name : beans.getBeanNamesForType(Object.class, true, mayCreateBeans)) {
       // A scoped bean is found through its proxy.
       Class<?> type =
           ScopedProxyUtils.isScopedTarget(name)
@@ -63,6 +77,11 @@ final class JobMethods {
     return handlers;
   }
 
+  /** Returns the options of all handlers by name. */
+  Map<String, HandlerOptions> options() {
+    return options;
+  }
+
   /** Returns the jobs of the scheduled methods by ID. */
   Map<String, NewJob> jobs() {
     return jobs;
@@ -78,13 +97,27 @@ final class JobMethods {
   }
 
   private void addBean(String bean, Class<?> type) {
+    Method ofTask =
+        TaskHandler.class.isAssignableFrom(type)
+            ? AopUtils.getMostSpecificMethod(TaskBeans.HANDLE, unmocked(type))
+            : null;
+    if (ofTask != null) {
+      validating("TaskHandler", type, ofTask, () -> addTask(bean, unmocked(type), ofTask));
+    }
     forEach(
         type,
         JobHandler.class,
-        (method, annotation) ->
+        (method, annotation) -> {
+          if (ofTask == null
+              || !method.getName().equals(ofTask.getName())
+              || !Arrays.equals(method.getParameterTypes(), ofTask.getParameterTypes())) {
+            JobHandlerAttributes attributes = new JobHandlerAttributes(annotation, this::resolve);
             add(
-                ApplicationQueue.checked("the name", resolve(annotation.value())),
-                handler(bean, type, method, /* allowsPayload= */ true)));
+                attributes.name(),
+                attributes.options(),
+                handler(bean, type, method, /* allowsPayload= */ true));
+          }
+        });
     forEach(
         type,
         ScheduledJob.class,
@@ -98,7 +131,10 @@ final class JobMethods {
               .job()
               .ifPresentOrElse(
                   job -> {
-                    add(id, handler(bean, type, method, /* allowsPayload= */ false));
+                    add(
+                        id,
+                        HandlerOptions.none(),
+                        handler(bean, type, method, /* allowsPayload= */ false));
                     scheduled.add(
                         new ListedTasks.Entry(
                             id, type.getName() + "." + method.getName(), attributes));
@@ -106,6 +142,22 @@ final class JobMethods {
                   },
                   () -> disabled.add(id));
         });
+  }
+
+  private void addTask(String bean, Class<?> type, Method method) {
+    JobHandler annotation = AnnotatedElementUtils.findMergedAnnotation(method, JobHandler.class);
+    Optional<Task<?, ?>> found =
+        mayCreateBeans ? TaskBeans.taskOf(beans.getBean(bean), type) : TaskBeans.constantOf(type);
+    found.ifPresent(task -> {
+      HandlerOptions own =
+          annotation == null
+              ? HandlerOptions.none()
+              : new JobHandlerAttributes(annotation, this::resolve).options(task);
+      add(
+          task.name(),
+          task.queue().map(own::withQueue).orElse(own),
+          new MethodHandler(() -> beans.getBean(bean), type, method, task));
+    });
   }
 
   /** Returns the type that a Mockito subclass stands for, so that a mock gets the same jobs. */
@@ -124,19 +176,22 @@ final class JobMethods {
     MethodIntrospector.MetadataLookup<A> lookup =
         method -> AnnotatedElementUtils.findMergedAnnotation(method, annotation);
     MethodIntrospector.selectMethods(type, lookup)
-        .forEach((method, found) -> {
-          try {
-            action.accept(method, found);
-          } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new BeanInitializationException(
-                "Invalid @%s on %s.%s: %s"
-                    .formatted(
-                        annotation.getSimpleName(),
-                        type.getName(),
-                        method.getName(),
-                        e.getMessage()));
-          }
-        });
+        .forEach((method, found) ->
+            validating(
+                "@" + annotation.getSimpleName(),
+                type,
+                method,
+                () -> action.accept(method, found)));
+  }
+
+  private static void validating(String kind, Class<?> type, Method method, Runnable action) {
+    try {
+      action.run();
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      throw new BeanInitializationException(
+          "Invalid %s on %s.%s: %s"
+              .formatted(kind, type.getName(), method.getName(), e.getMessage()));
+    }
   }
 
   private WorkHandler handler(String bean, Class<?> type, Method method, boolean allowsPayload) {
@@ -145,9 +200,11 @@ final class JobMethods {
     return new MethodHandler(() -> beans.getBean(bean), type, method, allowsPayload);
   }
 
-  private void add(String name, WorkHandler handler) {
+  private void add(String name, HandlerOptions own, WorkHandler handler) {
+    options.put(name, own);
     WorkHandler other = handlers.putIfAbsent(name, handler);
-    if (other != null) {
+    // Before the beans exist, two of one class can seem to have the same task.
+    if (other != null && mayCreateBeans) {
       throw new IllegalArgumentException("the name \"" + name + "\" is also used by " + other);
     }
   }

@@ -2,6 +2,7 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -37,6 +38,7 @@ final class MethodHandler implements WorkHandler {
   private final Supplier<Object> bean;
   private final Method method;
   private final Class<?> beanClass;
+  private final @Nullable Task<?, ?> task;
 
   /**
    * Checks the method's signature.
@@ -44,6 +46,21 @@ final class MethodHandler implements WorkHandler {
    * @param beanClass the bean's class without proxies, which resolves generic parameter types
    */
   MethodHandler(Supplier<Object> bean, Class<?> beanClass, Method method, boolean allowsPayload) {
+    this(bean, beanClass, method, allowsPayload, null);
+  }
+
+  /** Creates the handler of a {@link TaskHandler} bean. */
+  MethodHandler(Supplier<Object> bean, Class<?> beanClass, Method method, Task<?, ?> task) {
+    this(bean, beanClass, method, /* allowsPayload= */ true, task);
+  }
+
+  private MethodHandler(
+      Supplier<Object> bean,
+      Class<?> beanClass,
+      Method method,
+      boolean allowsPayload,
+      @Nullable Task<?, ?> task) {
+    this.task = task;
     this.bean = bean;
     this.beanClass = beanClass;
     this.method = method;
@@ -79,7 +96,8 @@ final class MethodHandler implements WorkHandler {
   @Override
   public void handle(JobContext job) throws Exception {
     Object target = bean.get();
-    Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+    Method invocable =
+        task != null ? TaskBeans.HANDLE : AopUtils.selectInvocableMethod(method, target.getClass());
     ReflectionUtils.makeAccessible(invocable);
     Object[] arguments =
         Arrays.stream(method.getGenericParameterTypes()).map(type -> argument(type, job)).toArray();
@@ -106,13 +124,21 @@ final class MethodHandler implements WorkHandler {
     try {
       job.result(result);
     } catch (IllegalArgumentException e) {
+      if (task != null) {
+        // The caller would take a missing result for null.
+        throw JobFailedException.permanent(
+            "the handler has finished, but its result is invalid: " + e.getMessage());
+      }
       LOG.warn("The result of " + this + " was not stored: " + e.getMessage());
     }
   }
 
-  private Object argument(Type type, JobContext job) {
+  private @Nullable Object argument(Type type, JobContext job) {
     if (type == JobContext.class) {
       return job;
+    }
+    if (task != null) {
+      return task.payloadOf(job);
     }
     Object payload = job.payload(GenericTypeResolver.resolveType(type, beanClass));
     if (payload == null) {

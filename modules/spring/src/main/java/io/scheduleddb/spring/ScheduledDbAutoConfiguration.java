@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
@@ -52,6 +53,19 @@ public final class ScheduledDbAutoConfiguration {
     if (properties.trust() != null) {
       builder.trust(properties.trust());
     }
+    String bundle = properties.sslBundle();
+    if (bundle != null && !bundle.isBlank()) {
+      if (properties.trust() != null) {
+        throw new IllegalStateException(
+            "both scheduled-db.trust and scheduled-db.ssl-bundle are set; move the certificates to the"
+                + " bundle's truststore");
+      }
+      builder.sslContext(beans.getBean(SslBundles.class).getBundle(bundle).createSslContext());
+    }
+    String proxy = properties.proxy();
+    if (proxy != null && !proxy.isBlank()) {
+      builder.proxy(proxy);
+    }
     return builder.build();
   }
 
@@ -80,7 +94,8 @@ public final class ScheduledDbAutoConfiguration {
   ScheduledDbJobs scheduledDbJobs(
       ScheduledDbClient client,
       ApplicationQueue queue,
+      EmbeddedWorker worker,
       ObjectProvider<TransactionalOutbox> outbox) {
-    return new ScheduledDbJobs(client, queue, outbox.getIfAvailable());
+    return new ScheduledDbJobs(client, queue, worker::options, outbox.getIfAvailable());
   }
 }

@@ -1,12 +1,19 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.Task;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,23 +23,71 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScheduledDbJobs {
   private static final System.Logger LOG = System.getLogger(ScheduledDbJobs.class.getName());
+  private static final int MAX_WARNED_HANDLERS = 100;
   private static final Set<JobStatus> FINISHED =
       Set.of(JobStatus.COMPLETED, JobStatus.FAILED, JobStatus.TIMEOUT, JobStatus.CANCELLED);
 
   private final ScheduledDbClient client;
   private final ApplicationQueue queue;
+  private final Supplier<Map<String, HandlerOptions>> handlers;
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
   private final @Nullable TransactionalOutbox outbox;
 
   ScheduledDbJobs(
-      ScheduledDbClient client, ApplicationQueue queue, @Nullable TransactionalOutbox outbox) {
+      ScheduledDbClient client,
+      ApplicationQueue queue,
+      Supplier<Map<String, HandlerOptions>> handlers,
+      @Nullable TransactionalOutbox outbox) {
     this.client = client;
     this.queue = queue;
+    this.handlers = handlers;
     this.outbox = outbox;
   }
 
+  /** Creates a job of a task that runs now. */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload) {
+    return enqueue(task, payload, NewJob.now());
+  }
+
+  /** Creates a job of a task that runs after a delay. */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload, Duration delay) {
+    return enqueue(task, payload, NewJob.in(delay));
+  }
+
   /**
-   * Creates a job. If it has a handler and no queue, it goes into the application's queue.
-   * Repeating a call has no effect, even if its job has finished; see {@link #replace}.
+   * Creates a job of a task, like {@link #create}. With the outbox, ask for its result only after
+   * the commit.
+   *
+   * @param settings the time and further fields, such as {@code NewJob.now().uniqueKey("order-7")}
+   */
+  public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload, NewJob settings) {
+    NewJob job = inQueue(task.job(payload, settings));
+    if (outbox != null) {
+      return outbox.job(task, outbox.create(job));
+    }
+    NewJob completed = NewJob.fromJson(JsonObject.parse("{}"));
+    job.toJson(client.payloadCodec())
+        .asMap()
+        .forEach((field, value) -> {
+          if (!field.equals("handler") && !field.equals("payload")) {
+            completed.set(field, value);
+          }
+        });
+    return client.enqueue(task, payload, completed);
+  }
+
+  /** Returns the handle of an existing job of a task. */
+  public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
+    return outbox == null ? client.job(task, id) : outbox.job(task, id);
+  }
+
+  /**
+   * Creates a job. If it has a handler and no queue, it goes into the handler's queue, or else the
+   * application's. Repeating a call has no effect, even if its job has finished; see {@link
+   * #replace}.
    *
    * @return the job's ID, which is generated if the job has none
    */
@@ -108,10 +163,32 @@ public final class ScheduledDbJobs {
   private NewJob inQueue(NewJob job) {
     JsonObject fields = job.toJson(client.payloadCodec());
     NewJob copy = NewJob.fromJson(fields);
-    if (fields.value("handler") != null && fields.value("queue") == null) {
-      copy.queue(queue.name());
+    if (fields.value("handler") instanceof String handler) {
+      HandlerOptions options = handlers.get().get(handler);
+      boolean hasQueue = fields.value("queue") != null;
+      if (options != null) {
+        options.applyTo(copy);
+      } else if (!hasQueue) {
+        warnOfUnknown(handler);
+      }
+      if (!hasQueue) {
+        HandlerOptions.none().withQueue(queue.name()).applyTo(copy);
+      }
     }
     return copy;
+  }
+
+  /**
+   * Reports what may be a typo. It is not an error, because another instance may have the handler.
+   */
+  private void warnOfUnknown(String handler) {
+    Set<String> known = handlers.get().keySet();
+    if (!known.isEmpty() && warned.size() < MAX_WARNED_HANDLERS && warned.add(handler)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "A job waits for the handler \"%s\" in the queue \"%s\", but this instance has only %s"
+              .formatted(handler, queue.name(), known));
+    }
   }
 
   /** Cancels a job. It is not an error if the job has finished or does not exist. */

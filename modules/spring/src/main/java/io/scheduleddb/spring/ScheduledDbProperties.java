@@ -14,6 +14,8 @@ record ScheduledDbProperties(
     @Nullable String apiKey,
     @DefaultValue("default") String namespace,
     @Nullable Path trust,
+    @Nullable String sslBundle,
+    @Nullable String proxy,
     @DefaultValue("10s") Duration timeLimit,
     @Nullable String queue,
     @DefaultValue WorkerProperties worker,

@@ -41,7 +41,7 @@ final class ScheduledJobAttributes {
 
   String id(String defaultId) {
     String id = placeholders.apply(annotation.id());
-    return ApplicationQueue.checked("id", id.isEmpty() ? defaultId : id);
+    return ApplicationQueue.checkedId("id", id.isEmpty() ? defaultId : id);
   }
 
   /** Returns the job, or empty if the method is disabled or never due. */
@@ -133,7 +133,7 @@ final class ScheduledJobAttributes {
         .anyMatch(each -> each.getType().getSimpleName().equals("SchedulerLock"));
   }
 
-  private static Duration duration(String attribute, String text) {
+  static Duration duration(String attribute, String text) {
     try {
       Duration duration = DurationStyle.detectAndParse(text);
       if (duration.compareTo(SHORTEST) >= 0) {

@@ -1,11 +1,15 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -91,6 +95,37 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
       outbox.cancel(connection, id);
       return id;
     });
+  }
+
+  /** Returns a handle whose cancellation joins the current transaction. */
+  <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
+    JobHandle<R> handle = outbox.job(task, id);
+    return new JobHandle<R>() {
+      @Override
+      public String id() {
+        return id;
+      }
+
+      @Override
+      public boolean isDuplicate() {
+        return handle.isDuplicate();
+      }
+
+      @Override
+      public R result(Duration timeout) {
+        return handle.result(timeout);
+      }
+
+      @Override
+      public void cancel() {
+        TransactionalOutbox.this.cancel(id);
+      }
+
+      @Override
+      public String toString() {
+        return handle.toString();
+      }
+    };
   }
 
   private String write(ConnectionCallback<String> insert) {

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.client.NewJob;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.spring.JobDeclarations;
 import io.scheduleddb.spring.ScheduledDbJobs;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,24 +38,17 @@ class InvoicesTest {
 
   @Test
   void returnsTheInvoice() {
-    String id = jobs.create(NewJob.in(Duration.ZERO).handler("send-invoice").payload(new Order(1)));
-    scheduler.advance(Duration.ofSeconds(1));
-    var execution = scheduler.client().jobs().executions(id).findFirst().orElseThrow();
     assertEquals(
-        Map.of("number", "INV-1"),
-        scheduler
-            .client()
-            .executions()
-            .await(id, execution.webhookId(), Duration.ofSeconds(30))
-            .result());
+        "INV-1", jobs.enqueue(Invoices.SEND, new Order(1)).result(Duration.ofSeconds(30)).number());
   }
 
   @Test
   void sendsADelayedInvoiceWhenItIsDue() {
-    jobs.create(NewJob.in(Duration.ofDays(30)).handler("send-invoice").payload(new Order(2)));
+    var invoice = jobs.enqueue(Invoices.SEND, new Order(2), Duration.ofDays(30));
     scheduler.advance(Duration.ofDays(29));
     assertFalse(invoices.sent.contains(2L));
     scheduler.advance(Duration.ofDays(1));
     assertTrue(invoices.sent.contains(2L));
+    assertEquals("INV-2", invoice.result(Duration.ZERO).number());
   }
 }

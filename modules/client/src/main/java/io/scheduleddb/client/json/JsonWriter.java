@@ -4,7 +4,10 @@ import java.math.BigDecimal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes maps, lists, strings, numbers, booleans and null as compact JSON. */
+/**
+ * Writes maps, lists, strings, numbers, booleans, null and the types of {@link JsonBinding} as
+ * compact JSON.
+ */
 public final class JsonWriter {
   private final StringBuilder text = new StringBuilder();
   private int depth;
@@ -31,6 +34,10 @@ public final class JsonWriter {
       number(number);
     } else if (value instanceof Map<?, ?> || value instanceof Iterable<?>) {
       nested(value);
+    } else if (value instanceof Record fields) {
+      nested(JsonBinding.fields(fields));
+    } else if (JsonBinding.isText(value)) {
+      string(JsonBinding.text(value));
     } else {
       throw new IllegalArgumentException(
           "JSON has maps, lists, strings, numbers, booleans and null, but no "

@@ -51,7 +51,8 @@ public final class ChildProgram implements AutoCloseable {
         output);
   }
 
-  /// Compiles the first Java block of a page of the manual for Java 17, and runs it.
+  /// Compiles the Java block with the class `main` on a page of the manual for Java 17, and runs
+  /// it.
   public static ChildProgram quickStart(
       Path folder,
       String page,
@@ -61,9 +62,12 @@ public final class ChildProgram implements AutoCloseable {
       String... arguments)
       throws IOException {
     Matcher block = JAVA_BLOCK.matcher(Files.readString(Path.of("../../../docs", page)));
-    assertTrue(block.find(), page);
+    String name = main.substring(main.lastIndexOf('.') + 1);
+    do {
+      assertTrue(block.find(), page);
+    } while (!block.group(1).contains("class " + name));
     assertTrue(block.group(1).lines().count() <= MAX_QUICK_START_LINES, block.group(1));
-    Path source = folder.resolve(main.substring(main.lastIndexOf('.') + 1) + ".java");
+    Path source = folder.resolve(name + ".java");
     Files.writeString(source, edit.apply(block.group(1)));
     String[] options = {
       "--release", "17", "-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString()

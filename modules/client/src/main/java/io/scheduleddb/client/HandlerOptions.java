@@ -1,0 +1,126 @@
+package io.scheduleddb.client;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues and limits of one handler of a {@link Worker}. The worker enforces the limits for
+ * every job, however it was created. This class is immutable.
+ */
+public final class HandlerOptions {
+  private static final int UNLIMITED = Integer.MAX_VALUE;
+  private static final HandlerOptions NONE =
+      new HandlerOptions(null, List.of(), UNLIMITED, UNLIMITED, null);
+
+  private final @Nullable String queue;
+  private final List<String> previousQueues;
+  private final int concurrency;
+  private final int maxAttempts;
+  private final @Nullable Duration workTimeout;
+
+  private HandlerOptions(
+      @Nullable String queue,
+      List<String> previousQueues,
+      int concurrency,
+      int maxAttempts,
+      @Nullable Duration workTimeout) {
+    this.queue = queue;
+    this.previousQueues = previousQueues;
+    this.concurrency = concurrency;
+    this.maxAttempts = maxAttempts;
+    this.workTimeout = workTimeout;
+  }
+
+  /** Returns the options of a handler that has no queue or limit of its own. */
+  public static HandlerOptions none() {
+    return NONE;
+  }
+
+  /** Returns a copy with a queue, from which the handler gets jobs in addition to the worker's. */
+  public HandlerOptions withQueue(String name) {
+    return new HandlerOptions(
+        Names.queue(name), previousQueues, concurrency, maxAttempts, workTimeout);
+  }
+
+  /** Returns a copy that also runs the jobs that remain in these queues. */
+  public HandlerOptions withPreviousQueues(String... names) {
+    List<String> checked = Arrays.stream(names).map(name -> Names.queue(name)).toList();
+    return new HandlerOptions(queue, checked, concurrency, maxAttempts, workTimeout);
+  }
+
+  /** Returns a copy that uses at most this many of the worker's slots. */
+  public HandlerOptions withConcurrency(int slots) {
+    if (slots < 1) {
+      throw new IllegalArgumentException("concurrency is " + slots + "; expected at least 1");
+    }
+    return new HandlerOptions(queue, previousQueues, slots, maxAttempts, workTimeout);
+  }
+
+  /** Returns a copy whose failures are final from this attempt on, even if the job allows more. */
+  public HandlerOptions withMaxAttempts(int attempts) {
+    if (attempts < 1 || attempts > 100) {
+      throw new IllegalArgumentException("maxAttempts is " + attempts + "; expected 1 to 100");
+    }
+    return new HandlerOptions(queue, previousQueues, concurrency, attempts, workTimeout);
+  }
+
+  /** Returns a copy that is stopped after this time, even if the job allows more. */
+  public HandlerOptions withWorkTimeout(Duration timeout) {
+    if (timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofDays(30)) > 0) {
+      throw new IllegalArgumentException(
+          "workTimeout is " + timeout + "; expected 1 second to 30 days");
+    }
+    return new HandlerOptions(queue, previousQueues, concurrency, maxAttempts, timeout);
+  }
+
+  /**
+   * Gives a job the handler's queue, attempts and timeout, except for those that it sets itself.
+   */
+  public void applyTo(NewJob job) {
+    addDefaults(job.fields());
+  }
+
+  void addDefaults(Map<String, @Nullable Object> fields) {
+    if (queue != null) {
+      fields.putIfAbsent("queue", queue);
+    }
+    if (maxAttempts != UNLIMITED) {
+      fields.putIfAbsent("retry", Map.of("max_attempts", maxAttempts));
+    }
+    if (workTimeout != null) {
+      fields.putIfAbsent("work_timeout", workTimeout.toString());
+    }
+  }
+
+  HandlerOptions forTask(Task<?, ?> task) {
+    String own = task.queue().orElse(queue);
+    if (queue != null && !queue.equals(own)) {
+      throw new IllegalArgumentException(
+          "the handler has the queue \"%s\", but %s has \"%s\"; set only one"
+              .formatted(queue, task, own));
+    }
+    return own == null ? this : withQueue(own);
+  }
+
+  Stream<String> queues() {
+    return Stream.concat(Stream.ofNullable(queue), previousQueues.stream());
+  }
+
+  int concurrency() {
+    return concurrency;
+  }
+
+  OptionalInt maxAttempts() {
+    return maxAttempts == UNLIMITED ? OptionalInt.empty() : OptionalInt.of(maxAttempts);
+  }
+
+  Optional<Duration> workTimeout() {
+    return Optional.ofNullable(workTimeout);
+  }
+}

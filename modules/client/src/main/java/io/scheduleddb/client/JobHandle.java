@@ -1,0 +1,41 @@
+package io.scheduleddb.client;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A one-time job of a {@link Task}. To use it in another process, pass its ID to {@link
+ * ScheduledDbClient#job}. All methods are thread-safe.
+ *
+ * @param <R> the type of the result
+ */
+public interface JobHandle<R extends @Nullable Object> {
+  /** Returns the job's ID. */
+  String id();
+
+  /**
+   * Returns whether the server answered {@code enqueue} with an earlier job that holds the unique
+   * key. An outbox gets no such answer.
+   */
+  boolean isDuplicate();
+
+  /** Waits like {@link #result(Duration)}, without a time limit. */
+  default R result() {
+    return result(ChronoUnit.FOREVER.getDuration());
+  }
+
+  /**
+   * Waits until the job has finished, including its retries, and returns the handler's result.
+   *
+   * @throws JobOutcomeException if the job has failed, timed out or been cancelled
+   * @throws ResultTimeoutException if the job hasn't finished in time. It continues
+   * @throws ResultTooLargeException if the job has completed, but its result exceeds 64 KB
+   * @throws ApiException with status 404 if the job does not exist
+   * @throws NoAnswerException if the cluster is unreachable, or the thread is interrupted
+   */
+  R result(Duration timeout);
+
+  /** Cancels the job, and stops its handler if it is running. Has no effect on a finished job. */
+  void cancel();
+}

@@ -1,0 +1,17 @@
+package io.scheduleddb.client;
+
+import java.time.Duration;
+
+/** Thrown if a wait for a result ends before the job does. The job continues. */
+public final class ResultTimeoutException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * Creates the exception.
+   *
+   * @param state what the job is doing, such as {@code "running"}
+   */
+  public ResultTimeoutException(String jobId, Duration timeout, String state) {
+    super("the job \"%s\" has not finished within %s; it is %s".formatted(jobId, timeout, state));
+  }
+}

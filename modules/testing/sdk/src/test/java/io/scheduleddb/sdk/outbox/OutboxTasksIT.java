@@ -1,0 +1,44 @@
+package io.scheduleddb.sdk.outbox;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.JobOutcomeException;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Outcome;
+import io.scheduleddb.client.ResultTimeoutException;
+import io.scheduleddb.client.Task;
+/// Uses the handles of jobs that are still in the outbox.
+import io.scheduleddb.sdk.TestDatabase;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class OutboxTasksIT extends OutboxTestBase {
+  private static final Task<String, Integer> LENGTH =
+      Task.of("length", String.class, Integer.class).withQueue("q");
+
+  @ParameterizedTest
+  @EnumSource(TestDatabase.class)
+  void aHandleWorksFromTheCommitOn(TestDatabase kind) throws Exception {
+    connect(kind);
+    NODE.startWorker(NODE.client().worker("q").handle(LENGTH, (text, _) -> text.length()));
+    var kept = outbox.enqueue(connection, LENGTH, "Ada");
+    var cancelled = outbox.enqueue(connection, LENGTH, "Ada", DAY);
+    var rejected = outbox.enqueue(connection, LENGTH, "Ada", NewJob.after("missing"));
+    assertThrows(IllegalStateException.class, kept::result);
+    assertThrows(IllegalStateException.class, kept::cancel);
+    connection.commit();
+    assertThrows(ResultTimeoutException.class, () -> kept.result(Duration.ZERO));
+    cancelled.cancel();
+    outbox.flush();
+    assertEquals(3, kept.result());
+    assertEquals(
+        Outcome.CANCELLED, assertThrows(JobOutcomeException.class, cancelled::result).outcome());
+    assertTrue(
+        assertThrows(IllegalStateException.class, rejected::result)
+            .getMessage()
+            .contains("was rejected"));
+  }
+}

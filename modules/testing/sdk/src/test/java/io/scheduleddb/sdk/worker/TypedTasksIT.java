@@ -1,0 +1,219 @@
+package io.scheduleddb.sdk.worker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.ApiRequest;
+import io.scheduleddb.client.HandlerOptions;
+import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JobHandle;
+import io.scheduleddb.client.JobOutcomeException;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Occurrence;
+import io.scheduleddb.client.Outcome;
+import io.scheduleddb.client.ResultTimeoutException;
+import io.scheduleddb.client.ResultTooLargeException;
+import io.scheduleddb.client.RetryPolicy;
+import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.Task;
+/// Enqueues and handles typed tasks on a real node.
+import io.scheduleddb.client.TaskFunction;
+import io.scheduleddb.client.TypeRef;
+import io.scheduleddb.junit.ScheduledDbExtension;
+import io.scheduleddb.sdk.ChildProgram;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class TypedTasksIT {
+  record Line(String item, int count) {}
+
+  private static final Task<Line, Integer> COUNT =
+      Task.of("count", Line.class, Integer.class)
+          .withQueue("q")
+          .withRetry(new RetryPolicy().maxAttempts(2));
+  private static final Line LINE = new Line("tea", 3);
+  private static final Duration DAY = Duration.ofDays(1);
+
+  @RegisterExtension
+  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt("2027-03-01T00:00:00Z");
+
+  private final ScheduledDbClient client = NODE.client();
+
+  private void start(TaskFunction<Line, Integer> handler) {
+    NODE.startWorker(client.worker("q").handle(COUNT, handler));
+  }
+
+  private static JobOutcomeException failure(JobHandle<?> handle) {
+    return assertThrows(JobOutcomeException.class, () -> handle.result(Duration.ofSeconds(15)));
+  }
+
+  @Test
+  void aHandleFollowsItsJobThroughADelayAndAReplacement() {
+    start((line, _) -> line.count());
+    assertEquals(3, client.enqueue(COUNT, LINE).result());
+    var handle = client.enqueue(COUNT, LINE, DAY);
+    var dependent = client.enqueue(COUNT, new Line("milk", 4), NewJob.after(handle));
+    assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ofMillis(50)));
+    assertThrows(ResultTimeoutException.class, () -> dependent.result(Duration.ofMillis(50)));
+    var waiting = CompletableFuture.supplyAsync(dependent::result);
+    NODE.advance(DAY);
+    assertEquals(3, client.job(COUNT, handle.id()).result(Duration.ZERO));
+    assertEquals(4, waiting.join());
+
+    client.jobs().replace(handle.id(), COUNT.job(new Line("tea", 5), NewJob.in(DAY)));
+    assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ZERO));
+    NODE.advance(DAY);
+    handle.cancel();
+    assertEquals(5, handle.result());
+    client.jobs().replace(handle.id(), COUNT.job(LINE, NewJob.in(DAY)));
+    handle.cancel();
+    assertEquals(Outcome.CANCELLED, failure(handle).outcome());
+  }
+
+  @Test
+  void aDuplicateIsAHandleOfTheFirstJob() {
+    var first = client.enqueue(COUNT, LINE, NewJob.now().uniqueKey("k"));
+    var second = client.enqueue(COUNT, LINE, NewJob.now().uniqueKey("k"));
+    assertTrue(second.isDuplicate());
+    NODE.advance(Duration.ofSeconds(1));
+    String message =
+        assertThrows(ResultTimeoutException.class, () -> first.result(Duration.ZERO)).getMessage();
+    assertTrue(message.contains("waiting_for: worker"), message);
+    second.cancel();
+    assertEquals(Outcome.CANCELLED, failure(first).outcome());
+  }
+
+  @Test
+  void theLastAttemptIsKnownAfterARedeliveryToo() {
+    List<Boolean> flags = new CopyOnWriteArrayList<>();
+    NODE.startWorker(
+        client
+            .worker("q")
+            .handle(
+                COUNT,
+                HandlerOptions.none().withMaxAttempts(2),
+                (_, job) -> {
+                  flags.add(job.isLastAttempt());
+                  throw new JobFailedException("sold out");
+                }));
+    var handle = client.enqueue(COUNT, LINE, NewJob.now().id("a"));
+    NODE.advance(DAY);
+    assertEquals("the job \"a\" failed: sold out", failure(handle).getMessage());
+    assertEquals(
+        Outcome.SKIPPED, failure(client.enqueue(COUNT, LINE, NewJob.after(handle))).outcome());
+    Occurrence again =
+        client.executions().redeliver(client.jobs().executions("a").findFirst().orElseThrow());
+    NODE.advance(DAY);
+    assertEquals(4, failure(handle).execution().orElseThrow().attempts().size());
+    assertEquals(Optional.of(Outcome.FAILED), client.executions().await(again, DAY).outcome());
+    assertEquals(List.of(false, true, false, true), flags);
+  }
+
+  @Test
+  void aTimeoutAndAnUnusableResultAreNeverNull() {
+    var once = client.enqueue(COUNT, LINE, NewJob.now().retry(new RetryPolicy().maxAttempts(1)));
+    client.send(ApiRequest.post("/queues/q/leases").field("handlers", List.of("count")));
+    NODE.advance(DAY);
+    assertEquals(Outcome.TIMEOUT, failure(once).outcome());
+
+    var text = Task.of("text", Integer.class, Object.class).withQueue("q");
+    NODE.startWorker(
+        client.worker("q").handle(text, (size, _) -> size == 0 ? new Object() : "x".repeat(size)));
+    assertThrows(ResultTooLargeException.class, client.enqueue(text, 70_000)::result);
+    assertTrue(failure(client.enqueue(text, 0)).getMessage().contains("its result is invalid"));
+    assertThrows(IllegalStateException.class, client.job(text, once.id())::result);
+    assertTrue(assertThrows(ApiException.class, client.job(text, "none")::result).isNotFound());
+  }
+
+  @Test
+  void childrenAndGenericTypesWorkAcrossQueuesWithOneSlot() {
+    var all =
+        Task.of("all", new TypeRef<List<Line>>() {}, new TypeRef<List<Integer>>() {})
+            .withQueue("parents");
+    var ping = Task.of("ping", Void.class).withQueue("pings");
+    NODE.startWorker(
+        client
+            .worker("q")
+            .concurrency(1)
+            .consume(ping, (_, job) -> job.log("pong"))
+            .handle(COUNT, (line, _) -> line.count())
+            .handle(
+                all,
+                (lines, job) ->
+                    job.children(
+                            "lines",
+                            lines.stream().collect(Collectors.toMap(Line::item, COUNT::job)))
+                        .results()
+                        .map(child -> child.resultOf(COUNT))
+                        .toList()));
+    assertEquals(List.of(4, 3), client.enqueue(all, List.of(LINE, new Line("milk", 4))).result());
+    assertNull(client.enqueue(ping, null).result());
+  }
+
+  @Test
+  void backlogsInSeveralQueuesTakeTurns() {
+    List<String> order = new CopyOnWriteArrayList<>();
+    List<JobHandle<Integer>> handles = new ArrayList<>();
+    for (String queue : List.of("q", "old")) {
+      for (int i = 0; i < 30; i++) {
+        handles.add(client.enqueue(COUNT, new Line(queue, i), NewJob.now().queue(queue)));
+      }
+    }
+    NODE.startWorker(
+        client
+            .worker("q")
+            .concurrency(1)
+            .handle(
+                COUNT,
+                HandlerOptions.none().withPreviousQueues("old"),
+                (line, job) -> {
+                  order.add(line.item());
+                  return job.attempt();
+                }));
+    handles.forEach(handle -> assertEquals(1, handle.result()));
+    assertEquals(Set.of("q", "old"), Set.copyOf(order.subList(0, 29)));
+  }
+
+  @Test
+  void settingsOverrideDefaultsButNotTheTaskItself() {
+    var task = COUNT.withDefaults(job -> job.label("a", "1").priority(9));
+    Job stored = client.jobs().create(task.job(LINE, NewJob.in(DAY).label("b", "2").priority(1)));
+    assertEquals(Map.of("a", "1", "b", "2"), stored.labels());
+    assertEquals(1L, stored.json().value("priority"));
+    assertThrows(IllegalArgumentException.class, () -> task.job(null));
+    assertThrows(
+        IllegalArgumentException.class, () -> task.job(LINE, NewJob.now().handler("other")));
+    assertThrows(
+        IllegalArgumentException.class, () -> client.enqueue(Task.of("a", Line.class), LINE));
+  }
+
+  @Test
+  void runsTheQuickStart(@TempDir Path folder) throws Exception {
+    try (ChildProgram program =
+        ChildProgram.quickStart(
+            folder,
+            "sdks/java.md",
+            text -> text.replace("http://localhost:8080", NODE.url()),
+            ChildProgram.TEST_CLASS_PATH,
+            "Invoices")) {
+      program.awaitOutput("INV-7");
+    }
+  }
+}
