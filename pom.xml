@@ -56,7 +56,7 @@
     <parsson.version>1.1.9</parsson.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <mock-oauth2-server.version>6.0.2</mock-oauth2-server.version>
     <kotlin.version>2.2.21</kotlin.version>
     <okhttp.version>5.4.0</okhttp.version>

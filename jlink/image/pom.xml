@@ -437,8 +437,8 @@
                 <argument>glob:**.debuginfo,glob:/java.base/lib/security/cacerts</argument>
                 <argument>--exclude-resources</argument>
                 <!-- Also excludes the JDK's non-English messages (1 MB), Micrometer's unused built-in meters, and the
-                     XSLT compiler with its bytecode generator. No package may become empty, so a few classes stay. -->
-                <argument>glob:/org.xerial.sqlitejdbc/org/sqlite/native/**,regex:/(java|jdk)[.].*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_CN|zh_HK|zh_TW)[.](class|properties),regex:/micrometer.core/io/micrometer/core/(aop|instrument/dropwizard|instrument/binder/[a-z0-9]+)/.*,regex:/java.xml/com/sun/org/apache/bcel/internal/(classfile|generic)/[A-U].*,regex:/java.xml/com/sun/org/apache/xalan/internal/xsltc/compiler/(?!Constants|SourceLoader)[A-Z].*</argument>
+                     XSLT and XPath engines. No package may become empty, so a few classes stay. -->
+                <argument>glob:/org.xerial.sqlitejdbc/org/sqlite/native/**,regex:/(java|jdk)[.].*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_CN|zh_HK|zh_TW)[.](class|properties),regex:/micrometer.core/io/micrometer/core/(aop|instrument/dropwizard|instrument/binder/[a-z0-9]+)/.*,regex:/java.xml/com/sun/org/apache/bcel/internal/(classfile|generic)/[A-U].*,regex:/java.xml/com/sun/org/apache/xalan/internal/xsltc/compiler/(?!Constants|SourceLoader)[A-Z].*,regex:/java.xml/com/sun/org/apache/(xalan/internal/xsltc/(compiler/util|dom|runtime)|xpath/internal/(axes|functions)|xml/internal/dtm/ref)/(?!ErrorM|Constants|NodeLocator|Wrong)[A-U].*</argument>
                 <argument>--output</argument>
                 <argument>${image.directory}</argument>
               </arguments>

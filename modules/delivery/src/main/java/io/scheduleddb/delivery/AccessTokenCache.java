@@ -1,14 +1,11 @@
 package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.OAuthClient;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -183,11 +180,6 @@ final class AccessTokenCache {
   }
 
   private static String digest(OAuthClient client) {
-    try {
-      byte[] text = client.text().getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Sha256.hex(client.text());
   }
 }

@@ -1,11 +1,11 @@
 package io.scheduleddb.link;
 
+import io.scheduleddb.api.Sha256;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +29,7 @@ final class BytesSubscriber implements BodySubscriber<byte[]> {
   BytesSubscriber(WritableByteChannel out, Runnable progress) {
     this.out = out;
     this.progress = progress;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    digest = Sha256.newDigest();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.storage.table.ContentHash;
+import io.scheduleddb.api.Sha256;
 import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -14,7 +14,7 @@ final class BackupHash extends OutputStream {
   /// The length of the hash in hexadecimal.
   static final int LENGTH = 64;
 
-  private final MessageDigest digest = ContentHash.sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private final long gapEnd;
   private long position;
 

@@ -2,6 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
@@ -9,7 +10,6 @@ import io.scheduleddb.storage.image.PageUsage;
 import io.scheduleddb.storage.image.PinnedImage;
 import io.scheduleddb.storage.image.StagedImage;
 import io.scheduleddb.storage.image.StoreImage;
-import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -219,7 +219,7 @@ public final class SqliteSnapshots implements Snapshots {
   }
 
   private static String hash(StoreImage image) throws IOException {
-    MessageDigest digest = ContentHash.sha256();
+    MessageDigest digest = Sha256.newDigest();
     image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
     return HexFormat.of().formatHex(digest.digest());
   }

@@ -10,13 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
-import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -223,7 +223,7 @@ class BackupFormatTest {
   void theHashCoversAllOtherBytesOfTheFile() throws Exception {
     String hash = RawDatabase.ask(backup, "SELECT substr(digest, 8) FROM backup_label").strip();
     String others = Files.readString(backup, StandardCharsets.ISO_8859_1).replace(hash, "");
-    byte[] expected = ContentHash.sha256().digest(others.getBytes(StandardCharsets.ISO_8859_1));
+    byte[] expected = Sha256.newDigest().digest(others.getBytes(StandardCharsets.ISO_8859_1));
     assertEquals(HexFormat.of().formatHex(expected), hash);
   }
 }

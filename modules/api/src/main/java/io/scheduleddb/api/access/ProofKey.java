@@ -1,8 +1,6 @@
 package io.scheduleddb.api.access;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.scheduleddb.api.Sha256;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -21,12 +19,7 @@ public record ProofKey(String verifier) {
 
   /// Returns the hash of the verifier, which is sent with the authorization request.
   public String challenge() {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return encoded(digest.digest(verifier.getBytes(StandardCharsets.US_ASCII)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
+    return encoded(Sha256.of(verifier));
   }
 
   private static String encoded(byte[] bytes) {

@@ -1,10 +1,7 @@
 package io.scheduleddb.api.audit;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.scheduleddb.api.Sha256;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +43,6 @@ public record AuditRecord(long number, Instant at, AuditEntry entry, String hash
             Objects.requireNonNullElse(entry.subject(), ""),
             entry.result().text(),
             Integer.toString(entry.count()));
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Sha256.hex(text);
   }
 }

@@ -2,6 +2,7 @@ package io.scheduleddb.api.lease;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A worker that polls a queue or holds some of its leases.
 ///
@@ -16,5 +17,14 @@ public record WorkerStatus(String name, List<String> handlers, long leased, Inst
   public WorkerStatus {
     // A resumable worker offers two forms of each handler.
     handlers = handlers.stream().distinct().sorted().limit(2L * LeaseRequest.MAX_HANDLERS).toList();
+  }
+
+  /// Combines two observations of the same worker.
+  public WorkerStatus plus(WorkerStatus other) {
+    return new WorkerStatus(
+        name,
+        Stream.concat(handlers.stream(), other.handlers.stream()).toList(),
+        leased + other.leased,
+        lastSeen.isAfter(other.lastSeen) ? lastSeen : other.lastSeen);
   }
 }

@@ -1,17 +1,14 @@
 package io.scheduleddb.scheduler.search;
 
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -46,12 +43,7 @@ final class SearchResults {
     }
 
     private static String hash(Exclusions own) {
-      try {
-        byte[] text = own.text().getBytes(StandardCharsets.UTF_8);
-        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every JDK has SHA-256", e);
-      }
+      return Sha256.hex(own.text());
     }
   }
 

@@ -107,17 +107,9 @@ record LeaseLister(JobStore.Reader reader) {
         String name = Objects.toString(lease.holder().worker(), "");
         Instant seen =
             Objects.requireNonNullElse(lease.timing().heartbeatAt(), lease.timing().leasedAt());
-        workers.merge(name, new WorkerStatus(name, List.of(handler), 1, seen), LeaseLister::sum);
+        workers.merge(name, new WorkerStatus(name, List.of(handler), 1, seen), WorkerStatus::plus);
       }
     }
     return workers.values().stream().limit(WorkerStatus.MAX_PER_QUEUE).toList();
-  }
-
-  private static WorkerStatus sum(WorkerStatus one, WorkerStatus other) {
-    return new WorkerStatus(
-        one.name(),
-        Stream.concat(one.handlers().stream(), other.handlers().stream()).toList(),
-        one.leased() + other.leased(),
-        one.lastSeen().isAfter(other.lastSeen()) ? one.lastSeen() : other.lastSeen());
   }
 }

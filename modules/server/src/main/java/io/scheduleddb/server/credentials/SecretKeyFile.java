@@ -2,12 +2,12 @@ package io.scheduleddb.server.credentials;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -37,12 +37,8 @@ public final class SecretKeyFile implements SecretKeys {
   private record Key(String id, SecretKeySpec key) {
     static Key of(String line) {
       byte[] bytes = HexFormat.of().parseHex(line);
-      try {
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
-        return new Key(HexFormat.of().formatHex(digest, 0, 4), new SecretKeySpec(bytes, "AES"));
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("every JDK has SHA-256", e);
-      }
+      byte[] digest = Sha256.newDigest().digest(bytes);
+      return new Key(HexFormat.of().formatHex(digest, 0, 4), new SecretKeySpec(bytes, "AES"));
     }
   }
 

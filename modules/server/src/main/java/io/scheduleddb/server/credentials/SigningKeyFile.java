@@ -1,5 +1,6 @@
 package io.scheduleddb.server.credentials;
 
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.delivery.SigningKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -103,7 +103,7 @@ public final class SigningKeyFile {
   private static Pair pair(
       PrivateKey key, byte[] encoded, String algorithm, Map<String, String> numbers)
       throws GeneralSecurityException {
-    byte[] digest = MessageDigest.getInstance("SHA-256").digest(encoded);
+    byte[] digest = Sha256.newDigest().digest(encoded);
     String id = text(Arrays.copyOf(digest, 12));
     Map<String, String> shown = new HashMap<>(numbers);
     shown.putAll(Map.of("kid", id, "alg", algorithm, "use", "sig"));

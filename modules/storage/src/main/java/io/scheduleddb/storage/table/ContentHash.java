@@ -1,11 +1,11 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// The [DigestLayout] of the database's own schema defines the rows, so that the digest of an old
 /// backup can be recomputed. For the same reason, the encoding of values must never change.
 public final class ContentHash {
-  private final MessageDigest digest = sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
 
   private ContentHash() {}
@@ -110,13 +110,5 @@ public final class ContentHash {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     number(bytes.length);
     digest.update(bytes);
-  }
-
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

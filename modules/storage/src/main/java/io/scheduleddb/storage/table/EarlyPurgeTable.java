@@ -1,13 +1,13 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -129,8 +129,7 @@ public final class EarlyPurgeTable {
   /// the same name inherits no marks.
   private long key(JobId id) {
     String text = JobNumbers.number(id.namespace(), session) + "/" + id.value();
-    return ByteBuffer.wrap(ContentHash.sha256().digest(text.getBytes(StandardCharsets.UTF_8)))
-        .getLong();
+    return ByteBuffer.wrap(Sha256.of(text)).getLong();
   }
 
   public boolean hasHistory(long job) {

@@ -2,6 +2,7 @@ package io.scheduleddb.web.body;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.JsonElements;
 import io.scheduleddb.web.json.JsonInput;
@@ -103,7 +104,7 @@ public final class BatchBody {
   /// @param atomic whether the batch is atomic; the same jobs have a different fingerprint in each
   ///   mode
   public String fingerprint(boolean atomic) {
-    MessageDigest digest = Fingerprint.sha256();
+    MessageDigest digest = Sha256.newDigest();
     digest.update((byte) (atomic ? 'a' : 'e'));
     for (int i = 0; i < count; i++) {
       digest.update(fingerprint(i).getBytes(StandardCharsets.US_ASCII));
@@ -115,7 +116,7 @@ public final class BatchBody {
     try {
       return Fingerprint.of(text(index));
     } catch (ProblemException unreadable) {
-      MessageDigest digest = Fingerprint.sha256();
+      MessageDigest digest = Sha256.newDigest();
       digest.update(bytes.slice(bounds[2 * index], length(index)));
       return HexFormat.of().formatHex(digest.digest());
     }

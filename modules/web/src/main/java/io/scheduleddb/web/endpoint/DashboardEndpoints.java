@@ -8,14 +8,13 @@ import io.helidon.webserver.http.ServerRequest;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,8 +116,7 @@ public final class DashboardEndpoints {
         out.write(plain);
       }
       String type = String.valueOf(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
-      String tag =
-          HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(plain), 0, 8);
+      String tag = HexFormat.of().formatHex(Sha256.newDigest().digest(plain), 0, 8);
       return new Asset(
           HeaderValues.create(HeaderNames.CONTENT_TYPE, type),
           HeaderValues.create(HeaderNames.ETAG, "\"" + tag + "\""),
@@ -126,8 +124,6 @@ public final class DashboardEndpoints {
           zipped.toByteArray());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.scheduleddb.web.json;
 
+import io.scheduleddb.api.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /// Computes the digest that identifies a repeated request: the SHA-256 of the body with sorted
@@ -34,7 +34,7 @@ public final class Fingerprint {
   }
 
   private static String combined(String target, String bodyFingerprint) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     digest.update(target.getBytes(StandardCharsets.UTF_8));
     digest.update(bodyFingerprint.getBytes(StandardCharsets.US_ASCII));
     return HexFormat.of().formatHex(digest.digest());
@@ -48,15 +48,6 @@ public final class Fingerprint {
   private static String whileReading(JsonInput in, boolean keepsNulls, Runnable reader) {
     CanonicalJson canonical = new CanonicalJson(keepsNulls);
     in.copyTo(canonical, reader);
-    return HexFormat.of()
-        .formatHex(sha256().digest(canonical.text().getBytes(StandardCharsets.UTF_8)));
-  }
-
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Sha256.hex(canonical.text());
   }
 }

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the workers that poll any node, by asking each member for its [RecentWorkers].
@@ -113,19 +112,11 @@ public final class WorkerDirectory {
   /// ordered by name.
   public static List<WorkerStatus> merged(List<WorkerStatus> workers) {
     Map<String, WorkerStatus> byName = new HashMap<>();
-    workers.forEach(worker -> byName.merge(worker.name(), worker, WorkerDirectory::merged));
+    workers.forEach(worker -> byName.merge(worker.name(), worker, WorkerStatus::plus));
     return byName.values().stream()
         .sorted(Comparator.comparing(WorkerStatus::lastSeen).reversed())
         .limit(WorkerStatus.MAX_PER_QUEUE)
         .sorted(Comparator.comparing(WorkerStatus::name))
         .toList();
-  }
-
-  private static WorkerStatus merged(WorkerStatus one, WorkerStatus other) {
-    return new WorkerStatus(
-        one.name(),
-        Stream.concat(one.handlers().stream(), other.handlers().stream()).toList(),
-        one.leased() + other.leased(),
-        one.lastSeen().isAfter(other.lastSeen()) ? one.lastSeen() : other.lastSeen());
   }
 }

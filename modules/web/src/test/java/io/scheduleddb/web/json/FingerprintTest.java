@@ -3,10 +3,9 @@ package io.scheduleddb.web.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.KeyedJob;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /// Checks that fingerprints keep the values of release 1.1. Otherwise a request that is retried
@@ -24,8 +23,7 @@ class FingerprintTest {
       """;
 
   private static String hash(String text) {
-    return HexFormat.of()
-        .formatHex(Fingerprint.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+    return Sha256.hex(text);
   }
 
   @Test
