@@ -34,7 +34,7 @@ import java.util.UUID;
 /// never withdraws. Stale reports are harmless, because an endorsement remains valid until its
 /// candidate withdraws, and a withdrawal is permanent. The highest-ranked node that ever stands
 /// never withdraws, so all nodes end up endorsing that node once they can reach each other.
-/// `DESIGN.md` has the full argument.
+/// `DESIGN.md` lists the assumptions.
 public class FoundingRules {
   private final NodeIdentity self;
   private final int expect;
