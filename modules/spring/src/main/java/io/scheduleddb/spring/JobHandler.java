@@ -22,8 +22,11 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface JobHandler {
-  /** The name that jobs give as their {@code handler}. Omit it only in a {@link TaskHandler}. */
-  String value() default "";
+  /**
+   * The name that jobs give as their {@code handler}. In a {@link TaskHandler}, it must be the
+   * task's name.
+   */
+  String value();
 
   /** The queue for the handler's jobs. It still runs those in the application's queue. */
   String queue() default "";

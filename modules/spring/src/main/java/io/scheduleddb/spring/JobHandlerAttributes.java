@@ -45,7 +45,7 @@ record JobHandlerAttributes(JobHandler annotation, UnaryOperator<String> placeho
     String value = text(attribute).orElse(ofTask);
     if (!value.equals(ofTask)) {
       throw new IllegalArgumentException(
-          "%s is \"%s\", but that of the task is \"%s\"; remove it from the annotation"
+          "%s is \"%s\", but that of the task is \"%s\"; they must be the same"
               .formatted(name, value, ofTask));
     }
   }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A bean that runs the jobs of a {@link Task}. The compiler checks its payload and result types.
  *
  * <p>{@link #handle} is called like a {@link JobHandler} method, so {@code @Transactional} applies.
- * To set limits, annotate it with {@code @JobHandler} without a name.
+ * To set limits, annotate it with {@code @JobHandler} and the task's name.
  *
  * @param <P> the type of the payload
  * @param <R> the type of the result

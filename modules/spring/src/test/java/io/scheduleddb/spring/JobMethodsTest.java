@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.PayloadCodec;
+import io.scheduleddb.client.Task;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
@@ -217,5 +218,33 @@ class JobMethodsTest {
           assertThrows(BeanInitializationException.class, () -> find(type), expected).getMessage();
       assertTrue(message.contains(type.getName() + ".run") && message.contains(expected), message);
     });
+  }
+
+  static class Misnamed implements TaskHandler<String, String> {
+    @Override
+    public Task<String, String> task() {
+      return Task.of("mail", String.class, String.class);
+    }
+
+    @Override
+    @JobHandler("mial")
+    public String handle(String address, JobContext job) {
+      return address;
+    }
+  }
+
+  static class WithoutSlots {
+    @JobHandler(value = "a", concurrency = "0")
+    void run() {}
+  }
+
+  @Test
+  void anInvalidAttributeOfAHandlerFailsTheStartup() {
+    Map.of(Misnamed.class, "the name is \"mial\"", WithoutSlots.class, "concurrency is 0")
+        .forEach((type, expected) -> {
+          String message =
+              assertThrows(BeanInitializationException.class, () -> find(type)).getMessage();
+          assertTrue(message.contains(expected), message);
+        });
   }
 }

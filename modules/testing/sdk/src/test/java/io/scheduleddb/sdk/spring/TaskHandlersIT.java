@@ -68,7 +68,7 @@ class TaskHandlersIT {
 
     @Override
     @Transactional
-    @JobHandler(queue = "parcels", maxAttempts = "20", workTimeout = "2h")
+    @JobHandler(value = "ship", queue = "parcels", maxAttempts = "20", workTimeout = "2h")
     public String handle(Parcel parcel, JobContext job) {
       return parcel.id() + " " + TransactionSynchronizationManager.getCurrentTransactionName();
     }
