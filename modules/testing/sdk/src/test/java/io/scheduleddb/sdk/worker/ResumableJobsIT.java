@@ -170,7 +170,7 @@ class ResumableJobsIT {
                   job.step("a", () -> {});
                 },
             "262144", job -> job.step("a", String.class, () -> "x".repeat(300_000)),
-            "PayloadCodec", job -> job.step("a", Instant.class, () -> START),
+            "PayloadCodec", job -> job.step("a", Object.class, Object::new),
             "rejected",
                 job -> {
                   for (int i = 0; i < 5; i++) {
