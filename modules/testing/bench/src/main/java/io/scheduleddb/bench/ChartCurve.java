@@ -19,13 +19,6 @@ record ChartCurve(
   private static final Picture DELIVERIES =
       new Picture(
           "deliveries", "Deliveries due at once", "nodes", Scale.COUNTED, "deliveries per second");
-  private static final Picture LIMITS =
-      new Picture(
-          "limits",
-          "One node by CPU limit",
-          "CPU limit in percent",
-          Scale.LINEAR,
-          "operations per second");
   private static final Picture CREATES =
       new Picture(
           "creates", "Single creates", "connections", Scale.LOGARITHMIC, "creates per second");
@@ -51,7 +44,6 @@ record ChartCurve(
   static List<ChartCurve> all() {
     return List.of(
         deliveries("deliveries-30", "0.3 CPU per node", 30),
-        deliveries("deliveries-100", "1 CPU per node", 100),
         new ChartCurve(
             "peer-30",
             "db-scheduler on PostgreSQL with 0.3 CPU per instance",
@@ -61,18 +53,6 @@ record ChartCurve(
                 burst(
                     DELIVERIES,
                     PeerBenchmark.deliveries(options.with("nodes", x).with("quota", 30)))),
-        limits(
-            "limits-deliveries",
-            "deliveries",
-            (x, options) ->
-                burst(LIMITS, new BenchScenarios(options.with("quota", x)).deliveries())),
-        limits(
-            "limits-creates",
-            "single creates on 64 connections",
-            (x, options) ->
-                creates(
-                    LIMITS,
-                    new BenchScenarios(options.with("quota", x).with("warmup", 10)).creates())),
         creates("creates-1", "one node", 1),
         creates("creates-3", "three nodes on the same machine", 3),
         new ChartCurve(
@@ -98,10 +78,6 @@ record ChartCurve(
   private static Map<Picture, Double> burst(Picture picture, BurstResult result) {
     System.out.print(result);
     return Map.of(picture, result.perSecond());
-  }
-
-  private static ChartCurve limits(String name, String label, Measurement measurement) {
-    return new ChartCurve(name, label, List.of(10, 20, 30, 50, 100), 0.01, measurement);
   }
 
   private static ChartCurve creates(String name, String label, int nodes) {
