@@ -104,9 +104,13 @@ final class DevNode implements TestClock, AutoCloseable {
   public void close() {
     web.stopping();
     synchronized (this) {
+      instance.stop();
+    }
+    // Requests read the stores until the server has closed.
+    web.close();
+    synchronized (this) {
       closePrevious();
       instance.close();
     }
-    web.close();
   }
 }

@@ -49,7 +49,6 @@ class DevNodeIT {
     assertEquals(0, scheduler.client().jobs().list(new JobFilter()).count());
   }
 
-  /// The example of `docs/sdks/testing.md`.
   @Test
   void aMonthPassesInAMoment() {
     scheduler
