@@ -3003,14 +3003,14 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Probe'}
   schemas:
-    JobId: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$'}
+    JobId: {type: string, pattern: '^[A-Za-z0-9._~:-]{1,128}$'}
     Status: {type: string, x-extensible-enum: [pending, in_progress, completed, failed, cancelled, timeout, paused], description: '`pending`, `in_progress`, `completed`, `failed`, `cancelled`, `timeout` or `paused`'}
     JobRequest:
       type: object
       properties:
         id:
           type: string
-          pattern: '^[A-Za-z0-9._~-]{1,128}$'
+          pattern: '^[A-Za-z0-9._~:-]{1,128}$'
           description: |
             The job's ID, generated if omitted. Creating an identical job with the same ID again
             succeeds; a different job with that ID is rejected
@@ -3213,7 +3213,7 @@ components:
         timeout: {type: string, description: 'The time limit for one call, from connecting to the end of the response. Range: 1 ms to 1 h. Default: `30s`'}
         handler:
           type: string
-          pattern: '^[A-Za-z0-9._~-]{1,128}$'
+          pattern: '^[A-Za-z0-9._~:-]{1,128}$'
           description: |
             The name by which workers fetch the job from its `queue`, which is required. It replaces
             `webhook_url` and the other settings of a call

@@ -1,6 +1,6 @@
 package io.scheduleddb.api;
 
-/// Validates the name of a job, queue, calendar or secret within its namespace. A name has 1 to 128
+/// Validates the name of a queue, calendar or secret within its namespace. A name has 1 to 128
 /// characters from `[A-Za-z0-9._~-]`, so it needs no escaping in paths, headers or JSON.
 public final class ResourceName {
   /// The maximum length, in characters.

@@ -382,7 +382,9 @@ public final class Commands {
       case 5 -> new Schedule.Manual();
       case 6 ->
           new Schedule.After(
-              List.of(text(), text()),
+              // A colon raises the format without a new field, which LogFormatTest checks
+              // separately.
+              List.of(text().replace(':', '-'), text().replace(':', '-')),
               any(AfterOutcome.values()),
               span(),
               maybe(random::nextBoolean));

@@ -3,6 +3,7 @@ package io.scheduleddb.consensus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
@@ -11,7 +12,9 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.PauseCommand;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -105,6 +108,48 @@ class LogFormatTest {
               new JobCommand.CreateJob(LogSamples.retrying(cause), Instant.EPOCH, null, null)),
           cause);
     }
+  }
+
+  @Test
+  void aColonInAJobIdOrHandlerRequiresFormat19() {
+    Set<String> checked = new HashSet<>();
+    LogSamples.all()
+        .forEach((sample, command) -> {
+          for (String name : jobNames(command.unwrapped())) {
+            // A name of the same length keeps the encoding valid.
+            ProtoWriter out = new ProtoWriter();
+            CommandCodec.write(out, command);
+            String prefix =
+                Character.toString(name.length()) + name.substring(0, name.length() - 1);
+            byte[] renamed =
+                new String(out.toBytes(), StandardCharsets.ISO_8859_1)
+                    .replace(Character.toString(name.length()) + name, prefix + ":")
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            assertEquals(
+                19, LogFormat.of(CommandCodec.read(new ProtoReader(renamed))), sample + " " + name);
+            checked.add(command.unwrapped().getClass().getSimpleName());
+          }
+        });
+    assertTrue(
+        checked.containsAll(
+            List.of(
+                "CreateJob", "CreateJobs", "ReplaceJob", "DeleteJob", "TriggerJob", "PauseJob")),
+        checked::toString);
+  }
+
+  /// Returns the job IDs and handlers that a caller can put in a command.
+  private static List<String> jobNames(Command command) {
+    // PassPause is computed from a stored job.
+    if (!command.isFromClient()
+        || command instanceof PauseCommand.PassPause
+        || !command.getClass().getName().matches(".*(Job|ManualRun|Pause)Command.*")) {
+      return List.of();
+    }
+    return Pattern.compile("(?:\\[id=|handler=|After\\[\\w+=\\[)([\\w.~/-]+)")
+        .matcher(command.toString())
+        .results()
+        .map(it -> it.group(1))
+        .toList();
   }
 
   @Test

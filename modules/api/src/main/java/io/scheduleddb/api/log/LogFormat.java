@@ -10,6 +10,8 @@ import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.secret.SecretText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Determines the log format that a command requires.
 ///
@@ -54,8 +56,30 @@ public final class LogFormat {
 
   /// Returns the lowest format in which `command` can be logged.
   public static int of(Command command) {
-    int format = CommandTypes.of(command).format().applyAsInt(command.unwrapped());
+    int format =
+        Math.max(
+            CommandTypes.of(command).format().applyAsInt(command.unwrapped()),
+            namesJobWithColon(command) ? VERSION_1_2 : FIRST);
     return command instanceof Envelope envelope ? Math.max(format, envelope.format()) : format;
+  }
+
+  /// Older nodes can't decode such an ID, even if the job doesn't exist. The commands without an
+  /// audit subject name only stored jobs, or have specs.
+  private static boolean namesJobWithColon(Command command) {
+    if (command instanceof Envelope it
+        && it.condition() != null
+        && hasColon(it.condition().id().value())) {
+      return true;
+    }
+    Command inner = command.unwrapped();
+    return (inner instanceof JobCommand
+            || inner instanceof ManualRunCommand
+            || inner instanceof PauseCommand)
+        && hasColon(CommandTypes.of(command).auditSubject().apply(inner));
+  }
+
+  private static boolean hasColon(@Nullable String name) {
+    return name != null && name.contains(":");
   }
 
   static int of(JobNotifications notifications) {
@@ -72,6 +96,12 @@ public final class LogFormat {
   }
 
   static int of(JobSpec spec) {
+    List<String> after = JobSchema.AFTER.of(spec);
+    int names =
+        hasColon(JobSchema.HANDLER.of(spec))
+                || (after != null && after.stream().anyMatch(LogFormat::hasColon))
+            ? VERSION_1_2
+            : FIRST;
 
     boolean plain =
         spec.id().namespace().isDefault()
@@ -87,7 +117,8 @@ public final class LogFormat {
           case QUEUE, REPLACE -> VERSION_0_1;
         };
     return Math.max(
-        Math.max(ofVersion(JobSchema.since(spec)), target), Math.max(overlap, of(spec.schedule())));
+        Math.max(ofVersion(JobSchema.since(spec)), target),
+        Math.max(Math.max(names, overlap), of(spec.schedule())));
   }
 
   /// Nodes that don't support secrets would send the placeholders literally.

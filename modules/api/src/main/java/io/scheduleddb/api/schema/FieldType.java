@@ -1,5 +1,6 @@
 package io.scheduleddb.api.schema;
 
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
@@ -20,10 +21,10 @@ public sealed interface FieldType<T> {
   record Text(int max, boolean word) implements FieldType<String> {}
 
   /// A resource name, such as a job ID or queue name.
-  record Name() implements FieldType<String> {}
+  record Name(NameSyntax syntax) implements FieldType<String> {}
 
   /// A list of distinct resource names.
-  record Names(int max) implements FieldType<List<String>> {}
+  record Names(NameSyntax syntax, int max) implements FieldType<List<String>> {}
 
   /// An enum, written as the lowercase name of a constant.
   ///

@@ -7,6 +7,7 @@ import static io.scheduleddb.api.schema.JobPart.RETRY;
 import static io.scheduleddb.api.schema.JobPart.SPEC;
 import static io.scheduleddb.api.schema.JobPart.TARGET;
 
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
@@ -82,7 +83,9 @@ public final class JobSchema {
 
   public static final JobField<String> ID =
       add(
-          row("id", new FieldType.Name()).from(spec -> spec.id().value()).required(SPEC, 1, 1),
+          row("id", new FieldType.Name(NameSyntax.JOB))
+              .from(spec -> spec.id().value())
+              .required(SPEC, 1, 1),
           """
           The job's ID, generated if omitted. Creating an identical job with the same ID again
           succeeds; a different job with that ID is rejected\
@@ -190,7 +193,7 @@ public final class JobSchema {
 
   public static final JobField<List<String>> AFTER =
       add(
-          row("after", new FieldType.Names(1_000))
+          row("after", new FieldType.Names(NameSyntax.JOB, 1_000))
               .from(spec ->
                   spec.schedule() instanceof Schedule.After after ? after.predecessors() : null),
           """
@@ -292,7 +295,7 @@ public final class JobSchema {
 
   public static final JobField<List<String>> EXCLUDE_CALENDARS =
       add(
-          row("exclude_calendars", new FieldType.Names(16))
+          row("exclude_calendars", new FieldType.Names(NameSyntax.RESOURCE, 16))
               .from(
                   spec -> spec.exclude().calendars().isEmpty() ? null : spec.exclude().calendars())
               .optional(SPEC, 15, 5),
@@ -367,7 +370,7 @@ public final class JobSchema {
 
   public static final JobField<String> QUEUE =
       add(
-          row("queue", new FieldType.Name())
+          row("queue", new FieldType.Name(NameSyntax.RESOURCE))
               .from(spec -> spec.placement().queue())
               .optional(LINE, 1, 6),
           "The queue whose limits apply to the job. It doesn't have to be created first");
@@ -485,7 +488,7 @@ public final class JobSchema {
 
   public static final JobField<String> SIGNING_SECRET =
       add(
-          row("signing_secret", new FieldType.Name())
+          row("signing_secret", new FieldType.Name(NameSyntax.RESOURCE))
               .from(spec -> spec.target().proof().secret())
               .optional(TARGET, 8, 11),
           """
@@ -524,7 +527,7 @@ public final class JobSchema {
 
   public static final JobField<String> HANDLER =
       add(
-          row("handler", new FieldType.Name())
+          row("handler", new FieldType.Name(NameSyntax.JOB))
               .from(spec -> spec.target() instanceof Target.Worker worker ? worker.handler() : null)
               .optional(TARGET, 12, 18),
           """

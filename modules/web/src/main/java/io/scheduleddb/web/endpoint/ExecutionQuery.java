@@ -1,6 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
-import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.ErrorGroup;
 import io.scheduleddb.api.delivery.ExecutionProgress.Kind;
@@ -95,7 +95,7 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
   private static HistoryEntry.Filter filter(ApiRequest exchange, Set<Outcome> outcomes) {
     QueryParameters query = exchange.query();
     String job = query.one("job");
-    if (job != null && !ResourceName.isValid(job)) {
+    if (job != null && !NameSyntax.JOB.allows(job)) {
       throw QueryParameters.bad("job", "is not a valid job ID");
     }
 

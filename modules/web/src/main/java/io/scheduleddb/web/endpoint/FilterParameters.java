@@ -1,6 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
-import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.http.ApiRequest;
@@ -26,26 +26,21 @@ final class FilterParameters {
   }
 
   static @Nullable String handler(QueryParameters query) {
-    return name(query, "handler");
+    return name(query, "handler", NameSyntax.JOB);
   }
 
   /// Returns the qualified names for the parameter `queue`, or none if it is absent.
   static Set<String> queues(ApiRequest request) {
-    String queue = name(request.query(), "queue");
+    String queue = name(request.query(), "queue", NameSyntax.RESOURCE);
     return queue == null ? Set.of() : request.qualified(queue);
   }
 
-  private static @Nullable String name(QueryParameters query, String parameter) {
+  private static @Nullable String name(QueryParameters query, String parameter, NameSyntax syntax) {
     String name = query.one(parameter);
-    if (name != null && !ResourceName.isValid(name)) {
+    if (name != null && !syntax.allows(name)) {
       throw QueryParameters.bad(
           parameter,
-          "is not a valid "
-              + parameter
-              + " name: \""
-              + name
-              + "\" must match "
-              + ResourceName.PATTERN);
+          "is not a valid " + parameter + " name: \"" + name + "\" must match " + syntax.pattern());
     }
     return name;
   }

@@ -1,8 +1,8 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.ContentFilter;
@@ -191,8 +191,9 @@ public final class JobListEndpoints {
     if (namespace == null) {
       throw QueryParameters.bad("after", "requires a single namespace");
     }
-    if (!ResourceName.isValid(name)) {
-      throw QueryParameters.bad("after", "must be a job ID, which matches " + ResourceName.PATTERN);
+    if (!NameSyntax.JOB.allows(name)) {
+      throw QueryParameters.bad(
+          "after", "must be a job ID, which matches " + NameSyntax.JOB.pattern());
     }
     return new JobId(namespace.qualify(name));
   }

@@ -1,7 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -38,13 +37,9 @@ public final class JobSchemaEndpoint {
   private static void writeType(FieldType<?> type, JsonBuffer out) {
     switch (type) {
       case FieldType.Text text -> out.text("text").name("max_length").number(text.max());
-      case FieldType.Name _ -> out.text("name").name("pattern").text(ResourceName.PATTERN);
-      case FieldType.Names names ->
-          out.text("names")
-              .name("pattern")
-              .text(ResourceName.PATTERN)
-              .name("max_items")
-              .number(names.max());
+      case FieldType.Name(var syntax) -> out.text("name").name("pattern").text(syntax.pattern());
+      case FieldType.Names(var syntax, int max) ->
+          out.text("names").name("pattern").text(syntax.pattern()).name("max_items").number(max);
       case FieldType.Choice<?> choice ->
           writeChoices(choice.words().stream().map(Scalars::word).toList(), out);
       case FieldType.Flag flag -> writeChoices(List.of(flag.no(), flag.yes()), out);

@@ -1,7 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -93,8 +93,8 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
     LeaseStatus.Filter filter =
         new LeaseStatus.Filter(
             exchange.in(),
-            names(exchange, "queue"),
-            Set.copyOf(names(exchange, "job").stream().map(JobId::new).toList()),
+            names(exchange, "queue", NameSyntax.RESOURCE),
+            Set.copyOf(names(exchange, "job", NameSyntax.JOB).stream().map(JobId::new).toList()),
             Map.of());
     LeaseStatus.Position after = Cursor.leasePosition(query);
     Consistency consistency = exchange.awaitConsistency();
@@ -106,10 +106,10 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
         .respond(exchange, services.leases().leases(filter, after, limit, consistency));
   }
 
-  private static Set<String> names(ApiRequest exchange, String parameter) {
+  private static Set<String> names(ApiRequest exchange, String parameter, NameSyntax syntax) {
     String name = exchange.query().one(parameter);
-    if (name != null && !ResourceName.isValid(name)) {
-      throw QueryParameters.bad(parameter, "must match " + ResourceName.PATTERN);
+    if (name != null && !syntax.allows(name)) {
+      throw QueryParameters.bad(parameter, "must match " + syntax.pattern());
     }
     return name == null ? Set.of() : exchange.qualified(name);
   }

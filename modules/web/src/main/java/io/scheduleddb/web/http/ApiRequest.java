@@ -5,6 +5,7 @@ import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
@@ -284,9 +285,9 @@ public record ApiRequest(
   /// Returns the job ID in the path. An invalid ID results in 404.
   public JobId id() {
     String rawId = rawId();
-    if (!ResourceName.isValid(rawId)) {
+    if (!NameSyntax.JOB.allows(rawId)) {
       throw new ProblemException(
-          Problem.Kind.NOT_FOUND, "invalid job ID: it must match " + ResourceName.PATTERN);
+          Problem.Kind.NOT_FOUND, "invalid job ID: it must match " + NameSyntax.JOB.pattern());
     }
     return new JobId(namespace().qualify(rawId));
   }

@@ -11,10 +11,10 @@ import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.scheduleddb.api.LeaseTokenMask;
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.NodeServices;
@@ -189,7 +189,7 @@ public record RequestHandler(
   /// there is neither.
   private static @Nullable String subject(Match match) {
     String first = match.names().isEmpty() ? "" : match.names().getFirst();
-    String name = ResourceName.isValid(LeaseTokenMask.mask(first)) ? first : "";
+    String name = NameSyntax.JOB.allows(LeaseTokenMask.mask(first)) ? first : "";
     NamespaceName namespace = match.namespace();
     String subject = namespace == null ? name : namespace.qualify(name);
     return subject.isEmpty() ? null : subject;

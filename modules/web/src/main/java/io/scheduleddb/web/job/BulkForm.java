@@ -55,7 +55,7 @@ public record BulkForm(
           "by",
           field(BulkForm::by, (form, v) -> form.by = v),
           "ids",
-          field(in -> Scalars.list(in, MAX_IDS, Scalars::name), (form, v) -> form.ids = v));
+          field(in -> Scalars.list(in, MAX_IDS, Scalars::jobName), (form, v) -> form.ids = v));
 
   private static final class Draft {
     private @Nullable Action action;

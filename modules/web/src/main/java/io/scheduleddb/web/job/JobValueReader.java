@@ -29,8 +29,9 @@ final class JobValueReader {
     return switch (type) {
       case FieldType.Text(int max, boolean word) ->
           word ? Scalars.word(in, max) : Scalars.text(in, max);
-      case FieldType.Name _ -> Scalars.name(in);
-      case FieldType.Names(int max) -> Scalars.list(in, max, Scalars::name);
+      case FieldType.Name(var syntax) -> Scalars.name(in, syntax);
+      case FieldType.Names(var syntax, int max) ->
+          Scalars.list(in, max, each -> Scalars.name(each, syntax));
       case FieldType.Choice<?> choice -> Scalars.choice(in, words(choice.words()));
       case FieldType.Flag flag -> flag(flag, in);
       case FieldType.Bool _ -> Scalars.bool(in);

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.json;
 
+import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.Surrogates;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
@@ -46,11 +47,20 @@ public final class Scalars {
     return text;
   }
 
-  /// Parses a [ResourceName], such as a job ID or queue name.
+  /// Parses a [ResourceName], such as a queue name.
   public static String name(JsonInput in) {
+    return name(in, NameSyntax.RESOURCE);
+  }
+
+  /// Parses a job ID or handler name.
+  public static String jobName(JsonInput in) {
+    return name(in, NameSyntax.JOB);
+  }
+
+  public static String name(JsonInput in, NameSyntax syntax) {
     String name = text(in, ResourceName.MAX_LENGTH);
-    if (!ResourceName.isValid(name)) {
-      throw new InvalidFieldException("must match " + ResourceName.PATTERN);
+    if (!syntax.allows(name)) {
+      throw new InvalidFieldException("must match " + syntax.pattern());
     }
     return name;
   }

@@ -40,7 +40,7 @@ public final class NotificationTestForm {
     }
     Map<String, FieldReader<NotificationTestForm>> table =
         NotificationDestinationFields.table(form -> form.destination);
-    table.put("job", field(Scalars::name, (f, v) -> f.job = v));
+    table.put("job", field(Scalars::jobName, (f, v) -> f.job = v));
     table.put("queue", field(Scalars::name, (f, v) -> f.queue = v));
     table.put("event", field(in -> Scalars.choice(in, events), (f, v) -> f.event = v));
     return Map.copyOf(table);

@@ -70,7 +70,7 @@ public final class PollForm {
   private static void readHandlers(JsonInput in, PollForm form) {
     // An invalid value must not also be reported as missing.
     form.handlers = List.of();
-    form.handlers = Scalars.list(in, LeaseRequest.MAX_HANDLERS, Scalars::name);
+    form.handlers = Scalars.list(in, LeaseRequest.MAX_HANDLERS, Scalars::jobName);
     if (form.handlers.isEmpty()) {
       throw new InvalidFieldException("must name at least one handler");
     }

@@ -74,8 +74,9 @@ class JobSchemaTest {
     }
     return switch (field.type()) {
       case FieldType.Text(int max, _) -> "string, at most " + max + " characters";
-      case FieldType.Name _ -> "1 to 128 characters from `A-Z a-z 0-9 . _ ~ -`";
-      case FieldType.Names(int max) -> "a list of at most " + max + " names";
+      case FieldType.Name(var syntax) ->
+          "1 to 128 characters from `A-Z a-z 0-9 . _ ~ -" + (syntax.allows(":") ? " :`" : "`");
+      case FieldType.Names(_, int max) -> "a list of at most " + max + " names";
       case FieldType.Choice<?> choice ->
           "`" + OpenApiFields.words(choice).replace(", ", "`, `") + "`";
       case FieldType.Flag(String yes, String no) -> "`" + yes + "`, `" + no + "`";

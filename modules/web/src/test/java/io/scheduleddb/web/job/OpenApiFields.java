@@ -2,7 +2,6 @@ package io.scheduleddb.web.job;
 
 import static java.util.stream.Collectors.joining;
 
-import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.job.HeaderCheck;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobField;
@@ -68,8 +67,8 @@ final class OpenApiFields {
         members.put("maxLength", max + "");
         yield members;
       }
-      case FieldType.Name _ -> type("string", "pattern", "'^" + ResourceName.PATTERN + "$'");
-      case FieldType.Names(int max) ->
+      case FieldType.Name(var syntax) -> type("string", "pattern", "'^" + syntax.pattern() + "$'");
+      case FieldType.Names(_, int max) ->
           type("array", "maxItems", max + "", "items", "{type: string}");
       case FieldType.Choice<?> choice -> choice(words(choice));
       case FieldType.Bool _ -> type("boolean");
