@@ -21,6 +21,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.policy.ExecutionTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -220,7 +221,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private boolean advanceInternalClock() {
     nextAttempt = upcomingEntries();
     DueJob next = nextAttempt;
-    if (next == null || !isDue(next) || next.entry().at().isAfter(visible.plus(AHEAD))) {
+    if (next == null || next.entry().at().isAfter(visible.plus(AHEAD)) || !isDue(next)) {
       return false;
     }
     now = next.entry().at();
@@ -231,7 +232,15 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     SlotEntry entry = next.entry();
     boolean scheduled = entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
     return entry.isFirst()
-        && (!scheduled || (!entry.due().isAfter(visible) && next.job().spec().jitter() == null));
+        && (!scheduled || (wasRequestedByNow(next) && next.job().spec().jitter() == null));
+  }
+
+  /// Includes an execution that is later only because its job had used the milliseconds before it.
+  private boolean wasRequestedByNow(DueJob next) {
+    Instant due = next.entry().due();
+    return !due.isAfter(visible)
+        || (!next.job().spec().schedule().recurring()
+            && due.isBefore(ExecutionTimes.firstFree(store.reader(), next.job(), visible)));
   }
 
   private @Nullable DueJob upcomingEntries() {

@@ -37,9 +37,11 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.ExecutionTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.statemachine.UniqueJobs;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -268,7 +270,7 @@ public final class ReplicatedJobService implements JobService {
   public Reply.Stored replace(JobDraft draft, @Nullable IdempotencyKey key, Precondition expected) {
     JobId id = Objects.requireNonNull(draft.id());
     commandClient.catchUp(Consistency.LINEARIZABLE);
-    Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    Instant from = replacementTime(id, draft);
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       Job stored = reader.job(id);
       if (stored == null) {
@@ -297,6 +299,19 @@ public final class ReplicatedJobService implements JobService {
     throw new ProblemException(
         Problem.Kind.UNAVAILABLE,
         "job \"" + id + "\" kept changing concurrently and was not replaced; retry the request");
+  }
+
+  /// Returns the current time. A zero `delay` asks for a new execution, so it skips the
+  /// milliseconds in which the job already has one. That is rare on a real clock, but common on a
+  /// test clock.
+  private Instant replacementTime(JobId id, JobDraft draft) {
+    Instant time = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    boolean isImmediate =
+        Duration.ZERO.equals(draft.get(JobSchema.DELAY)) && draft.get(JobSchema.AFTER) == null;
+    Job job = isImmediate ? reader.job(id) : null;
+    return job == null || job.spec().schedule().recurring()
+        ? time
+        : ExecutionTimes.firstFree(reader, job, time);
   }
 
   private Reply replace(
