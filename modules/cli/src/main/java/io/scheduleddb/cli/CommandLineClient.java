@@ -48,6 +48,7 @@ public final class CommandLineClient {
         These commands accept --server URL, --key-file FILE and --ca-file FILE, or SCHEDULED_DB_URL,
         SCHEDULED_DB_KEY_FILE and SCHEDULED_DB_CA_FILE, or a saved --context NAME.
         -n NAME or SCHEDULED_DB_NAMESPACE selects a namespace.
+        --proxy URL, --client-cert FILE and --client-key FILE set a proxy and a client certificate.
       """;
 
   private final Map<String, Supplier<CommandSpec>> commands = CommandTree.all();

@@ -8,7 +8,17 @@ import java.util.Set;
 /// Lets the common options precede the command, as in `-n billing jobs list`.
 final class LeadingOptions {
   private static final Set<String> NAMES =
-      Set.of("-n", Invocation.NAMESPACE, "-s", "--server", "--context", "--key-file", "--ca-file");
+      Set.of(
+          "-n",
+          Invocation.NAMESPACE,
+          "-s",
+          "--server",
+          "--context",
+          "--key-file",
+          "--ca-file",
+          "--proxy",
+          "--client-cert",
+          "--client-key");
 
   /// The common options that have no value.
   private static final Set<String> FLAGS = Set.of("-A", Invocation.ALL_NAMESPACES);

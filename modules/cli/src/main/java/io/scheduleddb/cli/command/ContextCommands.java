@@ -2,6 +2,7 @@ package io.scheduleddb.cli.command;
 
 import io.scheduleddb.cli.connection.ContextFile;
 import io.scheduleddb.cli.connection.Namespaces;
+import io.scheduleddb.cli.connection.NetworkOptions;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
@@ -23,6 +24,10 @@ final class ContextCommands {
             .option("-s, --server", "URL", "server URL; required for a new context")
             .option("--key-file", "FILE", "file that contains the API key")
             .option("--ca-file", "FILE", "PEM file with the CA certificates to trust")
+            .option("--client-cert", "FILE", "PEM file with a client certificate")
+            .option(
+                "--client-key", "FILE", "PEM file with its PKCS #8 key (default: the same file)")
+            .option("--proxy", "URL", "forward proxy, as http://[USER:PASSWORD@]HOST[:PORT]")
             .option("-n, --namespace", "NAME", "default namespace for commands")
             .examples(
                 "scheduled-db contexts set production --server https://scheduler.example.com \\\n"
@@ -72,15 +77,26 @@ final class ContextCommands {
             path(invocation.option("--key-file"), old == null ? null : old.keyFile()),
             old == null || invocation.has("--key-file") ? null : old.key(),
             path(invocation.option("--ca-file"), old == null ? null : old.caFile()),
-            namespace == null && old != null ? old.namespace() : namespace));
+            namespace == null && old != null ? old.namespace() : namespace,
+            network(invocation).over(old == null ? NetworkOptions.NONE : old.network()).checked()));
     file.save();
     invocation.terminal().out().println("context/" + name + " set");
     return 0;
   }
 
+  private static NetworkOptions network(Invocation invocation) {
+    return new NetworkOptions(
+        invocation.option("--proxy"),
+        path(invocation.option("--client-cert"), null),
+        path(invocation.option("--client-key"), null));
+  }
+
   /// Makes a path absolute, because later commands may run in another directory.
   private static @Nullable String path(@Nullable String given, @Nullable String old) {
-    return given == null ? old : Path.of(given).toAbsolutePath().normalize().toString();
+    if (given == null) {
+      return old;
+    }
+    return given.isEmpty() ? given : Path.of(given).toAbsolutePath().normalize().toString();
   }
 
   private static int use(Invocation invocation) {

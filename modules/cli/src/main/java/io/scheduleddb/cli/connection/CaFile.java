@@ -9,19 +9,10 @@ import javax.net.ssl.SSLContext;
 public final class CaFile {
   private CaFile() {}
 
-  /// Trusts only the CAs in the file.
-  static SSLContext alone(Path file) {
-    return load(file, false);
-  }
-
   /// Trusts the CAs in the file in addition to the platform's.
   public static SSLContext withPlatform(Path file) {
-    return load(file, true);
-  }
-
-  private static SSLContext load(Path file, boolean withPlatform) {
     try {
-      return withPlatform ? ServerTrust.withPlatform(file) : ServerTrust.of(file);
+      return ServerTrust.withPlatform(file);
     } catch (IllegalArgumentException e) {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }

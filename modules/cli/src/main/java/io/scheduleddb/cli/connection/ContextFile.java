@@ -35,7 +35,8 @@ public final class ContextFile {
       @Nullable String keyFile,
       @Nullable String key,
       @Nullable String caFile,
-      @Nullable String namespace) {}
+      @Nullable String namespace,
+      NetworkOptions network) {}
 
   private ContextFile(Path file) {
     this.file = file;
@@ -80,7 +81,17 @@ public final class ContextFile {
 
   private static Context context(String name, SourceValue fields, @Nullable String home) {
     String title = "context \"" + name + "\"";
-    fields.requireKeys(title, List.of("url", "key_file", "key", "ca_file", "namespace"));
+    fields.requireKeys(
+        title,
+        List.of(
+            "url",
+            "key_file",
+            "key",
+            "ca_file",
+            "namespace",
+            "proxy",
+            "client_cert",
+            "client_key"));
     String url = maybe(fields, "url");
     if (url == null) {
       throw fields.error(title + " is missing the required field url");
@@ -91,7 +102,11 @@ public final class ContextFile {
         atHome(maybe(fields, "key_file"), home),
         maybe(fields, "key"),
         atHome(maybe(fields, "ca_file"), home),
-        maybe(fields, "namespace"));
+        maybe(fields, "namespace"),
+        new NetworkOptions(
+            maybe(fields, "proxy"),
+            atHome(maybe(fields, "client_cert"), home),
+            atHome(maybe(fields, "client_key"), home)));
   }
 
   private static @Nullable String maybe(SourceValue object, String name) {
@@ -160,6 +175,9 @@ public final class ContextFile {
       put(fields, "key", context.key());
       put(fields, "ca_file", context.caFile());
       put(fields, "namespace", context.namespace());
+      put(fields, "proxy", context.network().proxy());
+      put(fields, "client_cert", context.network().clientCert());
+      put(fields, "client_key", context.network().clientKey());
       all.put(name, fields);
     });
     root.put("contexts", all);

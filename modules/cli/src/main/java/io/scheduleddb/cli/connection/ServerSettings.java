@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// The server's address and the client's credentials.
@@ -17,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 /// @param authorities the file with the CA certificates to trust, or null for the platform's
 /// @param namespace the namespace that commands use
 public record ServerSettings(
-    URI url, @Nullable String key, @Nullable Path authorities, String namespace) {
+    URI url,
+    @Nullable String key,
+    @Nullable Path authorities,
+    String namespace,
+    NetworkOptions network) {
   static final URI STANDARD = URI.create("http://localhost:8080");
 
   public ServerSettings {
@@ -33,7 +38,8 @@ public record ServerSettings(
       @Nullable String keyFile,
       @Nullable String caFile,
       @Nullable String context,
-      @Nullable String namespace) {}
+      @Nullable String namespace,
+      NetworkOptions network) {}
 
   /// Resolves the settings from options, then environment variables, then the current context. A
   /// context's key is sent only to that context's server.
@@ -46,12 +52,13 @@ public record ServerSettings(
         url(base.url()),
         key == null && keyFile != null ? key(keyFile, terminal) : key,
         caFile == null ? null : Path.of(caFile),
-        Namespaces.checked(namespace(flags, base, terminal)));
+        Namespaces.checked(namespace(flags, base, terminal)),
+        network(flags, base, terminal));
   }
 
   /// Returns a copy that addresses all namespaces.
   public ServerSettings ofAll() {
-    return new ServerSettings(url, key, authorities, Namespaces.ALL);
+    return new ServerSettings(url, key, authorities, Namespaces.ALL, network);
   }
 
   /// Returns a Java client for this server and for the other nodes of its cluster.
@@ -64,10 +71,25 @@ public record ServerSettings(
     if (key != null && !key.isEmpty()) {
       client.apiKey(key);
     }
-    if (authorities != null) {
-      client.sslContext(CaFile.alone(authorities));
+    if (network.proxy() != null) {
+      client.proxy(network.proxy());
+    }
+    SSLContext tls = network.tls(authorities);
+    if (tls != null) {
+      client.sslContext(tls);
     }
     return client.build();
+  }
+
+  private static NetworkOptions network(Flags flags, ContextFile.Context base, Terminal terminal) {
+    NetworkOptions variables = NetworkOptions.ofVariables(terminal);
+    return flags
+        .network()
+        .over(
+            flags.context() == null
+                ? variables.over(base.network())
+                : base.network().over(variables))
+        .checked();
   }
 
   /// Resolves the namespace. Like any option, `--context` takes precedence over the variable.
@@ -104,7 +126,8 @@ public record ServerSettings(
         terminal.variable(ClientVariables.KEY_FILE),
         terminal.variable(ClientVariables.KEY),
         terminal.variable(ClientVariables.CA_FILE),
-        null);
+        null,
+        NetworkOptions.NONE);
   }
 
   /// Returns the first key in a file. The admin key file may contain comments, and has two keys

@@ -2,6 +2,7 @@ package io.scheduleddb.cli.connection;
 
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.client.http.HttpCall;
+import io.scheduleddb.client.http.HttpProxy;
 import io.scheduleddb.client.http.HttpResult;
 import io.scheduleddb.client.http.NodeClient;
 import io.scheduleddb.client.http.RetryLimits;
@@ -11,13 +12,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class ServerTransport implements AutoCloseable {
   private static final int TOO_MANY_REQUESTS = 429;
 
   private final URI url;
+  private final NetworkOptions network;
   private final Credentials credentials;
   private final HttpClient http;
   private final NodeClient nodes;
@@ -47,11 +49,11 @@ final class ServerTransport implements AutoCloseable {
     this.url = settings.url();
     this.credentials = credentials;
     List<URI> urls = List.of(URI.create(url.toString().replaceFirst("/+$", "")));
-    Path authorities = url.getScheme().equals("https") ? settings.authorities() : null;
-    http =
-        NodeClient.newHttpClient(
-            urls, authorities == null ? null : CaFile.alone(authorities), CONNECT_TIMEOUT);
-    nodes = new NodeClient(http, urls, Map.of(), RETRIES);
+    network = settings.network();
+    SSLContext tls = url.getScheme().equals("https") ? network.tls(settings.authorities()) : null;
+    HttpProxy proxy = network.httpProxy();
+    http = NodeClient.newHttpClient(urls, tls, proxy, CONNECT_TIMEOUT);
+    nodes = new NodeClient(http, urls, proxy == null ? Map.of() : proxy.headers(urls), RETRIES);
   }
 
   /// Returns the successful response, whose body is streamed. If the token is rejected, renews it
@@ -111,9 +113,7 @@ final class ServerTransport implements AutoCloseable {
 
   private RuntimeException unserved(HttpResult.Silence silence) {
     if (silence.cause() != null) {
-      return mayRequireTls(silence.cause())
-          ? lost(silence.cause(), ". If the server uses TLS, its URL must start with https://")
-          : lost(silence.cause());
+      return wasDropped(silence.cause()) ? lost(silence.cause(), tlsHint()) : lost(silence.cause());
     }
     HttpResult.Response last = silence.lastRefusal();
     if (last == null) {
@@ -125,10 +125,19 @@ final class ServerTransport implements AutoCloseable {
         : new CliException(CliException.UNAVAILABLE, url + ": " + refusal.detail());
   }
 
-  /// Returns whether a plain connection was accepted and then failed without a response, which is
-  /// how a TLS port reacts.
-  private boolean mayRequireTls(Throwable cause) {
-    return url.getScheme().equals("http")
+  private String tlsHint() {
+    if (url.getScheme().equals("http")) {
+      return ". If the server uses TLS, its URL must start with https://";
+    }
+    return network.clientCert() == null
+        ? ". If the server requires a client certificate, add --client-cert"
+        : ". Check that the server trusts the client certificate";
+  }
+
+  /// Returns whether a connection was accepted and then failed without a response, which is how a
+  /// TLS port reacts to plain HTTP or to a missing certificate.
+  private boolean wasDropped(Throwable cause) {
+    return !LostConnection.isUntrusted(cause)
         && cause instanceof IOException
         && !(cause instanceof ConnectException || cause instanceof HttpTimeoutException);
   }
@@ -145,7 +154,8 @@ final class ServerTransport implements AutoCloseable {
   private CliException lost(Throwable cause, String hint) {
     return new CliException(
         CliException.UNAVAILABLE,
-        "no response from %s: %s%s".formatted(url, LostConnection.reason(cause), hint));
+        "no response from %s%s: %s%s"
+            .formatted(url, network.route(), LostConnection.reason(cause), hint));
   }
 
   @Override

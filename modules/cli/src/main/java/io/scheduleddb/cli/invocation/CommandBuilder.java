@@ -130,6 +130,9 @@ public final class CommandBuilder {
         "--ca-file",
         "FILE",
         "PEM file with the CA certificates to trust (default: those of the system)");
+    hiddenOption("--client-cert", "FILE", "PEM file with a client certificate");
+    hiddenOption("--client-key", "FILE", "PEM file with its PKCS #8 key (default: the same file)");
+    hiddenOption("--proxy", "URL", "forward proxy, as http://[USER:PASSWORD@]HOST[:PORT]");
     boolean taken = options.stream().anyMatch(each -> List.of(each.names()).contains("-n"));
     String names = (taken ? "" : "-n, ") + Invocation.NAMESPACE;
     hiddenOption(names, "NAME", "namespace to use (default: the context's namespace, or default)");

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.invocation;
 
 import io.scheduleddb.cli.connection.Namespaces;
+import io.scheduleddb.cli.connection.NetworkOptions;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerConnection;
 import io.scheduleddb.cli.connection.ServerSettings;
@@ -135,7 +136,9 @@ public final class Invocation implements AutoCloseable {
                 option("--key-file"),
                 option("--ca-file"),
                 option("--context"),
-                option(NAMESPACE)),
+                option(NAMESPACE),
+                new NetworkOptions(
+                    option("--proxy"), option("--client-cert"), option("--client-key"))),
             terminal);
     return isAllNamespaces() ? chosen.ofAll() : chosen;
   }

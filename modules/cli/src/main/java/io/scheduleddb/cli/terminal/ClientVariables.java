@@ -8,12 +8,16 @@ public final class ClientVariables {
   public static final String KEY = "SCHEDULED_DB_KEY";
   public static final String KEY_FILE = "SCHEDULED_DB_KEY_FILE";
   public static final String CA_FILE = "SCHEDULED_DB_CA_FILE";
+  public static final String PROXY = "SCHEDULED_DB_PROXY";
+  public static final String CLIENT_CERT = "SCHEDULED_DB_CLIENT_CERT";
+  public static final String CLIENT_KEY = "SCHEDULED_DB_CLIENT_KEY";
   public static final String NAMESPACE = "SCHEDULED_DB_NAMESPACE";
   public static final String CONTEXT = "SCHEDULED_DB_CONTEXT";
   public static final String CONFIG = "SCHEDULED_DB_CONFIG";
 
   public static final Set<String> ALL =
-      Set.of(URL, KEY, KEY_FILE, CA_FILE, NAMESPACE, CONTEXT, CONFIG);
+      Set.of(
+          URL, KEY, KEY_FILE, CA_FILE, PROXY, CLIENT_CERT, CLIENT_KEY, NAMESPACE, CONTEXT, CONFIG);
 
   private ClientVariables() {}
 }

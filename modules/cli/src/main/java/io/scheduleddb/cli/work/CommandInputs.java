@@ -38,6 +38,7 @@ final class CommandInputs implements AutoCloseable {
     variables.put("SCHEDULED_JOB_ID", job.jobId());
     variables.put("SCHEDULED_TIME", JsonText.MILLIS.format(job.scheduledAt()));
     variables.put("SCHEDULED_ATTEMPT", Integer.toString(job.attempt()));
+    variables.put("SCHEDULED_LAST_ATTEMPT", Boolean.toString(job.isLastAttempt()));
     variables.put("SCHEDULED_FENCE", Long.toString(job.fence()));
     job.traceparent().ifPresent(value -> variables.put("TRACEPARENT", value));
     job.checkpointJson().ifPresent(json -> variables.put(CHECKPOINT, text(json)));

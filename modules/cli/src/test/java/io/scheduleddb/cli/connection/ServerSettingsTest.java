@@ -29,7 +29,8 @@ class ServerSettingsTest {
             ZoneOffset.UTC,
             InstantSource.system());
     return ServerSettings.of(
-        new ServerSettings.Flags("a.test", null, null, null, "team"), terminal);
+        new ServerSettings.Flags("a.test", null, null, null, "team", NetworkOptions.NONE),
+        terminal);
   }
 
   @Test
