@@ -11,11 +11,15 @@ const BOTH_WAYS = `import { JobFailure } from 'scheduled-db';
   import required from './required.cjs';
   console.log(JobFailure === required.JobFailure, TestNode === required.TestNode);`;
 
-const TYPED = `import { ScheduledDb, type Job } from 'scheduled-db';
+const TYPED = `import { defineTask, ScheduledDb, type Job } from 'scheduled-db';
   import { TestNode } from 'scheduled-db/testing';
   export const client: Promise<ScheduledDb> = TestNode.start().then((node) => node.client);
   // @ts-expect-error
-  export const job: Promise<Job> = new ScheduledDb().jobs.get(1);`;
+  export const job: Promise<Job> = new ScheduledDb().jobs.get(1);
+  export const task = defineTask<{ id: number }, string>({ name: 'send', queue: 'mail' });
+  export const result: Promise<string> = new ScheduledDb().enqueue(task, { id: 1 }).then((sent) => sent.result());
+  // @ts-expect-error
+  new ScheduledDb().enqueue(task, {});`;
 
 async function assertLoadsBothWays(project) {
   writeFileSync(`${project}/both.mjs`, BOTH_WAYS);

@@ -86,6 +86,7 @@ function factsOf(call: WebhookCall): JobFacts {
     webhookId: call.id,
     scheduledAt: new Date(envelope?.scheduled_at ?? call.header('scheduled-time') ?? ''),
     attempt: envelope?.attempt ?? Number(call.header('scheduled-attempt')),
+    isLastAttempt: false,
     fence: Number(call.header('scheduled-fence')),
     data: envelope ? envelope.data : rawPayload(call),
     checkpoint: envelope?.checkpoint ?? (header ? decode(Buffer.from(header, 'base64').toString()) : undefined),

@@ -1,13 +1,17 @@
 import { type CallbackOptions, CallbackRunner } from './callback-runner.js';
 import { Executions } from './executions.js';
-import type { HandlerMethods } from './handlers.js';
-import { Jobs } from './jobs.js';
+import { byName, type HandlerMethods, type TaskHandler } from './handlers.js';
+import { JobHandle } from './job-handle.js';
+import { type EnqueuedJob, Jobs } from './jobs.js';
 import { LeaseReporter } from './lease-reporter.js';
 import type { Handler } from './leased-job.js';
 import { Leases } from './leases.js';
 import { NamedResources, Queues } from './named-resources.js';
 import type { ApiRequest, RequestOptions } from './request.js';
 import type * as Api from './schemas.js';
+import type { Task } from './task.js';
+import { type EnqueueOptions, TaskEnqueuer } from './task-enqueuer.js';
+import type { Fixed, TaskArguments } from './task-options.js';
 import { type ClientOptions, Transport } from './transport.js';
 import type { WebhookCall } from './webhook-call.js';
 import { Worker, type WorkerOptions } from './worker.js';
@@ -23,6 +27,7 @@ export class ScheduledDb {
   readonly #transport: Transport;
   readonly #reporter: LeaseReporter;
   readonly #callbacks: CallbackRunner;
+  readonly #tasks: TaskEnqueuer;
 
   /** @param options the options, or just a URL */
   constructor(options: ClientOptions | string = {}) {
@@ -35,13 +40,38 @@ export class ScheduledDb {
     this.secrets = new NamedResources(this.#transport, 'secrets');
     this.#reporter = new LeaseReporter(this.#transport);
     this.#callbacks = new CallbackRunner(this.#reporter);
+    this.#tasks = new TaskEnqueuer(this.jobs);
   }
 
+  /**
+   * Creates a job that runs a task now, or as the options say. Resolves when the job is stored.
+   *
+   * @throws ValidationError if the payload is invalid
+   */
+  async enqueue<Payload, Result, ParsedPayload, ParsedResult>(
+    task: Task<Payload, Result, ParsedPayload, ParsedResult>,
+    ...job: TaskArguments<Fixed<Payload>, EnqueueOptions>
+  ): Promise<JobHandle<ParsedResult> & EnqueuedJob> {
+    const stored = await this.#tasks.enqueue(task, job[0], job[1]);
+    return Object.assign(this.job(task, stored.id), stored);
+  }
+
+  /** Returns the handle of a task's one-time job, without sending a request. */
+  job<Payload, Result, ParsedPayload, ParsedResult>(
+    task: Task<Payload, Result, ParsedPayload, ParsedResult>,
+    id: string,
+  ): JobHandle<ParsedResult> {
+    return new JobHandle(this.#transport, this.jobs, task, id);
+  }
+
+  /** Starts a worker for tasks that share a queue. */
+  work(handlers: readonly TaskHandler[], options?: WorkerOptions): Worker;
   /** Starts a worker that runs the jobs of `queue` whose `handler` is a key of `handlers`. */
   work(queue: string, handlers: Record<string, Handler>, options?: WorkerOptions): Worker;
   /** Starts a worker whose handlers are the methods of an instance. */
   work<T extends object>(queue: string, handlers: T & HandlerMethods<T>, options?: WorkerOptions): Worker;
-  work(queue: string, handlers: object, options: WorkerOptions = {}): Worker {
+  work(first: string | readonly TaskHandler[], second: object = {}, third: WorkerOptions = {}): Worker {
+    const [queue, handlers, options] = typeof first === 'object' ? [...byName(first), second] : [first, second, third];
     return new Worker([this.#transport, this.#reporter], queue, handlers, options);
   }
 

@@ -1,7 +1,9 @@
 import http from 'node:http';
 import https from 'node:https';
 import { performance } from 'node:perf_hooks';
+import type { TLSSocket } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
+import { parseProxy, tunnelAgent } from './proxy.js';
 import { startResponseTimer } from './response-timer.js';
 import type { ClientOptions } from './transport.js';
 
@@ -32,12 +34,16 @@ export class Connection {
   /** Passing the URL itself would convert it again for each request. */
   readonly #address: http.RequestOptions;
   readonly #prefix: string;
+  /** The headers for a proxy that forwards plain HTTP. */
+  readonly #proxyHeaders: Record<string, string> | undefined;
+  /** Names the proxy in failures. */
+  readonly #route: string = '';
   readonly #agent: http.Agent;
   readonly #urgentAgent: http.Agent;
   /** When a request on one of the limited connections last succeeded. */
   #lastServed = 0;
 
-  constructor(url: string, { ca, cert, key, createAgent }: ClientOptions) {
+  constructor(url: string, { ca, cert, key, proxy: proxyUrl, createAgent }: ClientOptions) {
     const base = URL.canParse(url) ? new URL(url) : undefined;
     if (base?.username || base?.password) {
       throw new TypeError(`The URL of ${base.host} must not contain credentials; use the option apiKey`);
@@ -56,21 +62,43 @@ export class Connection {
     const { Agent, globalAgent } = base.protocol === 'https:' ? https : http;
     // Node.js applies NODE_USE_ENV_PROXY only to its global agents.
     const proxyEnv = (globalAgent as { options?: { proxyEnv?: NodeJS.ProcessEnv } }).options?.proxyEnv;
-    const options = { keepAlive: true, timeout: IDLE_TIMEOUT_MS, ca, cert, key, proxyEnv };
-    const create = createAgent ?? ((all: https.AgentOptions) => new Agent(all));
+    const options = {
+      keepAlive: true,
+      timeout: IDLE_TIMEOUT_MS,
+      ca,
+      cert,
+      key,
+      proxyEnv: proxyUrl ? undefined : proxyEnv,
+    };
+    let create = createAgent ?? ((all: https.AgentOptions) => new Agent(all));
+    if (proxyUrl) {
+      if (createAgent) {
+        throw new TypeError('Both proxy and createAgent are set; expected only one of them');
+      }
+      const proxy = parseProxy(proxyUrl);
+      this.#route = ` (through the proxy ${proxy.host}:${proxy.port})`;
+      if (base.protocol === 'https:') {
+        create = (all) => tunnelAgent(proxy, base, all);
+      } else {
+        this.#address = { protocol: 'http:', hostname: proxy.host, port: proxy.port };
+        this.#prefix = this.url;
+        this.#proxyHeaders = { ...proxy.headers, host: base.host };
+      }
+    }
     this.#agent = create({ ...options, maxSockets: MAX_CONNECTIONS });
     this.#urgentAgent = create(options);
   }
 
   /** Makes one attempt, which ends after `timeoutMs` or when the request's signal is aborted. */
   send(
-    { method, target, headers, body, urgent, countsQueueTime, signal }: HttpRequest,
+    { method, target, headers: own, body, urgent, countsQueueTime, signal }: HttpRequest,
     timeoutMs: number,
   ): Promise<HttpResult & { queuedMs: number }> {
     return new Promise((resolve) => {
       const { protocol, hostname, port } = this.#address;
       const isSecure = protocol === 'https:';
       const path = this.#prefix + target;
+      const headers = this.#proxyHeaders ? { ...this.#proxyHeaders, ...own } : own;
       const agent = urgent ? this.#urgentAgent : this.#agent;
       const request = (isSecure ? https : http).request({ protocol, hostname, port, method, path, headers, agent });
       let mayHaveArrived = false;
@@ -86,7 +114,7 @@ export class Connection {
         }
       };
       const fail = (reason: string) => {
-        finish({ kind: 'failure', reason, mayHaveArrived });
+        finish({ kind: 'failure', reason: reason + this.#route, mayHaveArrived });
         request.destroy();
       };
       const abort = () => fail('aborted');
@@ -96,7 +124,10 @@ export class Connection {
       signal?.addEventListener('abort', abort);
       request.on('socket', (socket) => {
         fixedStart = start();
-        mayHaveArrived = request.reusedSocket || !socket.connecting;
+        // The socket of a tunnel is never `connecting`, so only its handshake shows whether it is open.
+        mayHaveArrived =
+          request.reusedSocket ||
+          (isSecure && this.#route ? Boolean((socket as TLSSocket).getFinished()) : !socket.connecting);
         if (!mayHaveArrived) {
           socket.once(isSecure ? 'secureConnect' : 'connect', () => {
             mayHaveArrived = true;

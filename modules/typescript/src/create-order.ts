@@ -1,14 +1,14 @@
 import { performance } from 'node:perf_hooks';
 import { UnavailableError } from './errors.js';
-import type { JobRequest } from './schemas.js';
+import type { JobInput } from './job-input.js';
 
 /** Returns a job's pair of queue and concurrency key, if it has such a key. */
-export function keyOf(job: JobRequest): string | undefined {
+export function keyOf(job: JobInput): string | undefined {
   return job?.concurrency_key ? `${job.queue ?? ''}/${job.concurrency_key}` : undefined;
 }
 
 /** Returns the distinct keys. */
-export function keysOf(jobs: readonly JobRequest[]): string[] {
+export function keysOf(jobs: readonly JobInput[]): string[] {
   return [...new Set(jobs.flatMap((job) => keyOf(job) ?? []))];
 }
 

@@ -1,3 +1,4 @@
+import { awaitJob } from './job-outcome.js';
 import { type IdempotentOptions, once, path, type RequestOptions } from './request.js';
 import { type Listing, Resource } from './resource.js';
 import { guardResult } from './results.js';
@@ -6,7 +7,7 @@ import { pause, WAIT_MS } from './transport.js';
 
 const REPEAT_PAUSE_MS = 100;
 
-/** Identifies an execution. `jobs.trigger` and `executions.list` return such objects. */
+/** Identifies an execution. `jobs.trigger`, `jobs.executions` and `executions.list` return such objects. */
 export interface ExecutionId {
   job_id: string;
   scheduled_at: string;
@@ -34,8 +35,14 @@ export class Executions extends Resource {
     return (await this.transport.send<Api.ExecutionSteps>('GET', `${routeOf(id)}/steps`, options)).steps;
   }
 
+  /** Waits until a one-time job has an outcome. Rejects with a `JobFailedError` if it ends without an execution. */
+  wait(job: { readonly id: string }, options?: RequestOptions): Promise<Api.ExecutionDetails>;
   /** Waits until an execution has an outcome. To limit the wait, pass a signal such as `AbortSignal.timeout(ms)`. */
-  async wait(id: ExecutionId, options?: RequestOptions): Promise<Api.ExecutionDetails> {
+  wait(id: ExecutionId, options?: RequestOptions): Promise<Api.ExecutionDetails>;
+  async wait(id: ExecutionId | { id: string }, options?: RequestOptions): Promise<Api.ExecutionDetails> {
+    if (!('job_id' in id)) {
+      return guarded(await awaitJob(this.transport, id.id, options));
+    }
     const request = { ...options, query: { wait: `${WAIT_MS / 1000}s` }, waitMs: WAIT_MS };
     for (;;) {
       const execution = await this.transport.send<Api.ExecutionDetails>('GET', routeOf(id), request);

@@ -1,7 +1,8 @@
+import { inspect } from 'node:util';
 import type { Handler } from './leased-job.js';
 import { inRange } from './request.js';
 
-const NAME = /^[\w.~-]{1,128}$/;
+const NAME = /^[\w.:~-]{1,128}$/;
 
 /** An instance of a class whose methods are handlers. */
 export type HandlerMethods<T> = { [Name in keyof T]: T[Name] extends (...all: never[]) => unknown ? Handler : T[Name] };
@@ -29,7 +30,7 @@ export function handlersOf(source: object): Map<string, Handler> {
   const handlers = new Map<string, Handler>();
   for (const [name, member] of members) {
     if (typeof member === 'function') {
-      handlers.set(checkedName(name), member.bind(source));
+      handlers.set(checkedName('handler', name), member.bind(source));
     } else if (!isInstance) {
       throw new TypeError(`The handler "${name}" has the type ${typeof member}; expected a function`);
     }
@@ -38,9 +39,41 @@ export function handlersOf(source: object): Map<string, Handler> {
   return handlers;
 }
 
-export function checkedName(name: string): string {
-  if (typeof name !== 'string' || !NAME.test(name)) {
-    throw new TypeError(`"${name}" is not a queue or handler name; expected 1 to 128 of A-Z a-z 0-9 . _ ~ -`);
+/** The handler of one task, as `task.handler` returns it. */
+export interface TaskHandler {
+  readonly name: string;
+  readonly queue: string;
+  readonly run: Handler;
+}
+
+/** Returns the queue that the tasks share, and their handlers by name. */
+export function byName(tasks: readonly TaskHandler[]): [string, Record<string, Handler>] {
+  if (!Array.isArray(tasks) || !tasks[0] || tasks.some((each) => typeof each?.run !== 'function')) {
+    throw new TypeError(
+      `The handlers are ${inspect(tasks, { depth: 0 })}; expected a list such as [task.handler((job) => {})]`,
+    );
+  }
+  const [first] = tasks;
+  const handlers: Record<string, Handler> = Object.create(null);
+  for (const { name, queue, run } of tasks) {
+    if (queue !== first.queue) {
+      throw new TypeError(
+        `The task "${name}" has the queue "${queue}", but "${first.name}" has "${first.queue}"; start a worker for each queue`,
+      );
+    }
+    if (name in handlers) {
+      throw new TypeError(`The task "${name}" has two handlers; expected one`);
+    }
+    handlers[name] = run;
+  }
+  return [first.queue, handlers];
+}
+
+export function checkedName(kind: 'queue' | 'handler', name: string): string {
+  if (typeof name !== 'string' || !NAME.test(name) || (kind === 'queue' && name.includes(':'))) {
+    throw new TypeError(
+      `${JSON.stringify(name)} is not a ${kind} name; expected 1 to 128 of A-Z a-z 0-9 . _ ~ -${kind === 'queue' ? '' : ' :'}`,
+    );
   }
   return name;
 }

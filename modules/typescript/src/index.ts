@@ -16,7 +16,9 @@ export {
 } from './errors.js';
 export type { ExecutionId, Executions } from './executions.js';
 export type { HandlerOptions } from './handler-options.js';
-export type { HandlerMethods } from './handlers.js';
+export type { HandlerMethods, TaskHandler } from './handlers.js';
+export type { JobHandle, ResultOptions } from './job-handle.js';
+export type { JobInput } from './job-input.js';
 export type { BatchOptions, CreatedJob, EnqueuedJob, JobPatch, Jobs, ReplaceOptions } from './jobs.js';
 export {
   type FailureOptions,
@@ -29,6 +31,7 @@ export {
 } from './leased-job.js';
 export type { Leases } from './leases.js';
 export type { NamedResources, Queues } from './named-resources.js';
+export { JobCancelledError, JobFailedError, JobTimedOutError, WaitTimeoutError } from './outcome-errors.js';
 export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './request.js';
 export type { Listing, Page } from './resource.js';
 export { ResultTooLargeError } from './results.js';
@@ -42,7 +45,11 @@ export {
 } from './resumable.js';
 export type * from './schemas.js';
 export type { VerificationKey } from './signatures.js';
+export { defineTask, type Task, type TaskDefinition } from './task.js';
+export type { EnqueueOptions } from './task-enqueuer.js';
+export type { TaskChild, TaskDefaults, TaskJobOptions } from './task-options.js';
 export type { ClientOptions } from './transport.js';
+export { type Schema, type SchemaIssue, typed, ValidationError } from './validation.js';
 export { type RequestHeaders, WebhookCall } from './webhook-call.js';
 export { type VerifierOptions, WebhookVerifier } from './webhook-verifier.js';
 export type { Worker, WorkerOptions } from './worker.js';

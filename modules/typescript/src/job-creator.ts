@@ -4,9 +4,10 @@ import { Batcher, MAX_CHARACTERS, MAX_ITEMS } from './batcher.js';
 import { CreateOrder, keyOf, keysOf } from './create-order.js';
 import { ApiError, UnavailableError } from './errors.js';
 import { nextJobId } from './job-ids.js';
+import { hasSchedule, type JobInput, withTextDelay } from './job-input.js';
 import { encode } from './json.js';
 import { type IdempotentOptions, once, type RequestOptions } from './request.js';
-import type { BatchResult, Job, JobReceipt, JobRequest, JobResult } from './schemas.js';
+import type { BatchResult, Job, JobReceipt, JobResult } from './schemas.js';
 import { abortable } from './timing.js';
 import type { Answer, Transport } from './transport.js';
 
@@ -18,16 +19,6 @@ const MIN_SPLIT_CREATES = 32;
 const SHORTEST_RETENTION_MS = 60_000;
 /** The keys that need no escaping in JSON or in a header. */
 const PLAIN_KEY = /^[\w.:@/+=~-]{1,255}$/;
-const SCHEDULES = [
-  'delay',
-  'timestamp',
-  'cron_expression',
-  'interval',
-  'fixed_delay',
-  'rrule',
-  'after',
-  'manual',
-] as const;
 
 interface PendingCreate {
   json: string;
@@ -46,8 +37,8 @@ interface Group {
   characters: number;
 }
 
-export function encodeJob(job: JobRequest): string {
-  return encode(job, Boolean(job?.handler));
+export function encodeJob(job: JobInput): string {
+  return encode(withTextDelay(job), Boolean(job?.handler));
 }
 
 /** Returns the part of a batch's result that answers a call, or undefined if the call must be sent again. */
@@ -74,11 +65,11 @@ export class JobCreator {
     this.#transport = transport;
   }
 
-  async create(job: JobRequest, options: IdempotentOptions = {}): Promise<Answer<Job>> {
+  async create(job: JobInput, options: IdempotentOptions = {}): Promise<Answer<Job>> {
     return this.#submit(job, once(options, this.#transport.timeoutMs), false) as Promise<Answer<Job>>;
   }
 
-  enqueue(job: JobRequest, given: IdempotentOptions = {}): Promise<Answer<JobReceipt>> {
+  enqueue(job: JobInput, given: IdempotentOptions = {}): Promise<Answer<JobReceipt>> {
     if (typeof job !== 'object' || job === null || Symbol.iterator in job || job instanceof Promise) {
       throw new TypeError(`The job is ${inspect(job, { depth: -1 })}; expected one object, such as { queue, handler }`);
     }
@@ -88,12 +79,12 @@ export class JobCreator {
     const options = needsKey ? once(given, timeoutMs) : given;
     // With a key, a repeated call must have the same body.
     const id = job.id ?? (options.idempotencyKey === undefined ? nextJobId() : undefined);
-    const delay = SCHEDULES.some((field) => (job[field] ?? false) !== false) ? job.delay : '0s';
+    const delay = hasSchedule(job) ? job.delay : '0s';
     // Adding fields after a spread is several times slower.
     return this.#submit(Object.assign({}, job, { id, delay }), options, true);
   }
 
-  #submit(job: JobRequest, options: IdempotentOptions, minimal: boolean): Promise<Answer<JobReceipt>> {
+  #submit(job: JobInput, options: IdempotentOptions, minimal: boolean): Promise<Answer<JobReceipt>> {
     const json = encodeJob(job);
     const { idempotencyKey, signal, timeoutMs } = options;
     const isRefused = performance.now() - this.#refusedAt < REFUSAL_PAUSE_MS;
@@ -120,7 +111,7 @@ export class JobCreator {
   }
 
   /** Sends a request that creates `jobs` after the earlier ones that share a concurrency key with them. */
-  inOrder<T>(jobs: readonly JobRequest[], options: RequestOptions, send: () => Promise<T>): Promise<T> {
+  inOrder<T>(jobs: readonly JobInput[], options: RequestOptions, send: () => Promise<T>): Promise<T> {
     const keys = keysOf(jobs);
     keys.forEach((key) => this.#openGroups.delete(key));
     return keys.length === 0

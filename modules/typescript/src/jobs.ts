@@ -1,7 +1,9 @@
 import { NotFoundError } from './errors.js';
+import type { ExecutionId } from './executions.js';
 import { encodeJob, JobCreator } from './job-creator.js';
+import { type JobInput, withTextDelay } from './job-input.js';
 import { type IdempotentOptions, once, path, type RequestOptions, type RevisionOptions } from './request.js';
-import { type Listing, Resource } from './resource.js';
+import { Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
 import type { TransportRequest } from './transport.js';
 
@@ -10,6 +12,7 @@ const MAX_BATCH_REPEATS = 3;
 /** A JSON merge patch: objects are merged, and `null` removes a field. */
 export type JobPatch = { [Field in keyof Api.JobRequest]?: Patch<Api.JobRequest[Field]> };
 type Patch<T> = null | (T extends Date | unknown[] ? T : T extends object ? { [Key in keyof T]?: Patch<T[Key]> } : T);
+type PatchInput = Omit<JobPatch, 'delay'> & { delay?: string | number | null | undefined };
 
 export interface BatchOptions extends IdempotentOptions {
   /** Stores all jobs or none. */
@@ -33,14 +36,14 @@ export interface CreatedJob extends Api.Job {
   readonly created?: boolean;
 }
 
-/** The operations on jobs. */
+/** The operations on jobs. The last overload of a method is its released signature. */
 export class Jobs extends Resource {
   readonly #creator = new JobCreator(this.transport);
 
   /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
-  create(job: Api.JobRequest, options?: IdempotentOptions): Promise<CreatedJob>;
+  create(job: JobInput, options?: IdempotentOptions): Promise<CreatedJob>;
   create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job>;
-  async create(job: Api.JobRequest, options?: IdempotentOptions): Promise<CreatedJob> {
+  async create(job: JobInput, options?: IdempotentOptions): Promise<CreatedJob> {
     const { body, status } = await this.#creator.create(job, options);
     return Object.defineProperty(body, 'created', { value: status === 201 });
   }
@@ -49,13 +52,15 @@ export class Jobs extends Resource {
    * Creates a job that runs now, unless it has a schedule such as `delay`. It costs less than `create`, and returns only
    * the ID. Retries create one job, provided that nobody deletes or replaces the job before the promise resolves.
    */
-  async enqueue(job: Api.JobRequest, options?: IdempotentOptions): Promise<EnqueuedJob> {
+  async enqueue(job: JobInput, options?: IdempotentOptions): Promise<EnqueuedJob> {
     const { body, status } = await this.#creator.enqueue(job, options);
     return { id: body.id, created: status === 201, duplicate: body.duplicate === true };
   }
 
   /** Creates up to 10,000 jobs in one request. Unless it is `atomic`, check `refused` in the result. */
-  async createMany(jobs: readonly Api.JobRequest[], options: BatchOptions = {}): Promise<Api.BatchResult> {
+  createMany(jobs: readonly JobInput[], options?: BatchOptions): Promise<Api.BatchResult>;
+  createMany(jobs: readonly Api.JobRequest[], options?: BatchOptions): Promise<Api.BatchResult>;
+  async createMany(jobs: readonly JobInput[], options: BatchOptions = {}): Promise<Api.BatchResult> {
     if (jobs.length === 0) {
       return { results: [], created: 0, existing: 0, refused: 0 };
     }
@@ -77,8 +82,10 @@ export class Jobs extends Resource {
   }
 
   /** Validates a job and returns its first scheduled times, without storing it. */
-  async preview(job: Api.JobRequest, options?: RequestOptions): Promise<Api.Preview> {
-    return this.act('/jobs?dry_run=true', job, options);
+  preview(job: JobInput, options?: RequestOptions): Promise<Api.Preview>;
+  preview(job: Api.JobRequest, options?: RequestOptions): Promise<Api.Preview>;
+  async preview(job: JobInput, options?: RequestOptions): Promise<Api.Preview> {
+    return this.act('/jobs?dry_run=true', withTextDelay(job), options);
   }
 
   async get(id: string, options?: RequestOptions): Promise<Api.Job> {
@@ -102,15 +109,22 @@ export class Jobs extends Resource {
   }
 
   /** Creates the job with this ID, or replaces it. */
-  async put(id: string, job: Api.JobRequest, options?: ReplaceOptions): Promise<Api.Job> {
+  put(id: string, job: JobInput, options?: ReplaceOptions): Promise<Api.Job>;
+  put(id: string, job: Api.JobRequest, options?: ReplaceOptions): Promise<Api.Job>;
+  async put(id: string, job: JobInput, options?: ReplaceOptions): Promise<Api.Job> {
     const route = path`/jobs/${id}`;
     const request = { ...once(options, this.transport.timeoutMs), json: encodeJob(job) };
     return this.#creator.inOrder([job], request, () => this.transport.send('PUT', route, request));
   }
 
   /** Changes only the given fields. */
-  async update(id: string, patch: JobPatch, options?: ReplaceOptions): Promise<Api.Job> {
-    return this.transport.send('PATCH', path`/jobs/${id}`, { ...once(options, this.transport.timeoutMs), body: patch });
+  update(id: string, patch: PatchInput, options?: ReplaceOptions): Promise<Api.Job>;
+  update(id: string, patch: JobPatch, options?: ReplaceOptions): Promise<Api.Job>;
+  async update(id: string, patch: PatchInput, options?: ReplaceOptions): Promise<Api.Job> {
+    return this.transport.send('PATCH', path`/jobs/${id}`, {
+      ...once(options, this.transport.timeoutMs),
+      body: withTextDelay(patch),
+    });
   }
 
   /** Deletes the job and its history. */
@@ -168,7 +182,17 @@ export class Jobs extends Resource {
   }
 
   /** Lists the job's history, newest first. */
+  executions(
+    id: string,
+    query?: Api.ListExecutionsQuery,
+    options?: RequestOptions,
+  ): Listing<Api.Execution & ExecutionId>;
+  executions(id: string, query?: Api.ListExecutionsQuery, options?: RequestOptions): Listing<Api.Execution>;
   executions(id: string, query?: Api.ListExecutionsQuery, options?: RequestOptions): Listing<Api.Execution> {
-    return this.paged(path`/jobs/${id}/executions`, 'executions', query, options);
+    const history = this.paged<Api.Execution>(path`/jobs/${id}/executions`, 'executions', query, options);
+    return new Listing(async (cursor) => {
+      const page = await history.page(cursor);
+      return { ...page, items: page.items.map((each) => ({ job_id: id, ...each })) };
+    });
   }
 }

@@ -10,9 +10,15 @@ import { Listing } from './resource.js';
 import type { ChildGroup, ChildJob, ChildrenOptions, StepContext } from './resumable.js';
 import type * as Api from './schemas.js';
 import { type EncodedChild, type StepHost, StepRequests } from './step-requests.js';
+import { checkTask, type UntypedTask } from './task.js';
+import { childJobs, withParsedResults } from './task-children.js';
+import type { TaskChild } from './task-options.js';
+import { ValidationError } from './validation.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
 const MAX_CHILDREN = 100_000;
+
+type ChildJobs = Iterable<ChildJob> | AsyncIterable<ChildJob>;
 
 /** Runs the steps and waits of one lease. It is created when the handler first uses one. */
 export class LeaseSteps {
@@ -99,22 +105,27 @@ export class LeaseSteps {
     Object.assign(this.#host.job, { suspended: this.pass.suspension !== undefined });
   }
 
-  children(name: string, jobs: Iterable<ChildJob>, { timeout }: ChildrenOptions = {}): Promise<ChildGroup> {
+  children(name: string, jobs: ChildJobs, { timeout }: ChildrenOptions = {}, task?: UntypedTask): Promise<ChildGroup> {
     return this.pass.run(name, 'children', async (stored) => {
       if (stored?.done) {
-        return this.#group(stored);
+        return this.#group(stored, task);
       }
       if (!stored?.sealed) {
-        await this.#requests.addChildren(name, this.#encoded(name, jobs));
+        const children = await this.#encoded(name, jobs).catch((error: unknown) => {
+          throw error instanceof ValidationError
+            ? this.pass.reject(`the group "${name}" was rejected: ${error.message}`)
+            : error;
+        });
+        await this.#requests.addChildren(name, children);
       }
       throw this.#suspend({ children: name, timeout: timeout?.toString() });
     });
   }
 
   /** Converts all children before the first is created. */
-  #encoded(name: string, jobs: Iterable<ChildJob>): EncodedChild[] {
+  async #encoded(name: string, jobs: ChildJobs): Promise<EncodedChild[]> {
     const children = new Map<string, EncodedChild>();
-    for (const job of jobs) {
+    for await (const job of jobs) {
       const key = typeof job.key === 'number' ? String(job.key) : job.key;
       this.pass.checkName('child key', key);
       if (children.has(key)) {
@@ -129,7 +140,7 @@ export class LeaseSteps {
     return [...children.values()];
   }
 
-  #group(step: Api.Step): ChildGroup {
+  #group(step: Api.Step, task: UntypedTask | undefined): ChildGroup {
     const { total = 0, completed = 0, failed = 0, timeout = 0, open = 0 } = step;
     const { cancelled = 0, missed = 0, skipped = 0, unknown = 0 } = step;
     const counts = { total, completed, failed, timeout, open, cancelled, missed, skipped, unknown };
@@ -140,7 +151,11 @@ export class LeaseSteps {
         throw new JobFailure(message + (timedOut ? ' before its timeout' : ''), { final: true });
       }
     };
-    const results = () => new Listing((cursor) => this.#requests.children(step.name, cursor));
+    const results = () =>
+      new Listing(async (cursor) => {
+        const page = await this.#requests.children(step.name, cursor);
+        return task ? withParsedResults(task, page) : page;
+      });
     return { ...counts, timedOut, throwIfIncomplete, results };
   }
 }
@@ -158,7 +173,15 @@ export function resumable(steps: () => LeaseSteps): Resumable {
     step: (name, work) => call(() => steps().step(name, work)),
     sleep: (name, duration) => call(() => steps().sleep(name, duration)),
     snooze: (delay) => call(() => steps().snooze(delay)),
-    children: (name, jobs, options) => call(() => steps().children(name, jobs, options)),
+    children: (name: string, source: object, ...rest: (object | undefined)[]) =>
+      call(() => {
+        if (Symbol.iterator in source) {
+          return steps().children(name, source as Iterable<ChildJob>, rest[0]);
+        }
+        const task = source as UntypedTask;
+        checkTask(task);
+        return steps().children(name, childJobs(task, rest[0] as Iterable<TaskChild<unknown>>), rest[1], task);
+      }),
     suspended: false,
   };
 }

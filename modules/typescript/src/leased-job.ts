@@ -1,8 +1,10 @@
 import { ScheduledDbError } from './errors.js';
 import type { ChildGroup, ChildJob, ChildrenOptions, StepContext, Stored } from './resumable.js';
 import type { Predecessor } from './schemas.js';
+import type { TaskDefinition } from './task.js';
+import type { Fixed, TaskChild } from './task-options.js';
 
-/** One attempt of a job, as its handler sees it. The types of the payload and the checkpoint are not checked. */
+/** One attempt of a job, as its handler sees it. Only a task's schema checks the type of the payload. */
 export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly id: string;
   /** The name of the job's handler, or an empty string for a callback. */
@@ -12,6 +14,11 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly scheduledAt: Date;
   /** Starts at 1. */
   readonly attempt: number;
+  /**
+   * Whether the retry policy allows no further attempt, also after a redelivery. `retry.max_age` or a recurring job's
+   * next execution can end the retries without this notice. Always false for a callback, and with a 1.1 server.
+   */
+  readonly isLastAttempt: boolean;
   /** Is higher for each later attempt. Store it with your writes, and reject lower ones. */
   readonly fence: number;
   /** The job's payload. */
@@ -44,6 +51,13 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
     jobs: Iterable<ChildJob>,
     options?: ChildrenOptions,
   ): Promise<ChildGroup<Result>>;
+  /** Creates children that run a task, with its types, queue and defaults. */
+  children<Payload, ParsedResult>(
+    name: string,
+    task: TaskDefinition<Payload, unknown, unknown, ParsedResult>,
+    jobs: Iterable<TaskChild<Fixed<Payload>>>,
+    options?: ChildrenOptions,
+  ): Promise<ChildGroup<ParsedResult>>;
   /** Whether the handler has ended in a wait. For middleware, `next()` then resolves. */
   readonly suspended: boolean;
 }

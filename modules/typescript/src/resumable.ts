@@ -1,4 +1,5 @@
 import { ScheduledDbError } from './errors.js';
+import type { JobInput } from './job-input.js';
 import type { Listing } from './resource.js';
 import type * as Api from './schemas.js';
 
@@ -21,7 +22,7 @@ type AsJson<T> = T extends { toJSON(): infer Json }
         : T;
 
 /** A one-time job, with a key that is unique in its group. By default, it is due now, and a handler has the parent's queue. */
-export type ChildJob = Omit<Api.JobRequest, 'id' | 'after' | 'unique_key'> & { key: string | number };
+export type ChildJob = Omit<JobInput, 'id' | 'after' | 'unique_key'> & { key: string | number };
 
 export interface ChildrenOptions {
   /** How long to wait before the remaining children are cancelled. Default: `24h`. */

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ScheduledDb } from './client.js';
 import { ApiError, ScheduledDbError } from './errors.js';
-import type { HandlerMethods } from './handlers.js';
+import type { HandlerMethods, TaskHandler } from './handlers.js';
 import { findJava } from './java-finder.js';
 import type { Handler } from './leased-job.js';
 import type { Worker, WorkerOptions } from './worker.js';
@@ -99,10 +99,14 @@ export class TestNode {
   }
 
   /** Starts a worker that stops when the node is reset or stopped, and waits until the node knows it. */
+  work(handlers: readonly TaskHandler[], options?: WorkerOptions): Promise<Worker>;
   work(queue: string, handlers: Record<string, Handler>, options?: WorkerOptions): Promise<Worker>;
   work<T extends object>(queue: string, handlers: T & HandlerMethods<T>, options?: WorkerOptions): Promise<Worker>;
-  async work(queue: string, handlers: object, options?: WorkerOptions): Promise<Worker> {
-    const worker = this.client.work(queue, handlers, { shutdownTimeoutMs: 0, ...options });
+  async work(first: string | readonly TaskHandler[], second: object = {}, third?: WorkerOptions): Promise<Worker> {
+    const worker =
+      typeof first === 'object'
+        ? this.client.work(first, { shutdownTimeoutMs: 0, ...second })
+        : this.client.work(first, second, { shutdownTimeoutMs: 0, ...third });
     this.#workers.push(worker);
     await worker.ready;
     return worker;

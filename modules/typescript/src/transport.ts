@@ -28,6 +28,8 @@ export interface ClientOptions {
   cert?: string | undefined;
   /** The private key of `cert`, in PEM. */
   key?: string | undefined;
+  /** A forward proxy for all requests: `http://[USER:PASSWORD@]HOST[:PORT]`. */
+  proxy?: string | undefined;
   /** Further headers for every request, for example for a proxy. */
   headers?: Record<string, string> | undefined;
   /** Creates an HTTP agent. Return a new one for each call, so that heartbeats keep their own connections. */

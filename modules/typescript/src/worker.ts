@@ -76,7 +76,7 @@ export class Worker {
     this.#transport = transport;
     this.#reporter = reporter;
     this.#handlers = handlersOf(handlers);
-    this.#queue = checkedName(queue);
+    this.#queue = checkedName('queue', queue);
     this.#name = options.name ?? `${hostname().slice(0, 100)}-${process.pid}`;
     inRange('The length of name', this.#name.length, 1, 128);
     this.#concurrency = inRange('concurrency', options.concurrency ?? 10, 1, 100_000);
@@ -270,6 +270,7 @@ function factsOf(lease: Api.GrantedLease): JobFacts {
     webhookId: lease.webhook_id,
     scheduledAt: new Date(lease.scheduled_at),
     attempt: lease.attempt,
+    isLastAttempt: lease.last_attempt === true,
     fence: lease.fence,
     data: lease.data,
     checkpoint: lease.checkpoint ?? undefined,

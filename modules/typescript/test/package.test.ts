@@ -9,7 +9,6 @@ import { after, before, describe, it } from 'node:test';
 import { promisify } from 'node:util';
 import { TestNode } from '../src/testing.js';
 import { PACKAGE } from './support/openapi.js';
-import { until } from './support/until.js';
 
 const read = (name: string) => readFileSync(`${PACKAGE}../../docs/${name}.md`, 'utf8');
 const page = read('sdks/typescript');
@@ -35,6 +34,7 @@ describe('the package', () => {
     await run('npm', 'install', '--offline', '--no-audit', `./${archive}`);
     assert.deepEqual(readdirSync(join(project, 'node_modules')), ['.package-lock.json', 'scheduled-db']);
     symlinkSync(`${PACKAGE}../../node_modules/@opentelemetry`, join(project, 'node_modules/@opentelemetry'));
+    symlinkSync(`${PACKAGE}../../node_modules/zod`, join(project, 'node_modules/zod'));
   });
   after(() => rmSync(project, { recursive: true }));
 
@@ -43,18 +43,8 @@ describe('the package', () => {
     t.after(() => node.stop());
     const [code = ''] = blocks('js');
     assert.ok(code.split('\n').length < 20);
-    write('reminder.mjs', code.replace('http://localhost:8080', node.url));
-    let isRunning = true;
-    const output = run('node', 'reminder.mjs').finally(() => {
-      isRunning = false;
-    });
-    await until(
-      'the example creates its job',
-      () => node.client.jobs.list().page(),
-      ({ items }) => items.length > 0 || !isRunning,
-    );
-    await node.advance('1s');
-    assert.equal(await output, blocks('text')[0]);
+    write('greet.mjs', code.replace('http://localhost:8080', node.url));
+    assert.equal(await run('node', 'greet.mjs'), blocks('text')[0]);
     assert.equal((await node.client.jobs.list().toArray())[0]?.status, 'completed');
   });
 

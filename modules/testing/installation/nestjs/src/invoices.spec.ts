@@ -1,7 +1,7 @@
 import { Test, type TestingModule } from '@nestjs/testing';
 import { ScheduledDb } from 'scheduled-db';
 import { TestNode } from 'scheduled-db/testing';
-import { Invoices, InvoicesModule } from './invoices';
+import { Invoices, InvoicesModule, sendInvoice } from './invoices';
 
 const TIMEOUT_MS = 60_000;
 
@@ -41,7 +41,7 @@ it(
     expect(invoices.sent).not.toContain(2);
     await node.advance('1d');
     expect(invoices.sent).toContain(2);
-    expect((await job.result()).number).toBe('INV-2');
+    expect((await node.client.job(sendInvoice, job.id).result()).number).toBe('INV-2');
   },
   TIMEOUT_MS,
 );

@@ -1,5 +1,5 @@
 import { Injectable, Module, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
-import { ScheduledDb, type Worker } from 'scheduled-db';
+import { defineTask, ScheduledDb, type Worker } from 'scheduled-db';
 
 export interface Order {
   id: number;
@@ -7,6 +7,8 @@ export interface Order {
 export interface Invoice {
   number: string;
 }
+
+export const sendInvoice = defineTask<Order, Invoice>({ name: 'send-invoice', queue: 'invoices' });
 
 @Injectable()
 export class Invoices implements OnModuleInit, OnModuleDestroy {
@@ -16,7 +18,7 @@ export class Invoices implements OnModuleInit, OnModuleDestroy {
   constructor(private readonly db: ScheduledDb) {}
 
   async onModuleInit() {
-    this.worker = this.db.work('invoices', { send: (job) => this.handle(job.data as Order) });
+    this.worker = this.db.work([sendInvoice.handler((job) => this.handle(job.data))]);
     await this.worker.ready;
   }
 
@@ -24,12 +26,8 @@ export class Invoices implements OnModuleInit, OnModuleDestroy {
     await this.worker?.stop();
   }
 
-  async send(order: Order, delay = '0s') {
-    const job = await this.db.jobs.create({ queue: 'invoices', handler: 'send', payload: order, delay });
-    return {
-      result: async () =>
-        (await this.db.executions.wait({ job_id: job.id, scheduled_at: job.timestamp as string })).result as Invoice,
-    };
+  send(order: Order, delay?: string) {
+    return this.db.enqueue(sendInvoice, order, { delay });
   }
 
   private handle(order: Order): Invoice {

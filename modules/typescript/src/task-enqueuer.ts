@@ -1,0 +1,44 @@
+import { keyOf } from './create-order.js';
+import type { EnqueuedJob, Jobs } from './jobs.js';
+import type { IdempotentOptions } from './request.js';
+import { checkTask, type UntypedTask } from './task.js';
+import { checkOptions, type OneTimeOptions, requestOf } from './task-options.js';
+import { abortable } from './timing.js';
+import { storable } from './validation.js';
+
+export type EnqueueOptions = OneTimeOptions & IdempotentOptions;
+
+/** Validates and enqueues the jobs of tasks. Asynchronous validation doesn't reorder the jobs of a concurrency key. */
+export class TaskEnqueuer {
+  readonly #jobs: Jobs;
+  /** By concurrency key: resolves when the last waiting call has been passed on or rejected. */
+  readonly #turns = new Map<string, Promise<unknown>>();
+
+  constructor(jobs: Jobs) {
+    this.#jobs = jobs;
+  }
+
+  async enqueue(task: UntypedTask, payload: unknown, options: EnqueueOptions = {}): Promise<EnqueuedJob> {
+    checkTask(task);
+    checkOptions(options);
+    const { signal, timeoutMs, idempotencyKey, ...fields } = options;
+    const request = requestOf(task, undefined, fields);
+    const { copy, pending } = storable(task, 'payload', payload);
+    request.payload = copy;
+    const send = () => this.#jobs.enqueue(request, { signal, timeoutMs, idempotencyKey });
+    const key = keyOf(request);
+    const earlier = key === undefined ? undefined : this.#turns.get(key);
+    if (!pending && !earlier) {
+      return send();
+    }
+    const ready = abortable(Promise.all([earlier, pending]), signal);
+    const sent = ready.then(send);
+    if (key !== undefined) {
+      const turn: Promise<unknown> = Promise.allSettled([earlier, ready]).then(
+        () => this.#turns.get(key) === turn && this.#turns.delete(key),
+      );
+      this.#turns.set(key, turn);
+    }
+    return sent;
+  }
+}
