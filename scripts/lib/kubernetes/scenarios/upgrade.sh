@@ -31,6 +31,8 @@ kubectl delete --filename k8s/replica-guard.yaml
 
 documented operating.md 'Replace the pods'
 documented operating.md 'release-replicas'
+# With the gitops component, every `scripts/deploy apply` repeats this step.
+documented operating.md 'release-replicas'
 sed -i "/^components:/i images: [{name: scheduled-db, newName: registry.example.com/scheduled-db, newTag: $(project_version)}]" \
   k8s/overlays/production-gitops/kustomization.yaml
 kubectl apply --kustomize k8s/overlays/production-gitops
