@@ -1,7 +1,9 @@
 # The defaults match the production overlay without its monitoring stack.
 image:
+  # global.imageRegistry is prepended to this and to backups.rcloneImage, unless they name a registry.
   repository: scheduled-db
-  # Defaults to the chart's appVersion, which is also the tag of `scripts/container build`.
+  # Defaults to the chart's appVersion, which is also the tag of `scripts/container build`. Set it, so that changing
+  # another value with a newer chart keeps the image.
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
@@ -13,7 +15,8 @@ enabled: true
 # the installation: another name is another cluster, with empty volumes.
 fullnameOverride: ""
 
-# The value of the label `environment`, which is part of every selector. Defaults to fullnameOverride or the release name.
+# The value of the label `environment`, which is part of every selector. It must be unique in the namespace, and can't be
+# changed after the installation. Defaults to the release name, or to fullnameOverride if that changes the name.
 environment: ""
 
 # The number of nodes. With autoscaling, it is the minimum.
@@ -44,6 +47,9 @@ settings:
   SHUTDOWN_TIMEOUT: 20s
   LOG_LEVEL: warn
   LOG_FORMAT: json
+
+# The time that a node has to stop. 0 means SHUTDOWN_TIMEOUT plus 120 seconds.
+terminationGracePeriodSeconds: 0
 
 # Further environment variables, such as those from a Secret, in the syntax of a container's `env`.
 env: []
@@ -130,6 +136,7 @@ tolerations: []
 
 # The following values apply only to the nodes.
 
+# These replace the chart's annotations of the same name.
 podAnnotations: {}
 priorityClassName: ""
 # Without a podAntiAffinity of your own, the nodes prefer different machines.

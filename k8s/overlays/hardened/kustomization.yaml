@@ -4,6 +4,9 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../production
+images:
+  - name: scheduled-db
+    newTag: 1.1.0
 # The components add resources, which need the namespace, labels and prefix that production's resources already have.
 namespace: default
 labels:

@@ -3,10 +3,14 @@
 therefore be absent, so the templates must supply its default.
 */}}
 
+{{/* Ignores a subchart's alias, because chart 1.1 did, and another name is another cluster. */}}
+{{- define "scheduled-db.defaultName" -}}
+{{- ternary .Release.Name (printf "%s-scheduled-db" .Release.Name) (hasSuffix "scheduled-db" .Release.Name) -}}
+{{- end }}
+
 {{/* The name of the StatefulSet, and the prefix of all other names. */}}
 {{- define "scheduled-db.name" -}}
-{{- $name := ternary .Release.Name (printf "%s-scheduled-db" .Release.Name) (hasSuffix "scheduled-db" .Release.Name) -}}
-{{- $name = .Values.fullnameOverride | default $name -}}
+{{- $name := .Values.fullnameOverride | default (include "scheduled-db.defaultName" .) -}}
 {{- if gt (len $name) 45 -}}
 {{- fail (printf "the release name %q is too long: %q must have at most 45 characters" .Release.Name $name) -}}
 {{- end -}}
@@ -14,7 +18,9 @@ therefore be absent, so the templates must supply its default.
 {{- end }}
 
 {{- define "scheduled-db.environment" -}}
-environment: {{ .Values.environment | default .Values.fullnameOverride | default .Release.Name | quote }}
+{{- $name := include "scheduled-db.name" . -}}
+{{- $default := ternary .Release.Name $name (eq $name (include "scheduled-db.defaultName" .)) -}}
+environment: {{ .Values.environment | default $default | quote }}
 {{- end }}
 
 {{- define "scheduled-db.selector" -}}
@@ -41,19 +47,18 @@ metadata:
     {{- include "scheduled-db.labels" $root | nindent 4 }}
 {{- end }}
 
-{{- define "scheduled-db.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{/* Adds global.imageRegistry to an image that names no registry. The argument is a list of the root context and the image. */}}
+{{- define "scheduled-db.withRegistry" -}}
+{{- $registry := get ((first .).Values.global | default dict) "imageRegistry" -}}
+{{- if and $registry (not (regexMatch "^(localhost|[^/]*[.:][^/]*)/" (last .))) }}{{ trimSuffix "/" $registry }}/{{ end -}}
+{{- last . -}}
 {{- end }}
 
-{{/* The ConfigMap's data. */}}
-{{- define "scheduled-db.settings" -}}
-{{- $fixed := dict "DISCOVERY_STRATEGY" "kubernetes" "RAFT_PORT" "7000" "HTTP_PORT" "8080" "DATA_DIR" "/data" -}}
-{{- range $name, $_ := $fixed -}}
-{{- if hasKey $.Values.settings $name }}{{ fail (printf "settings.%s can't be set: the chart depends on it" $name) }}{{ end -}}
-{{- end -}}
-{{- $defaults := dict "BOOTSTRAP_EXPECT" .Values.replicas -}}
-{{- range $name, $value := mergeOverwrite $defaults .Values.settings $fixed }}
-{{- /* Helm reads numbers as floats, and would print a million as 1e+06. */}}
-{{ $name }}: {{ ternary (int64 $value) $value (kindIs "float64" $value) | quote }}
+{{- define "scheduled-db.image" -}}
+{{ include "scheduled-db.withRegistry" (list . .Values.image.repository) }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
+
+{{/* Prints a scalar as it was written. Helm reads numbers as floats, and would print a million as 1e+06. */}}
+{{- define "scheduled-db.text" -}}
+{{- if kindIs "string" . }}{{ . }}{{ else }}{{ toJson . }}{{ end -}}
 {{- end }}

@@ -7,6 +7,13 @@
 {{- toJson $result -}}
 {{- end }}
 
+{{/* Like scheduled-db.override, but prints YAML whose values are all strings. */}}
+{{- define "scheduled-db.annotations" -}}
+{{- $all := include "scheduled-db.override" . | fromJson -}}
+{{- range $name, $value := $all }}{{ $_ := set $all $name (include "scheduled-db.text" $value) }}{{ end -}}
+{{- toYaml $all -}}
+{{- end }}
+
 {{- define "scheduled-db.podSecurityContext" -}}
 {{- $defaults := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
 {{- if not .Values.assignedUid -}}

@@ -1,5 +1,5 @@
-# Argo CD renders the chart without cluster access, so the chart can't see that autoscaling.enabled has changed. Updating
-# this object fails instead, which ends the sync before it removes the StatefulSet's replicas.
+# Argo CD renders the chart without cluster access, so the chart can't see that one of these values has changed. Updating
+# this object fails instead, which ends the sync before it removes the StatefulSet's replicas or changes a selector.
 apiVersion: v1
 kind: ConfigMap
 {{ include "scheduled-db.metadata" (list . "-autoscaling-guard") }}
@@ -10,3 +10,4 @@ kind: ConfigMap
 immutable: true
 data:
   autoscaling.enabled: {{ quote .Values.autoscaling.enabled }}
+  {{- include "scheduled-db.environment" . | nindent 2 }}

@@ -2,6 +2,7 @@
 {{- $name := include "scheduled-db.name" . }}
 {{- $backups := .Values.backups }}
 {{- $tls := .Values.certificatesSecretName }}
+{{- $needsCertificate := include "scheduled-db.requiresClientCertificates" . }}
 {{- $labels := include "scheduled-db.backupLabels" (list . "backup") }}
 {{- $defaults := dict "create" false "name" (printf "%s-backup" $name) }}
 {{- $account := include "scheduled-db.account" (list "backups.serviceAccount" $backups.serviceAccount $defaults) | fromJson }}
@@ -30,13 +31,9 @@ spec:
       labels:
         {{- include "scheduled-db.podLabels" (list . (set (fromYaml $labels) "scheduled-db-client" "backup")) | nindent 8 }}
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9102"
-        prometheus.io/path: /metrics.txt
-        scheduled-db/settings-hash: {{ .Files.Get "backups/backups.sh" | sha256sum | quote }}
-        {{- with $backups.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/port" "9102" "prometheus.io/path" "/metrics.txt" }}
+        {{- $_ := set $annotations "scheduled-db/settings-hash" (.Files.Get "backups/backups.sh" | sha256sum) }}
+        {{- include "scheduled-db.annotations" (list $annotations $backups.podAnnotations) | nindent 8 }}
     spec:
       {{- with $account.name }}
       serviceAccountName: {{ quote . }}
@@ -55,7 +52,7 @@ spec:
       securityContext: {{ include "scheduled-db.podSecurityContext" . }}
       initContainers:
         - name: rclone
-          image: {{ quote $backups.rcloneImage }}
+          image: {{ include "scheduled-db.withRegistry" (list . $backups.rcloneImage) | quote }}
           command: [cp, /usr/local/bin/rclone, /tools/]
           resources:
             requests: {cpu: 10m, memory: 32Mi}
@@ -97,6 +94,11 @@ spec:
             {{- if $tls }}
             - {name: SCHEDULED_DB_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
             {{- end }}
+            {{- if $needsCertificate }}
+            - {name: TLS_CERT_FILE, value: /etc/scheduled-db/certificates/tls.crt}
+            - {name: TLS_KEY_FILE, value: /etc/scheduled-db/certificates/tls.key}
+            - {name: TLS_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
+            {{- end }}
           resources:
             requests: {cpu: 10m, memory: 64Mi}
             limits: {cpu: 500m, memory: 512Mi}
@@ -133,7 +135,9 @@ spec:
         - name: node-ca
           secret:
             secretName: {{ quote $tls }}
+            {{- if not $needsCertificate }}
             items: [{key: ca.crt, path: ca.crt}]
+            {{- end }}
         {{- end }}
         {{- with $backups.extraVolumes }}
         {{- toYaml . | nindent 8 }}

@@ -7,7 +7,7 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 {{ include "scheduled-db.metadata" (list . "") }}
   annotations:
-    {{- mergeOverwrite $annotations .Values.ingress.annotations | toYaml | nindent 4 }}
+    {{- include "scheduled-db.annotations" (list $annotations .Values.ingress.annotations) | nindent 4 }}
 spec:
   {{- with .Values.ingress.className }}
   ingressClassName: {{ quote . }}

@@ -5,17 +5,13 @@
 {{- if and .Values.apiKeys (not .Values.secretName) }}
 {{- fail "apiKeys is true, so secretName must name a Secret with ADMIN_KEY and CLUSTER_TOKEN" }}
 {{- end }}
-{{- /* Removing the replicas field, in an upgrade or a rollback, would scale the cluster down to one node. */}}
-{{- $autoscaled := toString .Values.autoscaling.enabled }}
-{{- $installed := dig "metadata" "annotations" "scheduled-db/autoscaled" $autoscaled (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
-{{- if ne $installed $autoscaled }}
-{{- fail (printf "autoscaling.enabled is %s, but must stay %s; see \"Enabling autoscaling later\" in k8s/helm.md" $autoscaled $installed) }}
-{{- end }}
+{{- include "scheduled-db.checkAliases" . }}
+{{- include "scheduled-db.checkUpgrade" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "scheduled-db.metadata" (list . "") }}
   annotations:
-    scheduled-db/autoscaled: {{ quote $autoscaled }}
+    scheduled-db/autoscaled: {{ quote .Values.autoscaling.enabled }}
 spec:
   serviceName: {{ $name }}
   {{- if not .Values.autoscaling.enabled }}
@@ -33,17 +29,11 @@ spec:
       labels:
         {{- include "scheduled-db.podLabels" (list . (include "scheduled-db.labels" . | fromYaml)) | nindent 8 }}
       annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8080"
-        prometheus.io/path: /metrics
-        {{- if $tls }}
-        prometheus.io/scheme: https
-        {{- end }}
+        {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/port" "8080" "prometheus.io/path" "/metrics" }}
+        {{- if $tls }}{{ $_ := set $annotations "prometheus.io/scheme" "https" }}{{ end }}
         {{- /* Not a hash of the ConfigMap, whose BOOTSTRAP_EXPECT follows replicas but matters only to empty nodes. */}}
-        scheduled-db/settings-hash: {{ toJson .Values.settings | sha256sum | quote }}
-        {{- with .Values.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- $_ := set $annotations "scheduled-db/settings-hash" (toJson .Values.settings | sha256sum) }}
+        {{- include "scheduled-db.annotations" (list $annotations .Values.podAnnotations) | nindent 8 }}
     spec:
       serviceAccountName: {{ $account.name | quote }}
       {{- if not $account.create }}
@@ -63,7 +53,7 @@ spec:
       priorityClassName: {{ toJson . }}
       {{- end }}
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 140
+      terminationGracePeriodSeconds: {{ include "scheduled-db.gracePeriod" . }}
       securityContext: {{ include "scheduled-db.podSecurityContext" . }}
       topologySpreadConstraints:
         {{- with .Values.topologySpreadConstraints }}
@@ -90,43 +80,7 @@ spec:
             - configMapRef:
                 name: {{ $name }}-config
           env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.name
-            - name: POD_NAMESPACE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.namespace
-            - name: NODE_ID
-              value: $(POD_NAME)
-            - name: KUBERNETES_NAMESPACE
-              value: $(POD_NAMESPACE)
-            - name: KUBERNETES_SERVICE_NAME
-              value: {{ $name }}
-            - name: CLUSTER_NAME
-              value: $(KUBERNETES_SERVICE_NAME)
-            - name: RAFT_ADVERTISE_HOST
-              value: $(POD_NAME).$(KUBERNETES_SERVICE_NAME).$(POD_NAMESPACE).svc
-            {{- with .Values.secretName }}
-            - name: CLUSTER_TOKEN
-              valueFrom:
-                secretKeyRef: {name: {{ quote . }}, key: CLUSTER_TOKEN}
-            {{- end }}
-            {{- if .Values.apiKeys }}
-            - {name: ADMIN_KEY_FILE, value: /etc/scheduled-db/keys/admin.key}
-            - {name: SCHEDULED_DB_KEY_FILE, value: /etc/scheduled-db/keys/admin.key}
-            {{- end }}
-            {{- if $tls }}
-            - {name: TLS_CERT_FILE, value: /etc/scheduled-db/certificates/tls.crt}
-            - {name: TLS_KEY_FILE, value: /etc/scheduled-db/certificates/tls.key}
-            - {name: TLS_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
-            - {name: SCHEDULED_DB_URL, value: "https://$(RAFT_ADVERTISE_HOST):8080"}
-            - {name: SCHEDULED_DB_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
-            {{- end }}
-            {{- range $setting, $file := $files }}
-            - {name: {{ $setting }}, value: /etc/scheduled-db/files/{{ $setting }}/{{ $file.key }}}
-            {{- end }}
+            {{- include "scheduled-db.nodeVariables" . | nindent 12 }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -136,32 +90,17 @@ spec:
           command: [sh, -c, "trap exit TERM; sleep infinity & wait"]
           {{- else }}
           startupProbe:
-            httpGet:
-              path: /health/started
-              port: http
-              {{- if $tls }}
-              scheme: HTTPS
-              {{- end }}
+            {{- include "scheduled-db.probe" (list . "/health/started") | nindent 12 }}
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 900
           livenessProbe:
-            httpGet:
-              path: /health/live
-              port: http
-              {{- if $tls }}
-              scheme: HTTPS
-              {{- end }}
+            {{- include "scheduled-db.probe" (list . "/health/live") | nindent 12 }}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet:
-              path: /health/ready
-              port: http
-              {{- if $tls }}
-              scheme: HTTPS
-              {{- end }}
+            {{- include "scheduled-db.probe" (list . "/health/ready") | nindent 12 }}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2

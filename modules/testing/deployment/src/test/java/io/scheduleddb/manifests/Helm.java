@@ -16,16 +16,13 @@ final class Helm {
   }
 
   static Rendering render(Path chart, String... values) {
+    return Rendering.of(template(chart, "--set=" + String.join(",", values)));
+  }
+
+  /// Returns the output of `helm template` with an option that supplies values.
+  static String template(Path chart, String option) {
     require();
-    return Rendering.of(
-        Shell.run(
-            chart,
-            "helm",
-            "template",
-            "prod",
-            ".",
-            "--namespace=default",
-            "--set=" + String.join(",", values)));
+    return Shell.run(chart, "helm", "template", "prod", ".", "--namespace=default", option);
   }
 
   /// Skips the test if Helm is missing.

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The Helm chart renders the same objects as the overlays. They mount files differently, which
 /// [FileSettingsTest] covers.
 class HelmChartTest {
-  private static final String PRODUCTION = "environment=production,image.tag=v1.0.0";
+  private static final String PRODUCTION = "environment=production";
   private static final String HARDENED =
       "apiKeys=true,secretName=scheduled-db-secrets,networkPolicy=true,backups.enabled=true,"
           + "certificatesSecretName=scheduled-db-certificates,ingress.host=";
@@ -75,6 +75,23 @@ class HelmChartTest {
   }
 
   @Test
+  void aRouteInTheMinimalOverlayMatchesTheChart() {
+    assertEquivalent(
+        Renderings.of("minimal+http-route+gitops"),
+        chart(
+            PRODUCTION,
+            "httpRoute.parentRefs[0].name=gateway,httpRoute.parentRefs[0].sectionName=https",
+            "httpRoute.hostnames[0]=scheduled-db.example.com"));
+  }
+
+  @Test
+  void requiredClientCertificatesMatchTheComponent() {
+    assertEquivalent(
+        Renderings.of("hardened+!files+!tls+client-certificates+no-monitoring+gitops"),
+        chart(PRODUCTION, "env[0].name=TLS_CLIENT_AUTH,env[0].value=required", HARDENED));
+  }
+
+  @Test
   void maintenanceMatchesTheComponentAndStopsTheAutoscaler() {
     Rendering chart = chart(PRODUCTION, "maintenance=true");
     Manifest autoscaler = chart.get("HorizontalPodAutoscaler", "prod-scheduled-db-hpa");
@@ -107,6 +124,8 @@ class HelmChartTest {
     "serviceAccount.create=false, serviceAccount.name",
     "'backups.enabled=true,backups.serviceAccount.annotations.a=b', create must be true",
     "httpRoute.hostnames[0]=jobs.example.org, must name a Gateway",
+    "settings.AUTH=true, 'off, optional, required'",
+    "settings.TLS_CLIENT_AUTH=required, certificatesSecretName must name",
     "replica=3, replica",
     "backups.keep=0, keep",
     "settings.HTTP_PORT=80, settings.HTTP_PORT",

@@ -3,6 +3,7 @@ package io.scheduleddb.manifests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -123,6 +124,48 @@ class HelmValuesTest {
     assertEquals(2, both.workloads().size());
     assertEquals(List.of(), References.broken(both));
     assertEquals(Helm.chart(), Helm.render(folder, "a.enabled=true,b.enabled=false"));
+    assertParentRejects("a.enabled=true", "its own fullnameOverride");
+    assertParentRejects(
+        "b.fullnameOverride=second,a.environment=eu,b.environment=eu", "its own environment");
+  }
+
+  private void assertParentRejects(String values, String expected) {
+    String message =
+        assertThrows(IllegalStateException.class, () -> Helm.render(folder, values)).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void overridingTheNameWithItselfChangesNothing() {
+    assertEquals(Helm.chart(), Helm.chart("fullnameOverride=prod-scheduled-db"));
+  }
+
+  @Test
+  void anotherEnvironmentChangesTheImmutableObject() {
+    Manifest guard =
+        Helm.chart("environment=eu").get("ConfigMap", "prod-scheduled-db-autoscaling-guard");
+    assertEquals("eu", guard.text("data.environment"));
+  }
+
+  @Test
+  void podAnnotationsReplaceTheDefaults() {
+    String path = "podAnnotations.prometheus\\.io/path=/mine";
+    for (WorkloadManifest each :
+        valid("backups.enabled=true", path, "backups." + path).workloads()) {
+      assertEquals(
+          "/mine",
+          each.manifest().map("spec.template.metadata.annotations").get("prometheus.io/path"));
+    }
+  }
+
+  @Test
+  void theGlobalRegistryAppliesToImagesThatNameNone() {
+    String values = "global.imageRegistry=mirror.example.com,image.tag=mine,backups.enabled=true";
+    Manifest backup = Helm.chart(values).workloads().getFirst().pod();
+    assertEquals("mirror.example.com/scheduled-db:mine", backup.text("containers.*.image"));
+    assertTrue(backup.text("initContainers.*.image").startsWith("mirror.example.com/rclone/"));
+    Manifest node = Helm.chart(values, "image.repository=ours:5000/db").database().pod();
+    assertEquals("ours:5000/db:mine", node.text("containers.*.image"));
   }
 
   private static Rendering valid(String... values) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.manifests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.Await;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
@@ -33,7 +35,7 @@ class PodCommandsIT {
     String missing = ExternalProgram.missing(ExternalProgram.OPENSSL);
     Assumptions.assumeTrue(missing == null, missing);
     NodePlace place = NodePlace.onLoopback("n1");
-    Map<String, String> pod = hardenedPod(place);
+    Map<String, String> pod = pod(Renderings.of("hardened"), place);
     try (ServerProcess node = new ServerProcess(IMAGE, folder, place, pod).start()) {
       Await.within(TIMEOUT)
           .until(
@@ -46,8 +48,37 @@ class PodCommandsIT {
     }
   }
 
+  @Test
+  void probesCommandsAndBackupsPresentTheRequiredCertificate() throws Exception {
+    String missing = ExternalProgram.missing(ExternalProgram.OPENSSL);
+    Assumptions.assumeTrue(missing == null, missing);
+    Rendering rendering = Renderings.of("hardened+client-certificates");
+    NodePlace place = NodePlace.onLoopback("n1");
+    Map<String, String> pod = pod(rendering, place);
+    try (ServerProcess node = new ServerProcess(IMAGE, folder, place, pod).start()) {
+      Await.within(TIMEOUT)
+          .until("the node is ready", () -> node.run(TIMEOUT, "health") == 0, node::lastOutput);
+      for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+        String[] command =
+            rendering.database().pod().texts("containers.*." + probe + ".exec.command.*").stream()
+                .map(each -> each.replace(":8080", ":" + place.httpPort()))
+                .toArray(String[]::new);
+        assertEquals("HTTP/1.1 200 OK", Shell.run(folder, pod, command).strip());
+        command[command.length - 1] = "/jobs";
+        assertThrows(IllegalStateException.class, () -> Shell.run(folder, pod, command));
+      }
+
+      Manifest backups = rendering.get("Deployment", "prod-scheduled-db-backup");
+      Map<String, String> backupPod = new HashMap<>(pod);
+      backupPod.keySet().retainAll(backups.texts("spec.template.spec.containers.*.env.*.name"));
+      Shell.run(folder, backupPod, COMMAND, "backup", "--output", "backup.db");
+      assertTrue(Files.size(folder.resolve("backup.db")) > 0);
+      assertEquals(0, node.run(TIMEOUT, "cluster", "status"), node::lastOutput);
+    }
+  }
+
   /// Returns the pod's variables for credentials, with local files and a local address.
-  private Map<String, String> hardenedPod(NodePlace place) throws Exception {
+  private Map<String, String> pod(Rendering rendering, NodePlace place) throws Exception {
     Map<String, String> files =
         new TestAuthority(folder.resolve("ca")).certify("n1", "subjectAltName=DNS:localhost");
     Path mounts = Files.createDirectories(folder.resolve("mounts/certificates")).getParent();
@@ -57,7 +88,7 @@ class PodCommandsIT {
     Files.writeString(
         Files.createDirectory(mounts.resolve("keys")).resolve("admin.key"), "k".repeat(32));
     Map<String, String> pod =
-        PodEnvironment.of(Renderings.of("hardened"), 0, Map.of("CLUSTER_TOKEN", "t".repeat(32)));
+        PodEnvironment.of(rendering, 0, Map.of("CLUSTER_TOKEN", "t".repeat(32)));
     String address = pod.get("RAFT_ADVERTISE_HOST") + ":8080";
     pod.keySet().removeIf(name -> !name.matches("(TLS|SCHEDULED_DB|ADMIN_KEY)_.*|CLUSTER_TOKEN"));
     pod.replaceAll((name, value) ->

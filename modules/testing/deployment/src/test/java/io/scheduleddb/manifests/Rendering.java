@@ -16,7 +16,9 @@ record Rendering(List<Manifest> manifests) {
   private static final Gson GSON = new GsonBuilder().serializeNulls().create();
 
   static Rendering of(String yaml) {
-    Yaml reader = new Yaml(new SafeConstructor(new LoaderOptions()));
+    LoaderOptions options = new LoaderOptions();
+    options.setAllowDuplicateKeys(false);
+    Yaml reader = new Yaml(new SafeConstructor(options));
     return new Rendering(
         StreamSupport.stream(reader.loadAll(yaml).spliterator(), false)
             .filter(Objects::nonNull)

@@ -33,6 +33,8 @@ final class Renderings {
             "hardened",
             "minimal",
             "hardened+backups-s3",
+            "hardened+client-certificates",
+            "minimal+http-route",
             "production+backups",
             "production+files+http-route",
             "examples/kubernetes-keda",
