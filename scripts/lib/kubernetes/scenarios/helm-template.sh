@@ -19,7 +19,7 @@ expect "the list of the first two pods" "$(pod_uids "$SET-0" "$SET-1")" "$pods"
 generation=$(field "statefulset/$SET" .metadata.generation)
 sync_chart autoscaling.enabled=true 2>&1 | grep 'field is immutable' || fail "the guard didn't stop the sync"
 ! kubectl apply --filename rendered.yaml --dry-run=server || fail "the guard didn't fail the dry run"
-documented helm.md 'release-replicas'
+documented helm.md 'set-last-applied'
 sync_chart autoscaling.enabled=true
 expect "the autoscaler's minimum" "$(field "hpa/$SET-hpa" .spec.minReplicas)" 3
 # Any change to the replicas or to the pod template, however brief, would have raised it.

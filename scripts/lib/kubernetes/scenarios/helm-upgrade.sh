@@ -1,5 +1,12 @@
 # An installation of chart 1.1 upgrades in place under load, to the image of the new chart's version.
 # shellcheck shell=sh
+
+# Fails unless the chart rejects the values $2 with a message that contains $1.
+expect_rejected() {
+  helm upgrade prod k8s/helm/scheduled-db --reset-then-reuse-values --dry-run=server --set "$2" 2>&1 | grep -F "$1" ||
+    fail "the chart accepted $2"
+}
+
 use_release 1.1
 helm install prod previous/k8s/helm/scheduled-db --set image.tag=release-1.1,backups.enabled=true
 await_members 3
@@ -10,11 +17,13 @@ start_load
 # --reuse-values hides the new chart's values.yaml.
 helm upgrade prod k8s/helm/scheduled-db --reuse-values --dry-run=server | grep '"runAsUser":65534' ||
   fail "with --reuse-values, the pods would lose their user"
-documented helm.md 'reset-then-reuse-values'
+expect_rejected 'set image.tag=release-1.1' maintenance=true,image.tag=
+documented helm.md '--set image.tag='
 check_load
 expect "the image" "$(field "pod/$SET-0" '.spec.containers[0].image')" "scheduled-db:$(project_version)"
 expect "the list of members" "$(peer_ids)" "$members"
 expect_no_restarts
 kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh now
-helm upgrade prod k8s/helm/scheduled-db --reuse-values --set autoscaling.enabled=false 2>&1 | grep 'must stay true' ||
-  fail "the chart let autoscaling.enabled change"
+expect_rejected 'must stay true' autoscaling.enabled=false
+expect_rejected 'must stay "prod"' environment=other
+expect_rejected 'the current number of pods' maintenance=true,replicas=2

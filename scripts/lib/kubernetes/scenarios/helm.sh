@@ -6,7 +6,7 @@ has_backup() {
 
 documented helm.md 'helm install'
 await_members 3
-helm upgrade prod k8s/helm/scheduled-db --reuse-values --set backups.enabled=true
+helm upgrade prod k8s/helm/scheduled-db --reset-then-reuse-values --set backups.enabled=true
 disable_scale_down
 kubectl scale statefulset "$SET" --replicas 4
 await_members 4
