@@ -777,8 +777,8 @@ paths:
       summary: Cancel one open execution
       description: |
         Ends the execution as `cancelled`, and aborts its call if one is in flight. A recurring job keeps its schedule;
-        a one-time job is cancelled with its last execution. Responds with 409 if the execution has finished or hasn't
-        started.
+        a one-time job is cancelled with its last execution. Responds with 409 if the execution has finished or isn't
+        due yet.
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
         '200':

@@ -1,11 +1,11 @@
 package io.scheduleddb.api;
 
 import java.nio.charset.StandardCharsets;
-/// Computes SHA-256 hashes.
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
+/// Computes SHA-256 hashes.
 public final class Sha256 {
   private Sha256() {}
 

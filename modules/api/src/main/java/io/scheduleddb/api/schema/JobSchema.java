@@ -340,7 +340,8 @@ public final class JobSchema {
           What happens when an execution is due or triggered while an earlier one is still open.
           `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
           skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
-          already have reached the receiver\
+          already have reached the receiver. A one-time job never skips: `skip` acts like `allow`,
+          and with `queue`, all executions wait\
           """);
 
   public static final JobField<Policies.TriggeredRuns> TRIGGERED_RUNS =
