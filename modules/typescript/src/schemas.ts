@@ -95,6 +95,8 @@ export interface LeaseReport {
   token: string;
   /** Each action accepts the fields of its own route */
   action: 'heartbeat' | 'complete' | 'fail' | 'release' | 'step' | 'suspend';
+  /** Whether the step threw an error, which `result` describes. It gets the kind `failure` */
+  failure?: boolean;
   /** The fraction of the work that is done */
   progress?: number;
   /** Describes the progress */
@@ -133,7 +135,7 @@ export interface LeaseReport {
   until?: string;
   /** The name of the group to wait for */
   children?: string;
-  /** How long to wait for the group. The default is 24 hours */
+  /** How long to wait for the group. By default, the wait ends 24 hours after all children are due */
   timeout?: string;
 }
 
@@ -1036,6 +1038,8 @@ export interface GrantedLease {
    * recurring job can also end the retries without this notice
    */
   last_attempt?: boolean;
+  /** Present and true if the job has this `delivery`, which rules out steps and waits */
+  at_most_once?: boolean;
 }
 
 export interface LeaseReportResult {
@@ -1507,8 +1511,8 @@ export interface ErrorGroup {
 
 export interface Step {
   name: string;
-  /** `step`, `sleep` or `children` */
-  kind: 'step' | 'sleep' | 'children' | (string & {});
+  /** `step`, `sleep`, `children`, or `failure` for a step whose error the handler has caught */
+  kind: 'step' | 'sleep' | 'children' | 'failure' | (string & {});
   /** False until its wait is over */
   done: boolean;
   attempt: number;

@@ -4250,6 +4250,7 @@ components:
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'Present if the poll was `resumable` and all nodes support steps'}
         restarts: {type: integer, format: int32, description: 'How often a redelivery has discarded the steps'}
         last_attempt: {type: boolean, description: 'Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a recurring job can also end the retries without this notice'}
+        at_most_once: {type: boolean, description: 'Present and true if the job has this `delivery`, which rules out steps and waits'}
     LeasePage:
       type: object
       additionalProperties: true
@@ -4342,6 +4343,7 @@ components:
       properties:
         token: {type: string}
         action: {type: string, enum: [heartbeat, complete, fail, release, step, suspend], description: 'Each action accepts the fields of its own route'}
+        failure: {type: boolean, description: 'Whether the step threw an error, which `result` describes. It gets the kind `failure`'}
         progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
         message: {type: string, maxLength: 1024, description: 'Describes the progress'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
@@ -4358,7 +4360,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 128, description: 'The name of the step or sleep'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
-        timeout: {type: string, description: 'How long to wait for the group. The default is 24 hours'}
+        timeout: {type: string, description: 'How long to wait for the group. By default, the wait ends 24 hours after all children are due'}
     LeaseReportResults:
       type: object
       additionalProperties: true
@@ -4387,6 +4389,7 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 128}
         result: {description: Any JSON value of at most 256 KB}
+        failure: {type: boolean, description: 'Whether the step threw an error, which `result` describes. It gets the kind `failure`'}
 
     StepReceipt:
       type: object
@@ -4405,7 +4408,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 128, description: 'The name of the step or sleep'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
-        timeout: {type: string, description: 'How long to wait for the group. The default is 24 hours'}
+        timeout: {type: string, description: 'How long to wait for the group. By default, the wait ends 24 hours after all children are due'}
         delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze'}
         checkpoint: {description: The checkpoint of a snooze}
         log: {type: string, description: 'The last lines of the log of this lease'}
@@ -4469,7 +4472,7 @@ components:
       required: [name, kind, done, attempt, started_at]
       properties:
         name: {type: string}
-        kind: {type: string, x-extensible-enum: [step, sleep, children], description: '`step`, `sleep` or `children`'}
+        kind: {type: string, x-extensible-enum: [step, sleep, children, failure], description: '`step`, `sleep`, `children`, or `failure` for a step whose error the handler has caught'}
         done: {type: boolean, description: False until its wait is over}
         attempt: {type: integer, format: int32}
         started_at: {type: string, format: date-time, description: 'For the kind `step`, the end of the previous step or the start of the lease'}

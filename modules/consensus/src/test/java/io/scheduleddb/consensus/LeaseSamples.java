@@ -83,7 +83,7 @@ final class LeaseSamples {
         "report-steps",
         new LeaseCommand.ReportLeases(
             Stream.<LeaseReport.Action>of(
-                    new LeaseReport.SaveStep("list", "[1]"),
+                    new LeaseReport.SaveStep("list", "[1]", true),
                     new LeaseReport.Sleep("settle", minute, time),
                     new LeaseReport.AwaitChildren("sync", minute),
                     new LeaseReport.Snooze(minute, "4"))

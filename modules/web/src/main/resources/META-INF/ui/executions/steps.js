@@ -64,6 +64,9 @@ function resultOf({ name, resultJson: json = 'null' }) {
 
 /** @type {(step: Api.Step, hasEnded: boolean) => [color: string, label: string]} */
 function stateOf(step, hasEnded) {
+  if (step.kind === 'failure') {
+    return ['bad', 'Failed'];
+  }
   if (step.timed_out) {
     return ['bad', 'Timed out'];
   }
@@ -89,7 +92,8 @@ export function StepsPanel({ execution, steps }) {
         class: 'lead',
         cell: ({ name, kind, total = 0 }) => html`
           <bdi class="main">${name}</bdi>
-          ${kind !== 'step' && html`<div class="sub">${kind === 'children' ? childCount(total) : 'Sleep'}</div>`}`,
+          ${kind === 'sleep' && html`<div class="sub">Sleep</div>`}
+          ${kind === 'children' && html`<div class="sub">${childCount(total)}</div>`}`,
       },
       {
         label: 'State',

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -386,5 +387,74 @@ final class ResumableExecutionsTest {
     worker.report(200, take(), "fail", "{'retry_after':'2h'}");
     worker.advance(7_300);
     assertEquals("2 true", at(take(), "/attempt", "/steps/0/done"));
+  }
+
+  @Test
+  void aStoredFailureCannotBecomeASuccess() {
+    JsonObject lease = start("");
+    worker.report(200, lease, "step", "{'name':'a','result':'declined','failure':true}");
+    worker.report(409, lease, "step", "{'name':'a','result':1}");
+    assertEquals("'failure' 'declined'", at(steps(lease), "/steps/0/kind", "/steps/0/result"));
+  }
+
+  @Test
+  void anAttemptKeepsItsLogAcrossLeases() {
+    worker.report(200, start(""), "suspend", "{'name':'a','delay':'0s','log':'one'}");
+    worker.report(200, take(), "release", "");
+    worker.advance(1);
+    JsonObject lease = take();
+    worker.report(200, lease, "heartbeat", "{'log':'two'}");
+    worker.report(200, lease, "suspend", "{'name':'b','delay':'0s','log':'two, three'}");
+    worker.report(200, take(), "fail", "{'stack_trace':'at x'}");
+    worker.advance(3);
+    worker.report(200, take(), "complete", "{'log':'four'}");
+    assertEquals(
+        "['one','two, three'] ['four']",
+        at(worker.execution(lease), "/attempts/0/log", "/attempts/1/log"));
+  }
+
+  @Test
+  void theDefaultTimeoutCountsFromTheLatestChild() {
+    JsonObject parent = start("");
+    worker.report(200, parent, "children", children(1, ",'delay':'2d'"));
+    worker.report(200, parent, "children", children(2, ""));
+    worker.report(200, parent, "suspend", GROUP);
+    JsonObject group = steps(parent).getJsonArray("steps").getJsonObject(0);
+    Duration wait =
+        Duration.between(
+            Instant.parse(group.getString("started_at")), Instant.parse(group.getString("until")));
+    assertEquals(72, wait.plusSeconds(1).toHours());
+  }
+
+  @Test
+  void aSleepInMonthsIsRejectedWithTheReason() {
+    String problem =
+        worker.report(400, start(""), "suspend", "{'name':'s','delay':'P1M'}").toString();
+    assertTrue(problem.contains("months and years vary in length"), problem);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void defaultRetriesOfDescendantsEndBeforeTheNextExecution(int depth) {
+    worker.send(201, "POST", "/jobs", "{'id':'root','interval':'1h','queue':'q','handler':'h'}");
+    worker.advance(3_601);
+    JsonObject parent = take();
+    for (int level = 1; level < depth; level++) {
+      worker.report(200, parent, "children", children(1, ""));
+      worker.report(200, parent, "suspend", GROUP);
+      worker.advance(1);
+      parent = take();
+    }
+    worker.report(200, parent, "children", children(1, ""));
+    worker.report(200, parent, "children", children(2, ",'retry':{'max_attempts':100}"));
+    worker.report(200, parent, "suspend", GROUP);
+    for (int minute = 1; minute < 60; minute++) {
+      worker.advance(60);
+      poll().forEach(child -> worker.report(200, child, "fail", ""));
+    }
+    assertEquals(
+        "1 1",
+        at(steps(parent), "/steps/0/failed", "/steps/0/open"),
+        "the child with its own policy keeps retrying");
   }
 }

@@ -48,6 +48,9 @@ public record ExecutionNote(String key) {
   /// The state of its steps and suspensions.
   public static final ExecutionNote STEPS = new ExecutionNote("!steps");
 
+  /// The number of the attempt that was last suspended, a colon, and its log at that time.
+  public static final ExecutionNote SUSPENDED_LOG = new ExecutionNote("!suspended");
+
   /// It is a child that was cancelled because of its parent, and so can be redelivered with it.
   public static final ExecutionNote ABANDONED = new ExecutionNote("!abandoned");
 
@@ -62,6 +65,7 @@ public record ExecutionNote(String key) {
           OUTDATED_PAYLOAD,
           SHUTDOWNS,
           ABANDONED,
+          SUSPENDED_LOG,
           CHECKPOINT);
 
   /// Returns the note for the failure of a predecessor, or of a job upstream of it.

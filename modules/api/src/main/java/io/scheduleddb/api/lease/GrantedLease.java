@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param acceptsOutput whether all nodes accept a log and a stack trace in its reports
 /// @param steps null unless the worker and all nodes support steps
 /// @param isLastAttempt whether the retry policy allows no further attempt
+/// @param isAtMostOnce whether the job's delivery rules out steps and waits
 public record GrantedLease(
     String token,
     JobId job,
@@ -36,7 +37,8 @@ public record GrantedLease(
     int shutdownReturns,
     boolean acceptsOutput,
     @Nullable StepList steps,
-    boolean isLastAttempt) {
+    boolean isLastAttempt,
+    boolean isAtMostOnce) {
 
   @Override
   public String toString() {

@@ -78,7 +78,13 @@ public record LeaseReport(String token, Action action, AttemptOutput output) {
   public record Release(Duration delay, @Nullable String checkpoint) implements Action {}
 
   /// Stores the value of a step, unless it has one, and acts as a heartbeat.
-  public record SaveStep(String name, String value) implements Action {}
+  ///
+  /// @param isFailure whether the value describes an error that the handler has caught
+  public record SaveStep(String name, String value, boolean isFailure) implements Action {
+    public SaveStep(String name, String value) {
+      this(name, value, false);
+    }
+  }
 
   /// Ends the lease without ending the attempt. The handler runs again when the wait is over.
   public sealed interface Suspend extends Action {}
@@ -89,7 +95,9 @@ public record LeaseReport(String token, Action action, AttemptOutput output) {
   public record Sleep(String name, Duration delay, @Nullable Instant until) implements Suspend {}
 
   /// Seals a group, and waits until all of its children have ended.
-  public record AwaitChildren(String name, Duration timeout) implements Suspend {}
+  ///
+  /// @param timeout null for the default, which counts from the time of the latest child
+  public record AwaitChildren(String name, @Nullable Duration timeout) implements Suspend {}
 
   /// Waits without storing a step.
   public record Snooze(Duration delay, @Nullable String checkpoint) implements Suspend {}

@@ -41,6 +41,7 @@ final class LeaseReportCodec {
               (o, step) -> {
                 o.text(1, step.name());
                 o.text(2, step.value());
+                o.flag(3, step.isFailure());
               });
       case LeaseReport.Sleep it ->
           out.message(
@@ -57,7 +58,7 @@ final class LeaseReportCodec {
               it,
               (o, await) -> {
                 o.text(1, await.name());
-                o.span(2, await.timeout());
+                o.maybeSpan(2, await.timeout());
               });
       case LeaseReport.Snooze it ->
           out.message(
@@ -125,7 +126,7 @@ final class LeaseReportCodec {
     }
     if (report.has(16)) {
       ProtoFields in = report.message(16, ProtoReader::fields);
-      return new LeaseReport.SaveStep(in.text(1), in.text(2));
+      return new LeaseReport.SaveStep(in.text(1), in.text(2), in.flag(3));
     }
     if (report.has(17)) {
       ProtoFields in = report.message(17, ProtoReader::fields);
@@ -133,7 +134,7 @@ final class LeaseReportCodec {
     }
     if (report.has(18)) {
       ProtoFields in = report.message(18, ProtoReader::fields);
-      return new LeaseReport.AwaitChildren(in.text(1), in.span(2));
+      return new LeaseReport.AwaitChildren(in.text(1), in.maybe(2, ProtoReader::span));
     }
     if (report.has(19)) {
       ProtoFields in = report.message(19, ProtoReader::fields);

@@ -24,7 +24,9 @@ public record StoredStep(
   public enum Kind {
     STEP,
     SLEEP,
-    CHILDREN;
+    CHILDREN,
+    /// A step that threw, and whose handler went on to a wait. Its value describes the error.
+    FAILURE;
 
     /// Returns the name used in the API.
     public String text() {
@@ -40,22 +42,44 @@ public record StoredStep(
     return with(endedAt, until, group.with(counts));
   }
 
+  /// Returns a copy whose group has a child that starts at `start`.
+  public StoredStep withChildAt(Instant start) {
+    return with(
+        endedAt,
+        until,
+        new ChildGroup(
+            group.sealed(),
+            group.current(),
+            group.resolved(),
+            group.round(),
+            group.allDueAt(start)));
+  }
+
   private StoredStep with(@Nullable Instant end, @Nullable Instant deadline, ChildGroup children) {
     return new StoredStep(name, kind, number, attempt, startedAt, end, deadline, children);
   }
 
   /// Returns a copy whose wait has begun.
   public StoredStep awaited(Instant deadline) {
-    return with(null, deadline, new ChildGroup(true, group.current(), null, group.round()));
+    return with(
+        null,
+        deadline,
+        new ChildGroup(true, group.current(), null, group.round(), group.latestStart()));
   }
 
   public StoredStep ended(Instant now) {
-    return with(now, until, new ChildGroup(true, group.current(), group.current(), group.round()));
+    return with(
+        now,
+        until,
+        new ChildGroup(true, group.current(), group.current(), group.round(), group.latestStart()));
   }
 
   /// Returns a copy that must be awaited again, with a new deadline.
   public StoredStep reopened() {
     return with(
-        null, null, new ChildGroup(group.sealed(), group.current(), null, group.round() + 1));
+        null,
+        null,
+        new ChildGroup(
+            group.sealed(), group.current(), null, group.round() + 1, group.latestStart()));
   }
 }

@@ -2,16 +2,21 @@ package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Schedules the retries of recurring jobs under `RetryPolicy.stopsAtNextExecution`. Retries can
 /// continue for hours or days, but are timed to end before the next execution starts, so that the
-/// next execution isn't skipped.
+/// next execution isn't skipped. The same goes for their descendants with the default policy, which
+/// keep the execution open.
 record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   /// The decision after a failed attempt.
   ///
@@ -19,15 +24,35 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   /// @param reason why there is no next attempt, or null if the attempts are simply used up
   record Next(@Nullable Instant at, @Nullable String reason) {}
 
+  /// Returns the execution whose successor ends the retries of `entry`: itself, or an open
+  /// ancestor. Returns null if these rules don't apply.
+  @Nullable SlotEntry boundingRun(JobSpec spec, SlotEntry entry) {
+    if (spec.schedule().recurring()) {
+      return spec.retry().stopsAtNextExecution() ? entry : null;
+    }
+    JobStore.Reader store = followers.reader();
+    // The spec of a call in flight lacks the label that marks a child.
+    Job job = spec.retry().isDefault() ? store.job(entry.job()) : null;
+    SlotEntry run = null;
+    while (job != null && !job.spec().schedule().recurring()) {
+      ParentLink parent = StepRecords.parentOf(store.dependencies(), job);
+      run = parent == null ? null : store.openExecutions().entry(parent.job(), parent.due());
+      job = run == null ? null : store.job(run.job());
+    }
+    return run;
+  }
+
   /// Returns the decision after an attempt, given the number of `failures` so far.
-  Next next(JobSpec spec, SlotEntry entry, int failures, Attempt.Result result) {
+  ///
+  /// @param run the result of [#boundingRun]
+  Next next(JobSpec spec, SlotEntry entry, SlotEntry run, int failures, Attempt.Result result) {
     Instant now = result.endedAt();
-    if (entry.cause().origin().isRedeliveryOrBackfill() || followers.areWaiting(entry, now)) {
+    if (entry.cause().origin().isRedeliveryOrBackfill() || followers.areWaiting(run, now)) {
       return quickRetry(spec, entry, result);
     }
     Instant following;
     try {
-      following = followers.start(entry, now);
+      following = followers.start(run, now);
     } catch (SearchDeferredException e) {
       // The next due time isn't known without an expensive search, and the job hasn't advanced past
       // the present yet. Assume that the next execution may be due at any moment.
@@ -43,7 +68,10 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
     boolean keeps = spec.retry().untilNext() && at.isBefore(following);
     Instant chosen =
         fitting != null ? fitting : keeps ? at : soon(following, failures, spec, result);
-    return new Next(chosen, "not retried, because the next execution starts at " + following);
+    return new Next(
+        chosen,
+        "not retried, because the %snext execution starts at %s"
+            .formatted(spec.schedule().recurring() ? "" : "parent's ", following));
   }
 
   /// Applies `RetryPolicy.shortened`, counting every attempt, even a throttled one. This bounds how
@@ -74,7 +102,12 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   private @Nullable Instant soon(
       Instant following, int failures, JobSpec spec, Attempt.Result result) {
     Instant at = backoff.next(spec.retry().shortened(), failures, result);
-    boolean mayOverlap = spec.policies().overlap() == Overlap.ALLOW;
+    // A group can outlast many periods, so a child that fails just before one ends keeps these
+    // attempts.
+    boolean mayOverlap =
+        spec.schedule().recurring()
+            ? spec.policies().overlap() == Overlap.ALLOW
+            : result.retryAfter() == null;
     return at != null && (mayOverlap || at.isBefore(following)) ? at : null;
   }
 }

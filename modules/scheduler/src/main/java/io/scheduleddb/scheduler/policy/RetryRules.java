@@ -61,9 +61,10 @@ public final class RetryRules {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
+    SlotEntry run = recurring.boundingRun(spec, entry);
     RecurringRetryRules.Next next =
-        spec.retry().stopsAtNextExecution() && spec.schedule().recurring()
-            ? recurring.next(spec, entry, failures, result)
+        run != null
+            ? recurring.next(spec, entry, run, failures, result)
             : new RecurringRetryRules.Next(backoff.next(spec.retry(), failures, result), null);
     Instant at = next.at();
     if (at == null) {

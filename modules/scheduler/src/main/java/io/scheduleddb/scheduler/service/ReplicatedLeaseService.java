@@ -6,6 +6,7 @@ import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseLimits;
@@ -145,7 +146,8 @@ public final class ReplicatedLeaseService implements LeaseService {
             : 0,
         log.has(LogFeature.ATTEMPT_OUTPUT),
         isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null,
-        isLastAttempt(taken, job));
+        isLastAttempt(taken, job),
+        job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE);
   }
 
   private boolean isLastAttempt(Reply.LeasesTaken.Taken taken, Job job) {

@@ -23,6 +23,9 @@ final class AttemptOutputs {
   /// @param maxBytes the limit for the log and the stack trace
   static void store(StoredLease lease, AttemptOutput reported, int maxBytes, ApplyContext context) {
     String log = reported.log() == null ? heartbeatLog(lease, context) : reported.log();
+    if (log == null && !reported.equals(AttemptOutput.NONE)) {
+      log = SuspendedLogs.of(lease.id(), context);
+    }
     AttemptOutput output =
         new AttemptOutput(log, reported.stackTrace(), reported.result()).limitedTo(maxBytes);
     if (!output.equals(AttemptOutput.NONE)) {

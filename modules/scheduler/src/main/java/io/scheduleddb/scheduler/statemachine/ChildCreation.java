@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -91,7 +92,12 @@ final class ChildCreation {
                 context.position().index()));
         records.putChild(context.dependencies(), group, key, ChildRecord.open(spec.id()));
       });
-      steps.save(group.with(counts));
+      Instant latestStart =
+          added.entrySet().stream()
+              .map(each -> each.getValue().startOf(command.jobs().get(each.getKey()).firstDue()))
+              .max(Instant::compareTo)
+              .orElseThrow();
+      steps.save(group.with(counts).withChildAt(latestStart));
     }
     return new Reply.ChildrenCreated(ids, new TreeSet<>(added.keySet()), counts.total());
   }

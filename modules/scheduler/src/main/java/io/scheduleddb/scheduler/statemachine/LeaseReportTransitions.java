@@ -48,7 +48,9 @@ final class LeaseReportTransitions {
 
   static Reply report(LeaseCommand.ReportLeases command, ApplyContext context) {
     List<ReportResult> results = new ArrayList<>(command.reports().size());
-    command.reports().forEach(report -> results.add(apply(report, context)));
+    command
+        .reports()
+        .forEach(report -> results.add(apply(SuspendedLogs.continued(report, context), context)));
     return new Reply.LeasesReported(results);
   }
 
@@ -71,13 +73,13 @@ final class LeaseReportTransitions {
     return switch (report.action()) {
       case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) ->
           extend(lease, lease.progress().updated(fraction, message, checkpoint), context);
-      case LeaseReport.SaveStep(var name, var value) ->
+      case LeaseReport.SaveStep(var name, var value, var isFailure) ->
           withSteps(
               lease,
               context,
               steps ->
                   new ReportResult.StepSaved(
-                      steps.saveValue(name, value),
+                      steps.saveValue(name, value, isFailure),
                       null,
                       extend(lease, lease.progress(), context)));
       case LeaseReport.Suspend _ when lease.isOfWorker() && lease.phase().stop() != null ->
@@ -90,6 +92,7 @@ final class LeaseReportTransitions {
                 Suspensions.suspend(steps, wait, context);
                 AttemptOutputs.store(
                     lease, report.output(), AttemptOutput.SHORT_TEXT_BYTES, context);
+                SuspendedLogs.keep(lease.id(), context);
                 return new ReportResult.Accepted(true, null, null);
               });
       case LeaseReport.Complete(var result) -> {
@@ -140,7 +143,11 @@ final class LeaseReportTransitions {
       }
       case LeaseReport.SaveStep _, LeaseReport.Suspend _ -> {}
       case LeaseReport.Release _ ->
-          AttemptOutputs.put(lease.id(), lease.attempt(), AttemptOutput.NONE, context);
+          AttemptOutputs.put(
+              lease.id(),
+              lease.attempt(),
+              new AttemptOutput(SuspendedLogs.of(lease.id(), context), null, null),
+              context);
     }
   }
 

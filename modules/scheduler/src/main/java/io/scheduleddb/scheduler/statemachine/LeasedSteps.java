@@ -52,8 +52,8 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
   }
 
   /// Stores the value of a step, and returns false if it already has one.
-  boolean saveValue(String name, String value) {
-    StoredStep step = step(name, StoredStep.Kind.STEP);
+  boolean saveValue(String name, String value, boolean isFailure) {
+    StoredStep step = step(name, isFailure ? StoredStep.Kind.FAILURE : StoredStep.Kind.STEP);
     if (step.isDone()) {
       return false;
     }

@@ -17,6 +17,7 @@ import io.scheduleddb.scheduler.step.StepState;
 import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Suspends and wakes executions.
 ///
@@ -36,7 +37,9 @@ final class Suspensions {
         };
     StepState state = steps.records().state();
     Instant until =
-        step != null && step.until() != null ? step.until() : deadline(wait, state, context.now());
+        step != null && step.until() != null
+            ? step.until()
+            : deadline(wait, step, state, context.now());
     state.resumedAt = context.now();
     SlotEntry entry = Objects.requireNonNull(context.entry(steps.job(), steps.lease().due()));
     QueueTicket ticket = Leases.ticket(steps.lease(), entry, context);
@@ -73,12 +76,19 @@ final class Suspensions {
     }
   }
 
-  private static Instant deadline(LeaseReport.Suspend wait, StepState state, Instant now) {
+  private static Instant deadline(
+      LeaseReport.Suspend wait, @Nullable StoredStep step, StepState state, Instant now) {
     Instant until =
         switch (wait) {
           case LeaseReport.Sleep sleep ->
               Objects.requireNonNullElse(sleep.until(), now.plus(sleep.delay()));
-          case LeaseReport.AwaitChildren group -> now.plus(group.timeout());
+          case LeaseReport.AwaitChildren group ->
+              group.timeout() != null
+                  ? now.plus(group.timeout())
+                  : Objects.requireNonNull(step)
+                      .group()
+                      .allDueAt(now)
+                      .plus(StepLimits.DEFAULT_GROUP_TIMEOUT);
           case LeaseReport.Snooze snooze -> now.plus(snooze.delay());
         };
     Instant latest = Objects.requireNonNull(state.startedAt).plus(StepLimits.MAX_LIFETIME);

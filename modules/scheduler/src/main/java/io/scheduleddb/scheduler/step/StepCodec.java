@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class StepCodec {
   private static final ProtoEnums<StoredStep.Kind> KIND =
       new ProtoEnums<>(
-          List.of(StoredStep.Kind.STEP, StoredStep.Kind.SLEEP, StoredStep.Kind.CHILDREN));
+          List.of(
+              StoredStep.Kind.STEP,
+              StoredStep.Kind.SLEEP,
+              StoredStep.Kind.CHILDREN,
+              StoredStep.Kind.FAILURE));
 
   private StepCodec() {}
 
@@ -46,6 +50,7 @@ final class StepCodec {
     out.message(8, step.group().current(), StepCodec::writeCounts);
     out.maybeMessage(9, step.group().resolved(), StepCodec::writeCounts);
     out.number(10, step.group().round());
+    out.maybeTime(11, step.group().latestStart());
   }
 
   static void write(ProtoWriter out, ChildRecord child) {
@@ -80,7 +85,8 @@ final class StepCodec {
             in.flag(7),
             in.message(8, StepCodec::readCounts),
             in.maybeMessage(9, StepCodec::readCounts),
-            in.small(10)));
+            in.small(10),
+            in.maybeTime(11)));
   }
 
   static ChildRecord child(String text) {

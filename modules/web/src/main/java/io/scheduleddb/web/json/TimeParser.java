@@ -35,6 +35,9 @@ public final class TimeParser {
   private static final Pattern DAY =
       Pattern.compile("(19|2\\d)\\d\\d(0[1-9]|1[0-2])([0-2]\\d|3[01])");
 
+  private static final Pattern MONTHS_OR_YEARS =
+      Pattern.compile("P\\d+[YM][\\dMWDTHS]*|\\d+ ?(month|year)s?", Pattern.CASE_INSENSITIVE);
+
   private TimeParser() {}
 
   /// Parses RFC 3339 or a related format with an offset, or epoch seconds. Rounds up to a whole
@@ -145,6 +148,13 @@ public final class TimeParser {
   /// `1h30m`, `250ms`.
   public static Duration duration(String text) {
     Duration duration = DurationParser.parse(text);
+    if (duration == null
+        && text.length() <= MAX_LENGTH
+        && MONTHS_OR_YEARS.matcher(text.strip()).matches()) {
+      throw new InvalidFieldException(
+          "is %s, but months and years vary in length; use a duration in days, such as 30d"
+              .formatted(text));
+    }
     if (duration == null) {
       boolean bare = NUMBER.matcher(text.strip()).matches();
       throw new InvalidFieldException(SHAPE_OF_DURATION + (bare ? "; the unit is missing" : ""));

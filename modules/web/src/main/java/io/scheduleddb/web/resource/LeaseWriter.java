@@ -35,6 +35,9 @@ public record LeaseWriter(JobService jobs) {
     if (lease.isLastAttempt()) {
       out.name("last_attempt").bool(true);
     }
+    if (lease.isAtMostOnce()) {
+      out.name("at_most_once").bool(true);
+    }
     if (lease.acceptsOutput()) {
       out.name("max_log_bytes").number(AttemptOutput.MAX_TEXT_BYTES);
     }

@@ -40,7 +40,7 @@ public final class ReportForm {
     FAIL(
         "error final shutdown rate_limited retry_after result result_truncated checkpoint log stack_trace"),
     RELEASE("delay checkpoint"),
-    STEP("name result"),
+    STEP("name result failure"),
     SUSPEND("name delay until children timeout checkpoint log");
 
     private final String fields;
@@ -70,6 +70,7 @@ public final class ReportForm {
           Map.entry("error", field(in -> excerpt(output(in)), (form, v) -> form.error = v)),
           Map.entry("log", field(ReportForm::output, (form, v) -> form.log = v)),
           Map.entry("stack_trace", field(ReportForm::output, (form, v) -> form.stackTrace = v)),
+          Map.entry("failure", field(Scalars::bool, (form, v) -> form.isFailure = v)),
           Map.entry("final", field(Scalars::bool, (form, v) -> form.isFinal = v)),
           Map.entry("shutdown", field(Scalars::bool, (form, v) -> form.isShutdown = v)),
           Map.entry("rate_limited", field(Scalars::bool, (form, v) -> form.isRateLimited = v)),
@@ -118,6 +119,7 @@ public final class ReportForm {
   private @Nullable String log;
   private @Nullable String stackTrace;
   private boolean isFinal;
+  private boolean isFailure;
   private boolean isShutdown;
   private boolean isRateLimited;
   private @Nullable Duration retryAfter;
@@ -276,7 +278,9 @@ public final class ReportForm {
               new LeaseReport.Release(Objects.requireNonNullElse(delay, Duration.ZERO), checkpoint);
           case STEP ->
               new LeaseReport.SaveStep(
-                  Objects.requireNonNull(name), Objects.requireNonNullElse(result, "null"));
+                  Objects.requireNonNull(name),
+                  Objects.requireNonNullElse(result, "null"),
+                  isFailure);
           case SUSPEND -> suspension().action();
         },
         attemptOutput());

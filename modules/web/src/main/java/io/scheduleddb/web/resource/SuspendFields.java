@@ -65,9 +65,7 @@ public record SuspendFields(
   /// Returns the wait. Times are rounded up to milliseconds, so that it never ends early.
   LeaseReport.Suspend action() {
     if (children != null) {
-      return new LeaseReport.AwaitChildren(
-          children,
-          roundedUp(Objects.requireNonNullElse(timeout, StepLimits.DEFAULT_GROUP_TIMEOUT)));
+      return new LeaseReport.AwaitChildren(children, timeout == null ? null : roundedUp(timeout));
     }
     Duration wait = delay == null ? Duration.ZERO : roundedUp(delay);
     return name == null

@@ -149,7 +149,7 @@ public final class StepRecorder extends Promise {
 
   private void reported(LeaseCommand.Report report, ReportResult result, Instant now) {
     if (result instanceof ReportResult.StepSaved saved
-        && report.action() instanceof LeaseReport.SaveStep(var name, var value)) {
+        && report.action() instanceof LeaseReport.SaveStep(var name, var value, _)) {
       check(
           saved.applied() == (holder(report.lease()).values.putIfAbsent(name, value) == null),
           "the first value of a step didn't win",

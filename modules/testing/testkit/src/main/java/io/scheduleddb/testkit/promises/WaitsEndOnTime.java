@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ final class WaitsEndOnTime extends Promise {
               new SeenSteps.Wait(
                   seen,
                   lease,
-                  seen.deadlines.compute(name, (_, _) -> now.plus(timeout)),
+                  seen.deadlines.compute(name, (_, _) -> now.plus(Objects.requireNonNull(timeout))),
                   name,
                   false);
         });
