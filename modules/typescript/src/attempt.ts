@@ -129,6 +129,10 @@ export class Attempt {
     return this.#stopError !== undefined;
   }
 
+  get #isOverdue(): boolean {
+    return performance.now() >= this.#deadline - TRANSIT_MS;
+  }
+
   /** Is negative unless the handler was abandoned. */
   get abandonedForMs(): number {
     return performance.now() - this.#abandonedAt;
@@ -151,7 +155,7 @@ export class Attempt {
   /** Asks the handler to stop, and abandons it if it doesn't. */
   stop(reason: JobStoppedError['reason']): void {
     const isLost = reason === 'lease_lost';
-    const error = new JobStoppedError(reason, isLost && performance.now() >= this.#deadline - TRANSIT_MS);
+    const error = new JobStoppedError(reason, isLost && this.#isOverdue);
     if (!this.#stopError && !this.#hasEnded) {
       this.#stopError = error;
       this.#stopTimer = setTimeout(() => this.#abandon(), this.#context.stopTimeoutMs);
@@ -220,7 +224,7 @@ export class Attempt {
 
   #report(report: Report, value?: unknown): Promise<void> {
     this.endHeartbeats();
-    return deliverOutcome(this.#context, this.#job, report, value);
+    return deliverOutcome(this.#context, this.#job, report, value, this.#isOverdue);
   }
 
   /** Calls the middleware from this index on, and then the handler. */
@@ -248,7 +252,8 @@ export class Attempt {
     this.#steps ??= new LeaseSteps({
       ...origin,
       job: this.#job,
-      deliver: (fields) => this.#untilTimeout(this.#beat(fields, (report) => reporter.deliver(report, giveUp))),
+      deliver: (fields, onRetry) =>
+        this.#untilTimeout(this.#beat(fields, (report) => reporter.deliver(report, giveUp, onRetry))),
       onLeaseLost: () => this.stop('lease_lost'),
       onError: (error) => onError(error, this.#job),
     });
@@ -260,6 +265,7 @@ export class Attempt {
       const value = await this.#call(0, handler);
       const suspension = this.#steps?.pass.suspension;
       if (suspension) {
+        await this.#steps?.storeCaughtFailures();
         return [{ ...suspension, token: this.#token, action: 'suspend', log: this.#log?.brief() }, undefined];
       }
       return [{ token: this.#token, action: 'complete', result: this.#result(value), log: this.#log?.brief() }, value];

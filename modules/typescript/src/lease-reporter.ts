@@ -90,7 +90,7 @@ export class LeaseReporter {
   }
 
   /** Repeats a report while the cluster is unavailable, until `signal` is aborted. Leases outlast such an outage. */
-  async deliver(report: Report, signal: AbortSignal): Promise<ReportResult> {
+  async deliver(report: Report, signal: AbortSignal, onRetry?: (error: unknown) => void): Promise<ReportResult> {
     for (;;) {
       try {
         return await this.send(report);
@@ -98,6 +98,7 @@ export class LeaseReporter {
         if (!isTemporary(error) || signal.aborted) {
           throw error;
         }
+        onRetry?.(error);
         await pause(RETRY_PAUSE_MS, signal);
       }
     }

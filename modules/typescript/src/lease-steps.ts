@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { types } from 'node:util';
-import { summaryOf } from './error-text.js';
+import { storedFailure, summaryOf } from './error-text.js';
 import { messageOf } from './errors.js';
 import { HandlerPass, isSuspension } from './handler-pass.js';
 import { encodeJob } from './job-creator.js';
@@ -10,6 +10,7 @@ import { Listing } from './resource.js';
 import type { ChildGroup, ChildJob, ChildrenOptions, StepContext } from './resumable.js';
 import type * as Api from './schemas.js';
 import { type EncodedChild, type StepHost, StepRequests } from './step-requests.js';
+import { insideStep } from './step-work.js';
 import { checkTask, type UntypedTask } from './task.js';
 import { childJobs, withParsedResults } from './task-children.js';
 import type { TaskChild } from './task-options.js';
@@ -17,6 +18,7 @@ import { ValidationError } from './validation.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
 const MAX_CHILDREN = 100_000;
+const ISO_DATE = /^\d{4}-\d\d-\d\d/;
 
 type ChildJobs = Iterable<ChildJob> | AsyncIterable<ChildJob>;
 
@@ -33,6 +35,11 @@ export class LeaseSteps {
     this.#host = host;
     this.pass = new HandlerPass(host.lease.steps, host.onError);
     this.#requests = new StepRequests(host, this.pass);
+    if (host.lease.at_most_once) {
+      this.pass.reject(
+        "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
+      );
+    }
   }
 
   step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
@@ -41,18 +48,32 @@ export class LeaseSteps {
       if (stored) {
         return stored.result ?? null;
       }
-      job.signal.throwIfAborted();
+      if (job.signal.aborted) {
+        throw this.pass.fail(job.signal.reason);
+      }
       const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${name}`;
       const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
       try {
-        return await this.#requests.store(name, this.#checked(name, await work({ idempotencyKey })));
+        const value = await insideStep(this.pass, name, () => work({ idempotencyKey }));
+        return await this.#requests.store(name, this.#checked(name, value));
       } catch (error) {
         if (!isSuspension(error)) {
           job.log(`The step "${name}" failed: ${summaryOf(error)}`);
+          if (job.signal.aborted) {
+            // The step was interrupted, so the handler must not go on as if it had failed.
+            this.pass.fail(error);
+          }
         }
         throw error;
       }
     });
+  }
+
+  /** Is called before a wait is reported. */
+  async storeCaughtFailures(): Promise<void> {
+    await Promise.all(
+      this.pass.caughtFailures.map(([name, error]) => this.#requests.store(name, storedFailure(error), true)),
+    );
   }
 
   /** Returns a copy. A value that can't be stored is a permanent failure, because each retry would repeat the work. */
@@ -73,20 +94,26 @@ export class LeaseSteps {
   }
 
   sleep(name: string, duration: string | Date): Promise<void> {
-    return this.pass.run(name, 'sleep', async (stored) => {
+    return this.#wait(name, 'sleep', async (stored) => {
       if (!stored?.done) {
         throw this.#suspend(
           types.isDate(duration)
             ? { name, until: duration.toJSON() ?? String(duration) }
-            : { name, delay: String(duration) },
+            : { name, [ISO_DATE.test(duration) ? 'until' : 'delay']: String(duration) },
         );
       }
     });
   }
 
-  snooze(delay: string): never {
-    this.pass.requireActive();
-    throw this.#suspend({ delay: String(delay) });
+  snooze(delay: string): Promise<never> {
+    return this.pass.wait('snooze', undefined, async () => {
+      this.pass.requireActive();
+      throw this.#suspend({ delay: String(delay) });
+    });
+  }
+
+  #wait<T>(name: string, kind: 'sleep' | 'children', work: (stored: Api.Step | undefined) => Promise<T>): Promise<T> {
+    return this.pass.wait(kind, name, () => this.pass.run(name, kind, work));
   }
 
   /** Ends a handler or a middleware; see `HandlerPass.settle`. */
@@ -106,7 +133,7 @@ export class LeaseSteps {
   }
 
   children(name: string, jobs: ChildJobs, { timeout }: ChildrenOptions = {}, task?: UntypedTask): Promise<ChildGroup> {
-    return this.pass.run(name, 'children', async (stored) => {
+    return this.#wait(name, 'children', async (stored) => {
       if (stored?.done) {
         return this.#group(stored, task);
       }

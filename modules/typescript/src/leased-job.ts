@@ -39,9 +39,13 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /**
    * Runs `work` unless the step is stored, and resolves to the stored value. A crash before that repeats the work. After a
    * retry or a wait, the handler runs again from its beginning. Using a name twice fails the execution permanently.
+   * An error that the handler catches is stored by the next sleep or group, and is then thrown as a plain `Error`.
    */
   step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
-  /** Suspends the execution for a duration such as `7d`, or until a time. Resolves if this sleep is over. */
+  /**
+   * Suspends the execution for a duration such as `7d`, or until a `Date` or an ISO instant. Resolves if this sleep is
+   * over. It can't be inside a step, or concurrent with another wait.
+   */
   sleep(name: string, duration: string | Date): Promise<void>;
   /** Runs the handler again after at least a second, without using an attempt or storing a step. */
   snooze(delay: string): Promise<never>;

@@ -1,6 +1,6 @@
 import { reduced } from './failure-report.js';
 import { isInvalid, isLeaseLost, isPermanent, type LeaseReporter, type Report } from './lease-reporter.js';
-import { JobFailure, type LeasedJob } from './leased-job.js';
+import { JobFailure, JobStoppedError, type LeasedJob } from './leased-job.js';
 import { ResultTooLargeError } from './results.js';
 import type { EventListeners } from './worker-events.js';
 
@@ -17,12 +17,14 @@ export interface DeliveryContext {
  * outcome. Never rejects.
  *
  * @param value what the handler has returned or thrown
+ * @param isOverdue whether the handler has outlasted its work timeout
  */
 export async function deliverOutcome(
   context: DeliveryContext,
   job: LeasedJob,
   report: Report,
   value: unknown,
+  isOverdue: boolean,
 ): Promise<void> {
   const { reporter, giveUp, onError, events } = context;
   const { token, action, log } = report;
@@ -45,13 +47,14 @@ export async function deliverOutcome(
       const name = report.name ?? report.children;
       const message = `${name ? `the wait "${name}"` : 'the snooze'} was rejected: ${error.message}`;
       const failure: Report = { token, action: 'fail', final: true, error: message, log };
-      return deliverOutcome(context, job, failure, new JobFailure(message, { final: true }));
+      return deliverOutcome(context, job, failure, new JobFailure(message, { final: true }), isOverdue);
     }
     const simpler = isInvalid(error) && reduced(report);
     if (simpler) {
-      await deliverOutcome(context, job, simpler, value);
+      await deliverOutcome(context, job, simpler, value, isOverdue);
     } else if (action !== 'release') {
-      events?.emit('failed', job, action === 'fail' ? value : error);
+      const cause = isOverdue && isLeaseLost(error) ? new JobStoppedError('lease_lost', true) : error;
+      events?.emit('failed', job, action === 'fail' ? value : cause);
     }
   }
 }

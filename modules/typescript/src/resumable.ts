@@ -25,7 +25,7 @@ type AsJson<T> = T extends { toJSON(): infer Json }
 export type ChildJob = Omit<JobInput, 'id' | 'after' | 'unique_key'> & { key: string | number };
 
 export interface ChildrenOptions {
-  /** How long to wait before the remaining children are cancelled. Default: `24h`. */
+  /** How long to wait before the remaining children are cancelled. Default: until 24 hours after all are due. */
   timeout?: string | undefined;
 }
 

@@ -24,7 +24,7 @@ export interface LeaseOrigin {
 export interface StepHost extends LeaseOrigin {
   job: LeasedJob;
   /** Repeats a report until the work timeout, and stops the handler if the response calls for that. */
-  deliver(fields: Partial<Report>): Promise<ReportResult>;
+  deliver(fields: Partial<Report>, onRetry: (error: unknown) => void): Promise<ReportResult>;
   onLeaseLost(): void;
   onError(error: unknown): void;
 }
@@ -46,17 +46,21 @@ export class StepRequests {
   }
 
   /** Stores finished work, even after the stop signal, because it would otherwise run again. */
-  async store(name: string, result: unknown): Promise<unknown> {
+  async store(name: string, result: unknown, failure?: true): Promise<unknown> {
+    const subject = `the step "${name}"`;
+    const onRetry = (error: unknown) => this.#showObstacle(subject, error);
     try {
-      return (await this.#host.deliver({ action: 'step', name, result })).result ?? null;
+      return (await this.#host.deliver({ action: 'step', name, result, failure }, onRetry)).result ?? null;
     } catch (error) {
-      throw this.#failure(`the step "${name}"`, error);
+      // The work is done, so the handler must not go on as if it had failed.
+      throw this.#pass.fail(this.#failure(subject, error));
     }
   }
 
   /** Adds children in chunks, which shrink if they exceed a quota or the size of a request. */
   async addChildren(group: string, children: EncodedChild[]): Promise<void> {
     for (let from = 0, limit = MAX_CHUNK_JOBS; from < children.length; ) {
+      this.#pass.throwIfFailed();
       const chunk = chunkOf(children.slice(from, from + limit));
       try {
         await this.#send('POST', {
@@ -98,15 +102,19 @@ export class StepRequests {
   }
 
   async #pauseAfter(subject: string, error: unknown): Promise<void> {
-    const { job } = this.#host;
     if (!isTemporary(error)) {
       throw this.#failure(subject, error);
     }
+    this.#showObstacle(subject, error);
+    await pause(RETRY_PAUSE_MS, this.#host.job.signal);
+  }
+
+  #showObstacle(subject: string, error: unknown): void {
     if (error instanceof ApiError && error.message !== this.#lastObstacle) {
       this.#lastObstacle = error.message;
-      job.log(`Retrying ${subject}: ${error.message}`);
+      this.#host.job.log(`Retrying ${subject}: ${error.message}`);
+      this.#host.onError(error);
     }
-    await pause(RETRY_PAUSE_MS, job.signal);
   }
 
   #failure(subject: string, error: unknown): unknown {

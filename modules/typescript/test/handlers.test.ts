@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { describe, it } from 'node:test';
 import { summaryOf, traceOf } from '../src/error-text.js';
 import {
@@ -25,6 +26,23 @@ async function execution(job_id: string) {
 }
 
 describe('observing handlers', () => {
+  it('a handler that ignores its work timeout fails with that timeout', async () => {
+    const run: Handler = async (job) => {
+      await once(job.signal, 'abort');
+      await until(
+        'the lease has expired',
+        () => node().client.jobs.executions('a').toArray(),
+        ([first]) => first?.outcome === 'timeout',
+      );
+    };
+    const errors: unknown[] = [];
+    const worker = await node().work('q', { run }, QUIET);
+    worker.on('failed', (_, error) => errors.push(error));
+    await create('a', { work_timeout: '1s', ...ONCE });
+    await node().advance('1m');
+    assert.match(String(await until('the event is emitted', () => errors[0], Boolean)), /work_timeout exceeded/);
+  });
+
   it('a failure keeps its causes, stack and the end of its log', async () => {
     const url = await closedUrl();
     await node().work(
@@ -161,6 +179,13 @@ describe('resumable jobs', () => {
       Map: (job) => job.step('a', () => new Map()),
       262144: (job) => job.step('a', () => 'x'.repeat(300_000)),
       wait: (job) => job.sleep('a', 'soon'),
+      inside: (job) =>
+        job.step('a', () =>
+          node()
+            .now()
+            .then(() => job.sleep('b', '1s').catch(() => {})),
+        ),
+      concurrent: (job) => [7, 3, 1].map((days) => job.sleep(`s${days}`, `${days}d`)),
       own: (job) => job.children('a', [{ key: 1 }, { key: '1' }]),
       group: (job) => job.children('a', [{ key: 1, handler: 'run', cron_expression: '* * * * *' }]),
       another: (job) => (job.checkpoint ? job.step('a', () => 1) : [job.saveCheckpoint(1), job.sleep('a', '1s')]),
@@ -173,6 +198,118 @@ describe('resumable jobs', () => {
       assert.deepEqual([id, outcome, attempts.length], [id, 'failed', 1]);
       assert.match(attempts[0]?.error_message ?? '', new RegExp(id));
     }
+  });
+
+  it('a caught failure is stored by a sleep, but not by a snooze', async () => {
+    const seen: string[] = [];
+    const run: Handler = async (job) => {
+      const errors: string[] = [];
+      for (const who of ['a', 'b']) {
+        const charge = () => {
+          seen.push(`card ${who}`);
+          if (who === 'a') {
+            throw Object.assign(new RangeError('declined'), { code: 402 });
+          }
+        };
+        await job.step(`card ${who}`, charge).catch(async (error) => {
+          if (seen.length === 1) {
+            await job.snooze('1h');
+          }
+          errors.push(`${error} ${error.code}`);
+          await job.step(`invoice ${who}`, () => seen.push(`invoice ${who}`));
+        });
+      }
+      await job.sleep('rest', '1d');
+      return errors;
+    };
+    await node().work('q', { run });
+    await create('a');
+    await node().advance('2d');
+    assert.deepEqual(seen, ['card a', 'card a', 'invoice a', 'card b']);
+    assert.deepEqual((await execution('a')).result, ['RangeError: declined 402']);
+  });
+
+  it('a step that a shutdown prevents is not stored as a failure', async () => {
+    const sent: string[] = [];
+    const run: Handler = async (job) => {
+      await job.step('a', async () => {
+        sent.push('a');
+        await once(job.signal, 'abort');
+      });
+      await job.step('b', () => sent.push('b')).catch(() => {});
+      await job.sleep('rest', '1d');
+    };
+    const first = await node().work('q', { run }, { shutdownTimeoutMs: 0, ...QUIET });
+    await create('a');
+    await until('the first step runs', () => sent.length, Boolean);
+    await first.stop();
+    await node().work('q', { run });
+    await node().advance('1h');
+    assert.deepEqual(sent, ['a', 'b']);
+  });
+
+  it('waits that cannot work fail the execution at once, with the reason', async () => {
+    const fail = () => assert.fail('down');
+    const cases: [RegExp, Handler][] = [
+      [
+        /the group's timeout/,
+        (job) => Promise.race([job.children('a', [{ key: 1, handler: 'x' }]), job.sleep('b', '3d')]),
+      ],
+      [
+        /sequential sleeps/,
+        (job) =>
+          Promise.all(['7d', '3d'].map((d) => job.step(`a${d}`, () => node().now()).then(() => job.sleep(d, d)))),
+      ],
+      [/only a restart/, (job) => job.step('a', fail).finally(() => job.sleep('b', '1s'))],
+      [/used twice/, (job) => job.step('a', fail).catch(() => job.sleep('b', '1s').then(() => job.step('a', fail)))],
+    ];
+    await node().work('q', { run: (job) => cases[Number(job.id)]?.[1](job) }, QUIET);
+    await Promise.all(cases.map((_, index) => create(String(index))));
+    await node().advance('1h');
+    for (const [index, [message]] of cases.entries()) {
+      const { outcome, attempts } = await execution(String(index));
+      assert.deepEqual([index, outcome, attempts.length], [index, 'failed', 1]);
+      assert.match(attempts[0]?.error_message ?? '', message);
+    }
+    assert.equal((await node().client.jobs.list().toArray()).length, cases.length);
+  });
+
+  it('a sleep can follow concurrent groups and a swallowed suspension, and end at a stored time', async () => {
+    const run: Handler = async (job) => {
+      await Promise.all(['a', 'b'].map((name) => job.children(name, [{ key: 1, handler: 'child' }]))).catch(() => {});
+      await job.sleep('first', '1h').catch(() => {});
+      await job.sleep('second', '1h');
+      await job.sleep('third', await job.step('time', () => new Date('2030-01-03')));
+    };
+    await node().work('q', { run, child: () => {} });
+    await create('a');
+    await node().advance('1d');
+    assert.equal((await execution('a')).resumes_at, '2030-01-03T00:00:00.000Z');
+  });
+
+  it('an at-most-once job runs no step', async () => {
+    let runs = 0;
+    await node().work('q', { run: (job) => job.step('a', () => runs++) }, QUIET);
+    await create('a', { delivery: 'at_most_once' });
+    await node().advance('1s');
+    assert.match((await execution('a')).attempts[0]?.error_message ?? '', /at_most_once/);
+    assert.equal(runs, 0);
+  });
+
+  it('a step that waits for a quota names it', async (t) => {
+    const limit = (max_bytes: number) => node().client.request('PUT', '/namespaces/small', { body: { max_bytes } });
+    await limit(50_000);
+    const db = new ScheduledDb({ url: node().url, namespace: 'small' });
+    const errors: unknown[] = [];
+    const run: Handler = async (job) => void (await job.step('big', () => 'x'.repeat(100_000)));
+    const worker = db.work('q', { run }, { onError: (error) => errors.push(error) });
+    t.after(() => worker.stop());
+    await db.jobs.create({ id: 'a', delay: '0s', queue: 'q', handler: 'run' });
+    assert.match(String(await until('the quota is reported', () => errors[0], Boolean)), /max_bytes/);
+    await limit(5_000_000);
+    await node().advance('1s');
+    const { attempts } = await db.executions.get({ job_id: 'a', scheduled_at: START });
+    assert.match(String(attempts[0]?.log), /Retrying the step "big".*max_bytes/);
   });
 
   it('a large group survives a lost response and a size limit, and resumes after a redelivery', async (t) => {

@@ -149,7 +149,7 @@ final class ErrorText {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private static String cut(String text, int maxBytes) {
+  static String cut(String text, int maxBytes) {
     CharBuffer characters = CharBuffer.wrap(text);
     StandardCharsets.UTF_8
         .newEncoder()

@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A handler can catch anything, so a wait or a misuse is recorded here before it is thrown. From
  * then on, no step starts, and the record decides the outcome.
+ *
+ * <p>A handler that reaches a sleep or a group has acted on the failures that it caught. They are
+ * stored with the wait, so that later passes take the same branches.
  */
 final class HandlerPass {
   private static final int MAX_NAME_LENGTH = 128;
@@ -20,14 +24,33 @@ final class HandlerPass {
 
   private final Map<String, Step> stored = new HashMap<>();
   private final Set<String> used = new HashSet<>();
-  private int added;
+
+  /** The steps that have thrown in this pass, and haven't been tried again. */
+  private final Map<String, Throwable> caught = new LinkedHashMap<>();
+
+  /** The stored failures that this pass has thrown again. */
+  private final Map<String, Throwable> replayed = new HashMap<>();
+
+  /** The waits that aren't over, by the thread that began each. */
+  private final Map<Thread, Wait> waits = new HashMap<>();
+
+  private final Set<String> names = new HashSet<>();
+  private boolean isSnoozing;
   private int running;
   private boolean isUnwinding;
   private volatile @Nullable LeaseReport suspension;
   private volatile @Nullable Throwable failure;
 
+  /** What a handler can wait for. */
+  enum Wait {
+    SLEEP,
+    SNOOZE,
+    CHILDREN
+  }
+
   HandlerPass(List<JsonObject> steps) {
     steps.stream().map(Step::new).forEach(step -> stored.put(step.name(), step));
+    names.addAll(stored.keySet());
   }
 
   /**
@@ -42,18 +65,50 @@ final class HandlerPass {
       throw reject(
           "the step name \"" + name + "\" is used twice; in a loop, add an ID to the name");
     }
-    if (step != null && step.kind() != kind) {
+    if (step != null && (step.kind() == Step.Kind.FAILURE ? Step.Kind.STEP : step.kind()) != kind) {
       throw reject(
-          "the step \"%s\" was stored by %s(), but is now used by %s(); choose another name"
+          "the step \"%s\" was stored with the kind %s, but is now used by %s(); choose another name"
               .formatted(name, EnumNames.of(step.kind()), EnumNames.of(kind)));
     }
-    if (step == null && stored.size() + ++added > MAX_STEPS) {
+    if (names.add(name) && names.size() > MAX_STEPS) {
       throw reject(
           "the step \"%s\" exceeds the limit of %d steps; use children for more work"
               .formatted(name, MAX_STEPS));
     }
+    caught.remove(name);
+    if (kind != Step.Kind.STEP) {
+      // After a wait, the same name would mean another try, which could never succeed.
+      used.addAll(replayed.keySet());
+    }
     running++;
     return step;
+  }
+
+  /**
+   * Rejects a sleep that is concurrent with another wait. Waits take turns, so it would end late.
+   *
+   * @param name null for a snooze
+   * @param isHandlerThread whether the caller may merely have ignored the suspensions of its tasks
+   */
+  synchronized void beginWait(
+      Wait wait, @Nullable String name, String call, boolean isHandlerThread) {
+    Step step = name == null ? null : stored.get(name);
+    if (step != null && step.isDone()) {
+      return;
+    }
+    Thread current = Thread.currentThread();
+    boolean isSequential =
+        waits.containsKey(current)
+            || (isHandlerThread && suspension != null && !waits.containsValue(Wait.SLEEP));
+    if (isSequential) {
+      return;
+    }
+    if (waits.containsValue(Wait.SLEEP) || (wait == Wait.SLEEP && !waits.isEmpty())) {
+      throw reject(
+          call
+              + " is concurrent with another wait, and one of them is a sleep; use sequential sleeps, children with a delay, or the group's timeout");
+    }
+    waits.put(current, wait);
   }
 
   synchronized void leave() {
@@ -64,8 +119,17 @@ final class HandlerPass {
   /** Frees the name of a step that stored nothing, so that the handler can retry it. */
   synchronized void failed(String name, Throwable error) {
     used.remove(name);
-    added -= stored.containsKey(name) ? 0 : 1;
-    if ((suspension != null || isUnwinding) && !isSuspension(error)) {
+    if (isSuspension(error)) {
+      return;
+    }
+    Step step = stored.get(name);
+    if (step == null) {
+      caught.put(name, error);
+    } else if (step.kind() == Step.Kind.FAILURE) {
+      replayed.put(name, error);
+      return;
+    }
+    if (suspension != null || isUnwinding) {
       // The handler no longer looks at this step.
       fail(error);
     }
@@ -90,13 +154,22 @@ final class HandlerPass {
   }
 
   /** Records a wait. If another is pending, this one starts in a later pass. */
-  synchronized JobSuspension suspend(LeaseReport report) {
+  synchronized JobSuspension suspend(Wait wait, LeaseReport report) {
+    isSnoozing = suspension == null ? wait == Wait.SNOOZE : isSnoozing;
     suspension = suspension == null ? report : suspension;
     return new JobSuspension();
   }
 
   @Nullable LeaseReport suspension() {
     return failure == null ? suspension : null;
+  }
+
+  /**
+   * Returns the failures to store with the pending wait. A snooze has none, because it is used to
+   * try again.
+   */
+  synchronized Map<String, Throwable> caughtFailures() {
+    return suspension() == null || isSnoozing ? Map.of() : new LinkedHashMap<>(caught);
   }
 
   void requireActive() {
@@ -115,7 +188,10 @@ final class HandlerPass {
    * @return the exception to continue with, or null after a success or a suspension
    */
   synchronized @Nullable Throwable settle(@Nullable Throwable thrown) {
-    boolean isOwnFailure = thrown != null && failure == null && suspension == null;
+    boolean isOwnFailure =
+        thrown != null
+            && failure == null
+            && (suspension == null || stepThatThrew(thrown, caught) != null);
     boolean isInterrupted = false;
     isUnwinding = true;
     while (running > 0) {
@@ -129,10 +205,16 @@ final class HandlerPass {
     if (isInterrupted) {
       Thread.currentThread().interrupt();
     }
-    if (isOwnFailure) {
+    if (thrown != null && isOwnFailure) {
+      waits.clear();
       failure = null;
       suspension = null;
-      return thrown;
+      String step = stepThatThrew(thrown, replayed);
+      return step == null
+          ? thrown
+          : JobFailedException.permanent(
+              "the step \"%s\" failed before a wait, so only a restart runs it again: %s"
+                  .formatted(step, ErrorText.summary(thrown)));
     }
     if (thrown != null && failure == null && !isSuspension(thrown)) {
       BackgroundLog.log(
@@ -140,6 +222,14 @@ final class HandlerPass {
     }
 
     return failure;
+  }
+
+  private static @Nullable String stepThatThrew(Throwable error, Map<String, Throwable> byStep) {
+    List<Throwable> chain = ErrorText.chain(error);
+    return byStep.keySet().stream()
+        .filter(name -> chain.contains(byStep.get(name)))
+        .findFirst()
+        .orElse(null);
   }
 
   static boolean isSuspension(Throwable error) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.HandlerPass.Wait;
 import io.scheduleddb.client.json.JsonWriter;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -9,13 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps and waits of one lease. It is created when the handler first uses one. */
 final class LeaseSteps {
   private static final int MAX_VALUE_BYTES = 256 << 10;
+  private static final int MAX_TOTAL_VALUE_BYTES = 1 << 20;
   private static final int MAX_CHILDREN = 100_000;
 
   private final HandlerPass pass;
@@ -23,8 +28,16 @@ final class LeaseSteps {
   private final LeaseState state;
   private final PayloadCodec codec;
   private final StepOrigin origin;
+  private final Thread handlerThread;
 
-  LeaseSteps(JsonObject lease, LeaseState state, @Nullable StepOrigin origin) {
+  /** The threads that are in the work of a step, once for each level. */
+  private final Queue<Thread> working = new ConcurrentLinkedQueue<>();
+
+  /** The size of each value that is stored, or is about to be. */
+  private final Map<String, Integer> valueBytes = new ConcurrentHashMap<>();
+
+  LeaseSteps(
+      JsonObject lease, LeaseState state, @Nullable StepOrigin origin, Thread handlerThread) {
     if (origin == null) {
       throw JobFailedException.permanent("a callback can't use steps or waits; use a worker job");
     }
@@ -37,6 +50,16 @@ final class LeaseSteps {
     this.state = state;
     this.codec = origin.namespaced().codec();
     this.origin = origin;
+    this.handlerThread = handlerThread;
+    lease.objects("steps").stream()
+        .map(Step::new)
+        .filter(step -> step.kind() == Step.Kind.STEP || step.kind() == Step.Kind.FAILURE)
+        .forEach(
+            step -> valueBytes.put(step.name(), ErrorText.bytes(JsonWriter.write(step.result()))));
+    if (lease.bool("at_most_once").orElse(false)) {
+      pass.reject(
+          "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again");
+    }
   }
 
   HandlerPass pass() {
@@ -47,11 +70,19 @@ final class LeaseSteps {
       throws Exception {
     Step stored = pass.enter(name, Step.Kind.STEP);
     try {
+      if (stored != null && stored.kind() == Step.Kind.FAILURE) {
+        throw StoredFailures.recreate(stored);
+      }
       Object json = stored != null ? stored.result() : store(name, run(name, type, work, scope));
       return Payloads.decode(json, type, codec);
     } catch (Exception | Error e) {
-      if (!HandlerPass.isSuspension(e)) {
+      if (stored == null && !HandlerPass.isSuspension(e)) {
+        valueBytes.remove(name);
         state.log("The step \"" + name + "\" failed: " + ErrorText.summary(e));
+        if (state.stopReason() != null) {
+          // The step was interrupted, so the handler must not go on as if it had failed.
+          pass.fail(e);
+        }
       }
       pass.failed(name, e);
       throw e;
@@ -67,7 +98,7 @@ final class LeaseSteps {
     scope.run(() -> {
       // The scope may have waited for a connection.
       requests.requireRunning();
-      Object value = work.call();
+      Object value = call(work);
       if (Thread.currentThread().isInterrupted()) {
         requests.requireRunning();
       }
@@ -78,6 +109,15 @@ final class LeaseSteps {
     });
     return Objects.requireNonNull(
         report.get(), "the step's scope returned although its work didn't finish");
+  }
+
+  private @Nullable Object call(Callable<?> work) throws Exception {
+    working.add(Thread.currentThread());
+    try {
+      return work.call();
+    } finally {
+      working.remove(Thread.currentThread());
+    }
   }
 
   /** Rejects a value that a later pass couldn't read, because each retry would repeat the work. */
@@ -96,24 +136,41 @@ final class LeaseSteps {
           "the value of the step \"%s\" has %d bytes as JSON; the limit is %d"
               .formatted(name, bytes, MAX_VALUE_BYTES));
     }
+    valueBytes.put(name, bytes);
+    int total = valueBytes.values().stream().mapToInt(Integer::intValue).sum();
+    if (total > MAX_TOTAL_VALUE_BYTES) {
+      throw pass.reject(
+          "the step \"%s\" was rejected: the values of all steps would have %d bytes; the limit is %d"
+              .formatted(name, total, MAX_TOTAL_VALUE_BYTES));
+    }
     return json;
   }
 
   private @Nullable Object store(String name, LeaseReport report) throws InterruptedException {
     try {
       return requests.store("the step \"" + name + "\"", report).value("result");
-    } catch (JobFailedException e) {
+    } catch (RuntimeException e) {
       throw pass.fail(e);
     }
   }
 
+  private void beginWait(Wait wait, @Nullable String name) {
+    String call = EnumNames.of(wait) + (name == null ? "()" : "(\"" + name + "\")");
+    if (working.contains(Thread.currentThread())) {
+      throw pass.reject(
+          call + " was called inside a step, whose work would run again; wait between steps");
+    }
+    pass.beginWait(wait, name, call, Thread.currentThread().equals(handlerThread));
+  }
+
   /** Sleeps. The field is {@code delay} or {@code until}. */
   void sleep(String name, String field, String value) {
+    beginWait(Wait.SLEEP, name);
     Step stored = pass.enter(name, Step.Kind.SLEEP);
     try {
       if (stored == null || !stored.isDone()) {
         throw pass.suspend(
-            LeaseReport.suspend(state.token()).with("name", name).with(field, value));
+            Wait.SLEEP, LeaseReport.suspend(state.token()).with("name", name).with(field, value));
       }
     } finally {
       pass.leave();
@@ -121,11 +178,13 @@ final class LeaseSteps {
   }
 
   void snooze(Duration delay) {
+    beginWait(Wait.SNOOZE, null);
     pass.requireActive();
-    throw pass.suspend(LeaseReport.suspend(state.token()).with("delay", text(delay)));
+    throw pass.suspend(Wait.SNOOZE, LeaseReport.suspend(state.token()).with("delay", text(delay)));
   }
 
   ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+    beginWait(Wait.CHILDREN, name);
     Step stored = pass.enter(name, Step.Kind.CHILDREN);
     try {
       if (stored != null && stored.isDone()) {
@@ -135,6 +194,7 @@ final class LeaseSteps {
         requests.addChildren(name, definitions(name, jobs));
       }
       throw pass.suspend(
+          Wait.CHILDREN,
           LeaseReport.suspend(state.token())
               .with("children", name)
               .with("timeout", timeout == null ? null : text(timeout)));
@@ -170,10 +230,18 @@ final class LeaseSteps {
   }
 
   /**
-   * Returns the pending suspension, if any. The lease ends with it, so the checkpoint is stored
-   * first.
+   * Returns the pending suspension, if any. The lease ends with it, so the caught failures and the
+   * checkpoint are stored first.
    */
   @Nullable LeaseReport finish() throws InterruptedException {
+    for (Map.Entry<String, Throwable> caught : pass.caughtFailures().entrySet()) {
+      store(
+          caught.getKey(),
+          LeaseReport.step(state.token())
+              .with("name", caught.getKey())
+              .with("failure", true)
+              .with("result", StoredFailures.describe(caught.getValue())));
+    }
     LeaseReport suspension = pass.suspension();
     if (suspension != null && state.checkpoint() != null) {
       requests.store(

@@ -23,6 +23,7 @@ final class LeasedJob implements JobContext {
   private final @Nullable StepOrigin origin;
   private volatile @Nullable LeaseSteps steps;
   private volatile boolean hasEnded;
+  private volatile Thread handlerThread = Thread.currentThread();
 
   /** Creates the context. The origin is null for a callback. */
   LeasedJob(JsonObject lease, PayloadCodec codec, LeaseState state, @Nullable StepOrigin origin) {
@@ -226,7 +227,7 @@ final class LeasedJob implements JobContext {
       throw new IllegalStateException("the handler has already ended in " + this);
     }
     if (steps == null) {
-      steps = new LeaseSteps(lease, state, origin);
+      steps = new LeaseSteps(lease, state, origin, handlerThread);
     }
     return steps;
   }
@@ -252,6 +253,7 @@ final class LeasedJob implements JobContext {
 
   private void call(List<HandlerInterceptor> interceptors, WorkHandler handler, JobContext job)
       throws Exception {
+    handlerThread = Thread.currentThread();
     Throwable thrown = null;
     try {
       if (interceptors.isEmpty()) {

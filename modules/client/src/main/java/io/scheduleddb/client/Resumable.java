@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Steps are matched by a name of 1 to 128 characters. Using one twice, or exceeding a limit,
  * fails the execution permanently. A wait ends the handler with a {@link JobSuspension}, and holds
- * no worker.
+ * no worker. It can't be inside a step, and a sleep can't be concurrent with another wait.
+ *
+ * <p>If the handler catches a step's exception and then sleeps or waits for children, that step
+ * throws again in later passes, without running.
  */
 public interface Resumable {
   /**
@@ -97,8 +100,8 @@ public interface Resumable {
   }
 
   /**
-   * Creates one-time jobs, and suspends the execution until they have ended, for at most 24 hours.
-   * The worker's API key needs the scope {@code write}.
+   * Creates one-time jobs, and suspends the execution until they have ended, for at most 24 hours
+   * after all are due. The worker's API key needs the scope {@code write}.
    *
    * @param jobs the children by key. One with a handler and no queue gets this worker's queue
    */
@@ -109,8 +112,8 @@ public interface Resumable {
   /**
    * Creates children and waits for them, like {@link #children(String, Map)}.
    *
-   * @param timeout how long to wait before the remaining children are cancelled, or null for 24
-   *     hours
+   * @param timeout how long to wait before the remaining children are cancelled, or null for the
+   *     default
    */
   default ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
     throw unsupported();

@@ -14,6 +14,10 @@ public final class Step extends ApiObject {
     SLEEP,
     /** {@link JobContext#children}. */
     CHILDREN,
+    /**
+     * A step whose exception the handler caught before a wait. Its result describes the exception.
+     */
+    FAILURE,
     /** A kind that this release of the client doesn't know. */
     UNRECOGNIZED
   }

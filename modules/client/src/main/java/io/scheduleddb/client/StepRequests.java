@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonWriter;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +142,9 @@ final class StepRequests {
       throw e;
     } else if (!e.detail().equals(lastObstacle)) {
       lastObstacle = e.detail();
-      state.log("Retrying " + subject + ": " + e.detail());
+      String message = "Retrying " + subject + ": " + e.detail();
+      state.log(message);
+      BackgroundLog.log(Level.WARNING, message);
     }
   }
 

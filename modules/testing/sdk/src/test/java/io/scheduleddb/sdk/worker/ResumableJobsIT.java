@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -165,21 +168,40 @@ class ResumableJobsIT {
     Map<String, WorkHandler> byError =
         Map.of(
             "twice",
-                job -> {
-                  job.step("a", () -> {});
-                  job.step("a", () -> {});
-                },
-            "262144", job -> job.step("a", String.class, () -> "x".repeat(300_000)),
-            "PayloadCodec", job -> job.step("a", Object.class, Object::new),
+            job -> {
+              job.step("a", () -> {});
+              job.step("a", () -> {});
+            },
+            "262144",
+            job -> job.step("a", String.class, () -> "x".repeat(300_000)),
+            "PayloadCodec",
+            job -> job.step("a", Object.class, Object::new),
             "rejected",
-                job -> {
-                  for (int i = 0; i < 5; i++) {
-                    job.step("a" + i, String.class, () -> "x".repeat(250_000));
-                  }
-                },
-            "wait", job -> job.sleep("a", DAY.multipliedBy(400)),
-            "snooze", job -> job.snooze(Duration.ZERO),
-            "group", job -> job.children("a", Map.of("k", NewJob.every(DAY).handler("h"))));
+            job -> {
+              for (int i = 0; i < 5; i++) {
+                job.step("a" + i, String.class, () -> "x".repeat(250_000));
+              }
+            },
+            "wait",
+            job -> job.sleep("a", DAY.multipliedBy(400)),
+            "inside",
+            job -> job.step("a", () -> job.sleep("b", DAY)),
+            "concurrent",
+            job -> {
+              concurrently(name -> job.sleep(name, DAY));
+              job.step("after", () -> {});
+            },
+            "loop",
+            job -> {
+              for (int i = 0; i < 2; i++) {
+                assertThrows(Exception.class, () -> job.step("a", () -> decline("a")));
+                job.sleep("backoff" + i, Duration.ZERO);
+              }
+            },
+            "snooze",
+            job -> job.snooze(Duration.ZERO),
+            "group",
+            job -> job.children("a", Map.of("k", NewJob.every(DAY).handler("h"))));
     NODE.startWorker(
         worker(job -> assertThrows(Throwable.class, () -> byError.get(job.jobId()).handle(job))));
     byError.keySet().forEach(ResumableJobsIT::create);
@@ -251,5 +273,121 @@ class ResumableJobsIT {
     team.jobs().create(NewJob.now().queue("q").handler("h"));
     NODE.advance(Duration.ofMinutes(1));
     assertEquals(List.of("k done"), events);
+  }
+
+  private static void concurrently(Consumer<String> wait) {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List.of("a", "b")
+          .forEach(name -> threads.execute(new FutureTask<>(() -> wait.accept(name), null)));
+    }
+  }
+
+  private void decline(String event) throws Declined {
+    events.add(event);
+    throw new Declined("no funds");
+  }
+
+  private static final class Declined extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    Declined(String message) {
+      super(message);
+    }
+  }
+
+  @Test
+  void aCaughtFailureIsStoredByASleepButNotByASnooze() {
+    NODE.startWorker(
+        worker(job -> {
+          try {
+            job.step("card", () -> decline("card"));
+          } catch (Declined e) {
+            if (events.size() == 1) {
+              job.snooze(Duration.ofHours(1));
+            }
+            job.step("invoice", () -> events.add("invoice"));
+            job.result(e.getMessage());
+          }
+          job.sleep("rest", DAY);
+        }));
+    create("a");
+    NODE.advance(DAY.multipliedBy(2));
+    assertEquals(List.of("card", "card", "invoice"), events);
+    assertEquals("no funds", execution("a").result());
+  }
+
+  @Test
+  void aStoredFailureThatEscapesIsNotRetried() {
+    NODE.startWorker(
+        worker(job -> {
+          try {
+            job.step("card", () -> decline("card"));
+          } finally {
+            job.sleep("rest", Duration.ZERO);
+          }
+        }));
+    create("a");
+    NODE.advance(DAY);
+    Execution failed = execution("a");
+    assertEquals(1, failed.attempts().size());
+    assertTrue(
+        failed.attempts().getFirst().errorMessage().orElse("").contains("only a restart"),
+        failed::toString);
+  }
+
+  @Test
+  void aSleepCanFollowConcurrentGroupsAndASwallowedSuspension() {
+    NODE.startWorker(
+        worker(
+                job -> {
+                  concurrently(
+                      name -> job.children(name, Map.of("k", NewJob.now().handler("child"))));
+                  try {
+                    job.sleep("first", DAY);
+                  } finally {
+                    job.sleep("second", DAY);
+                  }
+                  events.add("done");
+                })
+            .handle("child", job -> events.add("child")));
+    create("a");
+    NODE.advance(DAY.multipliedBy(3));
+    assertEquals(List.of("child", "child", "done"), events);
+  }
+
+  @Test
+  void theStepThatExceedsTheTotalSizeDoesNotCommit() {
+    NODE.startWorker(
+        worker(job -> {
+          for (int i = 0; i < 5; i++) {
+            job.step(
+                "a" + i,
+                String.class,
+                () -> "x".repeat(250_000),
+                work -> {
+                  work.run();
+                  events.add("commit");
+                });
+            job.sleep("s" + i, Duration.ZERO);
+          }
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(4, events.size());
+  }
+
+  @Test
+  void anAtMostOnceJobRunsNoStep() {
+    NODE.startWorker(worker(job -> job.step("a", () -> events.add("a"))));
+    NODE.client()
+        .send(
+            ApiRequest.put("/jobs/a")
+                .body(
+                    Map.of(
+                        "delay", "0s", "queue", "q", "handler", "h", "delivery", "at_most_once")));
+    NODE.advance(DAY);
+    assertEquals(List.of(), events);
+    assertTrue(
+        execution("a").attempts().getFirst().errorMessage().orElse("").contains("at_most_once"));
   }
 }
