@@ -16,7 +16,7 @@ FROM ${BASE}
 ARG PACKAGES_DATE
 # chattr (e2fsprogs) makes Raft votes survive a power failure. busybox provides wget and nslookup for debugging.
 RUN apt-get update && \
-    apt-get install --yes --no-install-recommends busybox ca-certificates e2fsprogs && \
+    apt-get install --yes --no-install-recommends busybox ca-certificates e2fsprogs openssl && \
     rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/apt /var/log/dpkg.log && \
     ln -s busybox /bin/wget && ln -s busybox /bin/nslookup && \
     ln -s /opt/scheduled-db/bin/scheduled-db /usr/local/bin/ && \
