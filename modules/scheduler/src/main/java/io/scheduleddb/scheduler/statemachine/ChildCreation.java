@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
@@ -19,9 +20,6 @@ import io.scheduleddb.scheduler.step.ChildRecord;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -128,22 +126,12 @@ final class ChildCreation {
             group.name(),
             key);
     for (long salt = 0; ; salt += steps.context().position().index()) {
-      ByteBuffer hash =
-          ByteBuffer.wrap(
-              sha256().digest((salt + "\0" + identity).getBytes(StandardCharsets.UTF_8)));
+      ByteBuffer hash = ByteBuffer.wrap(Sha256.of(salt + "\0" + identity));
       UUID name = new UUID(hash.getLong(), hash.getLong());
       JobId id = new JobId(parent.id().namespace().qualify(name.toString()));
       if (steps.context().writer().job(id) == null) {
         return id;
       }
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 

@@ -9,12 +9,12 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.ResultTimeoutException;
 import io.scheduleddb.client.Task;
-/// Uses the handles of jobs that are still in the outbox.
 import io.scheduleddb.sdk.TestDatabase;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/// Uses the handles of jobs that are still in the outbox.
 class OutboxTasksIT extends OutboxTestBase {
   private static final Task<String, Integer> LENGTH =
       Task.of("length", String.class, Integer.class).withQueue("q");

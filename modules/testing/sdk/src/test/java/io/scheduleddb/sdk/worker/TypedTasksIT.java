@@ -20,7 +20,6 @@ import io.scheduleddb.client.ResultTooLargeException;
 import io.scheduleddb.client.RetryPolicy;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.Task;
-/// Enqueues and handles typed tasks on a real node.
 import io.scheduleddb.client.TaskFunction;
 import io.scheduleddb.client.TypeRef;
 import io.scheduleddb.junit.ScheduledDbExtension;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Enqueues and handles typed tasks on a real node.
 @Timeout(60)
 class TypedTasksIT {
   record Line(String item, int count) {}
