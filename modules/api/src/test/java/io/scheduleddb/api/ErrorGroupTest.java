@@ -22,6 +22,9 @@ final class ErrorGroupTest {
           ORD-48213 took 1.5s at 2026-01-02T03:04:05.006Z       | * took * at *
           missing [1, 22, -3] at 10.0.0.1:5432                  | missing [*] at *
           GET /users/42/cards/cus_NffrFeUfNVxHib                | GET /users/*/cards/*
+          order 404 failed with status code 401                 | order * failed with status code 401
+          503 Service Unavailable, exit status 137              | 503 Service Unavailable, exit status *
+          HTTP 429 after 500 ms                                 | HTTP 429 after * ms
           commit deadbeef costs $5                              | commit * costs $*
           aws.s3.S3Exception: ERR_ACCESS_DENIED in getUserName  | aws.s3.S3Exception: ERR_ACCESS_DENIED in getUserName
           """)

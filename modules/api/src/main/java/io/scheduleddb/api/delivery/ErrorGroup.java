@@ -29,19 +29,31 @@ public record ErrorGroup(@Nullable ErrorType type, int httpStatus, String patter
   /// Adjacent variable parts, such as a time or a list of any length.
   private static final Pattern RUN = Pattern.compile("\\*[*\\s,:/]*\\*");
 
+  private static final Pattern STATUS = Pattern.compile("[1-5]\\d\\d");
+  private static final int STATUS_CONTEXT_CHARS = 32;
+  private static final Pattern BEFORE_STATUS =
+      Pattern.compile(
+          "(?i)(?<!exit )(status([ _]?code)?|response code|http(/[\\d.]+| ?error)?|answered|responded( with)?|returned error)[\\s:=\"'(\\[]+$");
+  private static final Pattern AFTER_STATUS =
+      Pattern.compile(
+          " \\(?(Bad (Request|Gateway)|Unauthorized|Forbidden|Not Found|Conflict|Unprocessable|Too Many"
+              + "|(Client|Server|Internal Server) Error|Service Unavailable|Gateway Time)");
+
   static ErrorGroup of(@Nullable ErrorType type, int httpStatus, String message) {
-    String status = httpStatus == 0 ? "" : Integer.toString(httpStatus);
+
     String masked =
         WORD.matcher(message)
-            .replaceAll(
-                word -> isVariable(word.group()) && !isStatus(message, word, status) ? "*" : "$0");
+            .replaceAll(word -> isVariable(word.group()) && !isStatus(message, word) ? "*" : "$0");
     String pattern = RUN.matcher(masked).replaceAll("*").strip();
     return new ErrorGroup(type, httpStatus, Abbreviation.of(pattern, MAX_PATTERN_CHARS));
   }
 
-  /// Returns whether a word is the status in the message of a failed call.
-  private static boolean isStatus(String message, MatchResult word, String status) {
-    return word.group().equals(status) && message.substring(0, word.start()).endsWith(" answered ");
+  /// Returns whether the words around a number show that it is an HTTP status.
+  private static boolean isStatus(String message, MatchResult word) {
+    int from = Math.max(0, word.start() - STATUS_CONTEXT_CHARS);
+    return STATUS.matcher(word.group()).matches()
+        && (BEFORE_STATUS.matcher(message).region(from, word.start()).find()
+            || AFTER_STATUS.matcher(message).region(word.end(), message.length()).lookingAt());
   }
 
   private static boolean isVariable(String word) {

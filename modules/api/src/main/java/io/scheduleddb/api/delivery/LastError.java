@@ -1,5 +1,6 @@
 package io.scheduleddb.api.delivery;
 
+import io.scheduleddb.api.ErrorLine;
 import io.scheduleddb.api.JsonEscapes;
 import io.scheduleddb.api.job.ErrorType;
 import java.util.regex.Matcher;
@@ -43,12 +44,12 @@ public record LastError(
     return result.matches() ? JsonEscapes.decode(result.group(1)).strip() : "";
   }
 
-  /// Returns the message or type, and the last line of [#output]. It is empty if there is no error.
+  /// Returns the message or type, and the [ErrorLine] of [#output]. It is empty without an error.
   public String text() {
     String start =
         message != null && !message.isEmpty() ? message : type == null ? "" : type.text();
     String output = output();
-    return output.isEmpty() ? start : start + ": " + output.substring(output.lastIndexOf('\n') + 1);
+    return output.isEmpty() ? start : start + ": " + ErrorLine.of(output);
   }
 
   public ErrorGroup group() {

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.job;
 
 import io.scheduleddb.api.DurationText;
+import io.scheduleddb.api.ErrorLine;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
@@ -21,9 +22,12 @@ final class AttemptText {
   static String summary(JsonObject attempt) {
     String error = DurationText.inStored(JsonFields.text(attempt, "error_message"));
     String text = response(attempt).strip();
-    // A command prints its error last, and a table has room for only the start of a cell.
-    int start = attempt.containsKey("http_status") ? 0 : text.lastIndexOf('\n') + 1;
-    String response = text.substring(start).strip().replaceAll("\\s+", " ");
+    // A table has room for only one line of a command's output.
+    String line =
+        attempt.containsKey("http_status")
+            ? text
+            : error.isEmpty() ? text.substring(text.lastIndexOf('\n') + 1) : ErrorLine.of(text);
+    String response = line.strip().replaceAll("\\s+", " ");
     if (response.isEmpty()) {
       return error;
     }

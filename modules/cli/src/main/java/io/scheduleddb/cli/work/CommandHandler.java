@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.work;
 
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.cli.receiver.ListedCommand;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
@@ -63,11 +64,13 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
     var outputLines =
         new LineReader(
             processes.output(),
+            AttemptOutput.MAX_TEXT_BYTES,
             line -> {
               reports.output(line);
               output.throttle(shell::isAlive);
             });
-    var reportLines = new LineReader(processes.reports(), reports::report);
+    var reportLines =
+        new LineReader(processes.reports(), CommandReports.MAX_LINE_BYTES, reports::report);
     String stopReason = awaitExit(shell, job);
     if (stopReason != null) {
       processes.stop(exitPolicy.gracePeriod());

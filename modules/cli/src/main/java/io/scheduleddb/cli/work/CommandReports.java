@@ -1,6 +1,10 @@
 package io.scheduleddb.cli.work;
 
+import io.scheduleddb.api.DiagnosticText;
 import io.scheduleddb.api.DurationParser;
+import io.scheduleddb.api.ErrorLine;
+import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.client.JobContext;
@@ -15,6 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// checkpoints and result of its job. Reports have their own descriptor so that no text in the
 /// output can be mistaken for one. Thread-safe.
 final class CommandReports {
+  /// Leaves room for the largest result, even if each of its characters is escaped.
+  private static final int MAX_PARSED_BYTES = 8 * AttemptOutput.MAX_RESULT_BYTES;
+
+  /// A report that has been cut to this size is still too large for a result or a checkpoint.
+  static final int MAX_LINE_BYTES = MAX_PARSED_BYTES + 1_024;
+
+  private static final int MAX_ERROR_LINE_BYTES = 512;
+
   /// The default result fits in an attempt's `response_excerpt`. The log has more of the output.
   private static final int MAX_RESULT_BYTES = 1_024;
 
@@ -45,7 +57,10 @@ final class CommandReports {
     }
     log.accept(line);
     job.log(line);
-    tail.append(line).append('\n').delete(0, Math.max(0, tail.length() - MAX_RESULT_BYTES));
+    tail.append(line).append('\n');
+    if (tail.length() > 2 * AttemptOutput.MAX_TEXT_BYTES) {
+      tail.delete(0, tail.length() - AttemptOutput.MAX_TEXT_BYTES);
+    }
     if (!hasMessages) {
       job.progress(line);
     }
@@ -64,7 +79,7 @@ final class CommandReports {
         case "message" -> message(value);
         case "rate_limited" -> rateLimit = delay(value.strip());
         case "checkpoint" -> checkpoint(value);
-        case "result" -> result = JsonDocuments.compact(JsonDocuments.read(value, "the result"));
+        case "result" -> result(value);
         default ->
             throw new IllegalArgumentException(
                 "expected progress, message, checkpoint, result or rate_limited");
@@ -74,6 +89,14 @@ final class CommandReports {
           line.length() > QUOTED_CHARACTERS ? line.substring(0, QUOTED_CHARACTERS) + "…" : line;
       output("scheduled-db work: invalid report \"" + quoted + "\": " + e.getMessage());
     }
+  }
+
+  /// Passes an oversized result on unparsed, as a string that the server flags and doesn't keep.
+  private void result(String json) {
+    result =
+        Utf8Text.size(json) > MAX_PARSED_BYTES
+            ? jsonString(json)
+            : JsonDocuments.compact(JsonDocuments.read(json, "the result"));
   }
 
   private void progress(String value) {
@@ -122,20 +145,36 @@ final class CommandReports {
   /// Sets the job's result, and ignores what background processes write from now on.
   synchronized void finish(int exitCode, boolean succeeded) {
     isFinished = true;
-    job.resultJson(succeeded && result != null ? result : summary(exitCode));
+    String output = tail.toString().stripTrailing();
+    if (succeeded) {
+      job.resultJson(result != null ? result : summary(exitCode, fittingEnd(exitCode, output)));
+    } else {
+      job.resultJson(summary(exitCode, failureOutput(exitCode, DiagnosticText.clean(output))));
+    }
   }
 
-  /// Returns the exit code and as much of the end of the output as fits.
-  private String summary(int exitCode) {
-    String output = tail.toString().stripTrailing();
-    String prefix = "{\"exit_code\":" + exitCode + ",\"output\":";
-    int room = MAX_RESULT_BYTES - (prefix + "\"\"}").length();
+  /// Returns the end of the output, and repeats the error after a trace that has displaced it.
+  private static String failureOutput(int exitCode, String output) {
+    String end = fittingEnd(exitCode, output);
+    String error = ErrorLine.of(output);
+    return end.contains(error) || output.endsWith(error)
+        ? end
+        : fittingEnd(exitCode, end + "\n" + Utf8Text.head(error, MAX_ERROR_LINE_BYTES));
+  }
+
+  private static String summary(int exitCode, String output) {
+    return "{\"exit_code\":" + exitCode + ",\"output\":" + jsonString(output) + "}";
+  }
+
+  /// Returns as much of the end of the output as fits in a summary.
+  private static String fittingEnd(int exitCode, String output) {
+    int room = MAX_RESULT_BYTES - summary(exitCode, "").length();
     int start = output.length();
     while (start > 0 && storedBytes(output.codePointBefore(start)) <= room) {
       room -= storedBytes(output.codePointBefore(start));
       start = output.offsetByCodePoints(start, -1);
     }
-    return prefix + jsonString(output.substring(start)) + "}";
+    return output.substring(start);
   }
 
   /// Returns the size of a character in the server's JSON, which has no short escape for a newline.

@@ -9,17 +9,19 @@ import java.util.function.Consumer;
 
 /// Passes the lines of a pipe to a consumer, on a thread of its own.
 final class LineReader {
-  /// The rest of a longer line is dropped from its middle, so that both of its ends remain.
-  static final int MAX_LINE_BYTES = 16_384;
 
   private static final byte[] GAP = "…".getBytes(StandardCharsets.UTF_8);
 
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final Consumer<String> consumer;
+  private final int maxLineBytes;
   private final Thread thread;
 
   /// Starts reading. A read from a pipe would occupy the carrier of a virtual thread.
-  LineReader(InputStream in, Consumer<String> consumer) {
+  ///
+  /// @param maxLineBytes a longer line loses its middle, so that both of its ends remain
+  LineReader(InputStream in, int maxLineBytes, Consumer<String> consumer) {
+    this.maxLineBytes = maxLineBytes;
     this.consumer = consumer;
     thread = Thread.ofPlatform().daemon().name("command-output").unstarted(() -> read(in));
     thread.start();
@@ -53,9 +55,9 @@ final class LineReader {
 
   private void append(byte[] chunk, int from, int to) {
     line.write(chunk, from, to - from);
-    if (line.size() > MAX_LINE_BYTES) {
+    if (line.size() > maxLineBytes) {
       byte[] all = line.toByteArray();
-      int half = (MAX_LINE_BYTES - GAP.length) / 2;
+      int half = (maxLineBytes - GAP.length) / 2;
       line.reset();
       line.write(all, 0, half);
       line.writeBytes(GAP);

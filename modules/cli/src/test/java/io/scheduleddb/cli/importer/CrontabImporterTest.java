@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.cli.importer.entry.ImportOptions;
 import io.scheduleddb.cli.importer.entry.ImportResult;
 import io.scheduleddb.cli.importer.entry.ImportedJob;
 import io.scheduleddb.cli.importer.source.CrontabImporter;
 import io.scheduleddb.cli.terminal.CliException;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -228,5 +231,18 @@ class CrontabImporterTest {
     assertTrue(
         read("@daily find . -delete\n").notes().stream()
             .noneMatch(note -> note.contains("--system")));
+  }
+
+  @Test
+  void aCommandInAQueueIsMissedWhileItsWorkerIsAbsent() {
+    var result =
+        new ImportResult(
+            new ImportOptions(Instant.EPOCH, null, ZoneId.of("UTC"), null, "run-commands", "ops"));
+    new CrontabImporter(false, result).read("0 7 * * * /bin/backup\n");
+    result.finish();
+    assertJob(
+        "{queue: ops, handler: backup, worker_absence: misfire, misfire_policy: skip}",
+        only(result));
+    assertJob("{worker_absence: null}", only(read("0 7 * * * /bin/backup")));
   }
 }

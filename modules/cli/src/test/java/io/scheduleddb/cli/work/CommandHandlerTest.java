@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.ErrorLine;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.cli.receiver.ListedCommand;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -293,5 +296,36 @@ class CommandHandlerTest {
         assertThrows(JobFailedException.class, () -> run("echo rate_limited 90 >&3; exit 1"));
     assertTrue(failure.isRateLimited());
     assertEquals(Optional.of(Duration.ofSeconds(90)), failure.retryDelay());
+  }
+
+  @Test
+  void aLongResultStaysIntact() {
+    run("echo \"result [$(seq -s', ' 100000 108999)]\" >&3");
+    assertEquals(
+        IntStream.range(100_000, 109_000).boxed().toList().toString().replace(" ", ""), job.result);
+  }
+
+  @Test
+  void aResultThatIsTooLongToReadStaysTooLargeForTheServer() {
+    run("echo \"result [$(seq -s, 200000)]\" >&3");
+    assertTrue(job.result.length() > AttemptOutput.MAX_RESULT_BYTES);
+  }
+
+  @Test
+  void aLongTraceKeepsItsMaskedErrorLine() {
+    assertThrows(
+        JobFailedException.class,
+        () ->
+            run(
+                "echo 'java.io.IOException: pg://app:pw@db'; seq -f '  at A.b(A.java:%g)' 200; exit 1"));
+    assertEquals("java.io.IOException: pg://app:***@db", ErrorLine.of(output()));
+  }
+
+  @Test
+  void aMissingDirectoryIsNamed() {
+    var command = new ListedCommand("true", "", Map.of(), Map.of(), folder + "/gone", null);
+    assertEquals(
+        "cannot run the command: the directory \"" + folder + "/gone\" doesn't exist",
+        assertThrows(JobFailedException.class, () -> run(command)).getMessage());
   }
 }

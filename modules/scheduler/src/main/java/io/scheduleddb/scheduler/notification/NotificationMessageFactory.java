@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.notification;
 
+import io.scheduleddb.api.ErrorLine;
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
@@ -43,7 +44,9 @@ record NotificationMessageFactory(NotificationOrigin origin) {
       List<String> output,
       Instant now) {
     String text =
-        output.isEmpty() ? summary : summary + ". Last output: " + output.getLast().strip();
+        output.isEmpty()
+            ? summary
+            : summary + ". Last output: " + ErrorLine.of(String.join("\n", output));
     NamespaceName namespace = job.id().namespace();
     String event = notification.kind().text();
     String link = origin.link(namespace, page(notification, job, execution));
