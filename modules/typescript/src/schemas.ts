@@ -262,7 +262,8 @@ export interface JobRequest {
   /**
    * What happens when an execution is due or triggered while an earlier one is still open. `skip`: it is skipped.
    * `allow`: both run. `queue`: one execution waits, and any more are skipped. `replace`: the earlier one ends as
-   * `cancelled`; its call is aborted, but may already have reached the receiver. Default: `skip`
+   * `cancelled`; its call is aborted, but may already have reached the receiver. A one-time job never skips: `skip`
+   * acts like `allow`, and with `queue`, all executions wait. Default: `skip`
    */
   overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
   /**
@@ -471,6 +472,8 @@ export interface Job {
   attempts_limit?: number;
   /** Present and true if a create returns this job because it holds the `unique_key` */
   duplicate?: boolean;
+  /** Only in lists: the key of a child in its group */
+  child_key?: string;
   /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
   consecutive_failures?: number;
   created_at: string;
@@ -936,10 +939,12 @@ export interface Redelivered {
   /** The `cursor` for the next request. Absent at the end of the list */
   next_cursor?: string;
   /**
-   * How many of the skipped executions belong to one-time jobs that have completed since, or are running again. Omitted
-   * if there are none
+   * How many of the skipped executions belong to one-time jobs that have completed since, or are pending or running.
+   * Omitted if there are none
    */
   completed_since?: number;
+  /** How many of the accepted executions wait until their job is resumed. Omitted if there are none */
+  paused?: number;
 }
 
 export interface RetriedExecutions {
@@ -1259,6 +1264,8 @@ export interface Execution {
   origin: Origin;
   outcome?: Outcome;
   recorded_at?: string;
+  /** Only in lists: when an execution with steps or suspensions first started */
+  first_started_at?: string;
   reason?: string;
   attempts: Attempt[];
 }
@@ -1272,6 +1279,8 @@ export interface SettledExecution {
   origin: Origin;
   outcome?: Outcome;
   recorded_at?: string;
+  /** Only in lists: when an execution with steps or suspensions first started */
+  first_started_at?: string;
   reason?: string;
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
@@ -1500,6 +1509,8 @@ export interface ErrorGroup {
   retrying: number;
   /** How many of the executions have an outcome */
   finished: number;
+  /** How many of those a bulk redelivery would take */
+  redeliverable: number;
   first_at: string;
   last_at: string;
   /** Up to five of the handlers */

@@ -1025,7 +1025,7 @@ paths:
       operationId: retryAllExecutions
       summary: Start one page of pending retries now
       description: |
-        Takes the filters of `GET /executions` for retrying executions, and starts all pending retries of their jobs.
+        Takes the filters of `GET /executions` for retrying executions, and starts the retries of those that match.
         The node logs a `bulk-action` event.
       parameters:
         - {name: dry_run, in: query, description: Only count the executions, schema: {type: boolean, default: false}}
@@ -1088,7 +1088,7 @@ paths:
       description: |
         Takes the filters of `GET /executions` for finished executions, and redelivers each independently. Continuing with
         `next_cursor` skips executions that have failed again in the meantime. Repeating a request is safe, because open
-        executions aren't redelivered twice. One-time jobs that have completed since, or are running again, are left out.
+        executions aren't redelivered twice. One-time jobs that have completed since, or are pending or running, are left out.
         The node logs a `bulk-action` event.
       parameters:
         - name: dry_run
@@ -3140,7 +3140,8 @@ components:
             What happens when an execution is due or triggered while an earlier one is still open.
             `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
             skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
-            already have reached the receiver. Default: `skip`
+            already have reached the receiver. A one-time job never skips: `skip` acts like `allow`,
+            and with `queue`, all executions wait. Default: `skip`
         triggered_runs: {type: string, enum: [wait, skip], description: 'Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets them `wait` for each other. The default is `wait`, or `skip` if `overlap_policy` is set'}
         jitter:
           type: string
@@ -3487,6 +3488,7 @@ components:
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
+        child_key: {type: string, description: 'Only in lists: the key of a child in its group'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -3630,6 +3632,7 @@ components:
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
+        first_started_at: {type: string, format: date-time, description: 'Only in lists: when an execution with steps or suspensions first started'}
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
@@ -3790,7 +3793,7 @@ components:
     ErrorGroup:
       type: object
       additionalProperties: true
-      required: [id, pattern, count, retrying, finished, first_at, last_at, handlers, queues, example]
+      required: [id, pattern, count, retrying, finished, redeliverable, first_at, last_at, handlers, queues, example]
       properties:
         id: {type: string, description: 'The value for the parameter `error_group`'}
         pattern: {type: string, description: 'The message, with `*` for IDs and numbers'}
@@ -3799,6 +3802,7 @@ components:
         count: {type: integer, format: int64}
         retrying: {type: integer, format: int64, description: 'How many of the executions wait for a retry'}
         finished: {type: integer, format: int64, description: 'How many of the executions have an outcome'}
+        redeliverable: {type: integer, format: int64, description: 'How many of those a bulk redelivery would take'}
         first_at: {type: string, format: date-time}
         last_at: {type: string, format: date-time}
         handlers: {type: array, items: {type: string}, description: 'Up to five of the handlers'}
@@ -3856,7 +3860,8 @@ components:
         left: {type: integer, format: int64, description: The number of executions skipped because their state or their job's state has changed}
         dry_run: {type: boolean, description: Present and true if nothing was redelivered because the request was a dry run}
         next_cursor: {type: string, description: The `cursor` for the next request. Absent at the end of the list}
-        completed_since: {type: integer, format: int64, description: 'How many of the skipped executions belong to one-time jobs that have completed since, or are running again. Omitted if there are none'}
+        completed_since: {type: integer, format: int64, description: 'How many of the skipped executions belong to one-time jobs that have completed since, or are pending or running. Omitted if there are none'}
+        paused: {type: integer, format: int64, description: 'How many of the accepted executions wait until their job is resumed. Omitted if there are none'}
     RetriedExecutions:
       type: object
       additionalProperties: true
@@ -4884,6 +4889,7 @@ components:
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
+        first_started_at: {type: string, format: date-time, description: 'Only in lists: when an execution with steps or suspensions first started'}
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
     Explanation:

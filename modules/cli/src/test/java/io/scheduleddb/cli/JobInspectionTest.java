@@ -248,16 +248,21 @@ class JobInspectionTest extends CommandLineTest {
     assertTrue(err().contains("matches several executions"), this::err);
 
     responses.put("GET " + path, EXECUTION);
+    responses.put("GET /jobs/a", "{\"paused\":true}");
     assertEquals(0, runInNewYork("jobs", "redeliver", "a", "--failed-children"), this::err);
     assertEquals("POST " + path + "/redeliver {\"failed_children\":true}", requests.getLast());
+    assertTrue(err().contains("jobs resume a") && err().contains("keep their values"), this::err);
   }
 
   @Test
   void theChildrenOfAnExecutionCanBeListed() {
-    responses.put("GET /jobs?parent=a%401&limit=5", "{\"jobs\":[{\"id\":\"b\"}]}");
+    responses.put(
+        "GET /jobs?parent=a%401&limit=5", "{\"jobs\":[{\"id\":\"b\",\"child_key\":\"eu\"}]}");
     assertEquals(
         0, run("jobs", "list", "--parent", "a@1", "--limit", "5", "-o", "name"), this::err);
     assertEquals("b\n", out());
+    assertEquals(0, runInNewYork("jobs", "list", "--parent", "a@1", "--limit", "5"), this::err);
+    assertTrue(out().matches("(?s)ID +KEY .*\nb +eu .*"), this::out);
   }
 
   @Test
@@ -267,10 +272,15 @@ class JobInspectionTest extends CommandLineTest {
         List.of("/jobs/a/next?count=5", "/jobs/a/executions?limit=5", "/leases?job=a&limit=5")) {
       responses.put("GET " + path, "{}");
     }
+    String due = "\"scheduled_at\":\"2026-12-24T08:00:00Z\"";
+    responses.put("GET /jobs/a/next?count=5", "{\"next\":[{" + due + "}]}");
     responses.put(
         "GET /executions?job=a&status=waiting&limit=5",
-        "{\"executions\":[{\"waiting_for\":\"sleep\",\"resumes_at\":\"2026-12-26T08:00:00Z\"}]}");
+        "{\"executions\":[{"
+            + due
+            + ",\"waiting_for\":\"sleep\",\"resumes_at\":\"2026-12-26T08:00:00Z\"}]}");
     assertEquals(0, runInNewYork("jobs", "get", "a"), this::err);
     assertTrue(out().contains("Waiting for: sleep, until 2026-12-26 03:00:00"), this::out);
+    assertFalse(out().contains("due now"), this::out);
   }
 }

@@ -60,4 +60,24 @@ class RepairCommandsTest extends CommandLineTest {
     }
     assertTrue(err().contains("1 skipped: the one-time job has completed since"), err());
   }
+
+  @Test
+  void aRedeliverySaysThatItsJobMustBeResumed() {
+    responses.put("POST /executions/redeliver", "{\"taken\":2,\"paused\":1}");
+    assertEquals(0, run("failures", "redeliver", "--all"), this::err);
+    assertTrue(err().contains("1 can't start until the job is resumed"), err());
+  }
+
+  @Test
+  void aListShowsWhatExecutionsWaitForAndIncludesTheirSleeps() {
+    responses.put(
+        "GET /executions?status=all&limit=100",
+        """
+        {"executions":[{"state":"waiting","waiting_for":"job_paused"},
+         {"outcome":"completed","first_started_at":"2026-01-01T00:00:00Z",
+          "attempts":[{"ended_at":"2026-01-01T00:00:18Z","response_time_ms":40}]}]}
+        """);
+    assertEquals(0, run("failures", "list", "--status", "all"), this::err);
+    assertTrue(out().contains("waiting (job paused)") && out().contains("18.0s"), out());
+  }
 }

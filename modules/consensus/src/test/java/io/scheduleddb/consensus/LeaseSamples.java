@@ -98,7 +98,9 @@ final class LeaseSamples {
             "sync",
             List.of("a"),
             ((JobCommand.CreateJobs) all.get("create-jobs")).jobs().subList(0, 1)));
-    all.put("retry-job-bulk", new ManualRunCommand.RetryJob(job, null, List.of(), true));
+    all.put("retry-job-bulk", new ManualRunCommand.RetryJob(job, null, List.of(), true, List.of()));
+    all.put(
+        "retry-job-only", new ManualRunCommand.RetryJob(job, null, List.of(), true, List.of(time)));
     all.put(
         "redeliver-restart",
         new ManualRunCommand.RedeliverExecution(

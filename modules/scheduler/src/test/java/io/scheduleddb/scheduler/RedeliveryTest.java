@@ -199,7 +199,7 @@ class RedeliveryTest {
     }
     assertEquals(5, taken);
     assertEquals(cancelled, left, "those of a cancelled job");
-    assertEquals(new Redelivered(0, cancelled, 0, null), redeliverAll(null, 100), "none twice");
+    assertEquals(new Redelivered(0, cancelled, 0, 0, null), redeliverAll(null, 100), "none twice");
     advance(5);
     for (int i = 0; i < 5; i++) {
       assertEquals(JobStatus.COMPLETED, simulation.job("a" + i).status());

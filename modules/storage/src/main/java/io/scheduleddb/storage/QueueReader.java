@@ -66,9 +66,9 @@ final class QueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public @Nullable QueueTicket firstReady(String queue, String key) {
+  public @Nullable QueueTicket first(String queue, String key, Stage stage) {
     List<QueueTicket> first =
-        read(session -> new QueueTicketTable(session).first(queue, key, Stage.READY, 1));
+        read(session -> new QueueTicketTable(session).first(queue, key, stage, 1));
     return first.isEmpty() ? null : first.getFirst();
   }
 

@@ -16,6 +16,7 @@ const MAX_LISTED_REFUSALS = 3;
  * @property {number} skipped
  * @property {number} recurring the part of `done` that concerns recurring jobs
  * @property {number} completedSince the part of `skipped` whose one-time jobs need no redelivery
+ * @property {number} paused the part of `done` that waits until its job is resumed
  * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
  * @property {boolean} [more] a dry run stopped before the end
  * @property {Error} [error] a request failed, so the rest weren't sent
@@ -24,7 +25,7 @@ const MAX_LISTED_REFUSALS = 3;
 /** @type {(targets: Target[], body: object|undefined, dryRun: boolean) => Promise<Totals>} */
 export async function send(targets, body, dryRun) {
   /** @type {Totals} */
-  const totals = { done: 0, skipped: 0, recurring: 0, completedSince: 0, refusals: [] };
+  const totals = { done: 0, skipped: 0, recurring: 0, completedSince: 0, paused: 0, refusals: [] };
   for (const { path, filter, ids } of targets) {
     let cursor;
     do {
@@ -44,6 +45,7 @@ export async function send(targets, body, dryRun) {
       totals.done += page.done ?? page.taken ?? page.cancelled;
       totals.recurring += page.recurring ?? 0;
       totals.completedSince += page.completed_since ?? 0;
+      totals.paused += page.paused ?? 0;
       totals.skipped += page.refused ?? page.left;
       totals.refusals = [...totals.refusals, ...page.refusals || []].slice(0, MAX_LISTED_REFUSALS);
       cursor = page.next_cursor;

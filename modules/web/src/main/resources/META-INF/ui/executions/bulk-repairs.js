@@ -13,12 +13,15 @@ export const OUTCOMES = ['completed', 'failed', 'timeout', 'missed', 'skipped', 
 /** @type {(filter: Filter) => string} the states of a filter that can be redelivered; empty if there are none */
 export const outcomesOf = ({ status = '' }) => status.split(',').filter(each => OUTCOMES.includes(each)).join();
 
+/** @type {(totals: {paused: number}) => string} */
+const pauseHint = ({ paused }) => paused > 0 ? `${count(paused)} can't start until the paused job is resumed.` : '';
+
 /** @type {(targets: Target[], onChange: () => void, subject?: View) => Promise<void>} */
 async function confirmRedeliveries(targets, onChange, subject) {
   const preview = await send(targets, {}, true);
   const { skipped, completedSince } = preview;
   const repaired = completedSince > 0
-    ? `${count(completedSince)} left out, because the one-time job has completed since or is running again.`
+    ? `${count(completedSince)} left out, because the one-time job has completed since or is scheduled or running again.`
     : '';
   if (preview.done === 0 && !preview.more) {
     report({ ...preview, skipped: skipped - completedSince }, `No executions can be redelivered. ${repaired}`);
@@ -27,14 +30,16 @@ async function confirmRedeliveries(targets, onChange, subject) {
   await confirmAction({
     title: `Redeliver ${amount(preview, 'execution')}?`,
     text: html`
-      ${subject}Each runs again with its original ID. ${repaired}
+      ${subject}
+      ${preview.paused > 0 && html`<p class="notice warn">${pauseHint(preview)}</p>`}
+      Each runs again with its original ID. ${repaired}
       ${skipped > completedSince && ` ${plural(skipped - completedSince, 'other execution')} will be skipped`
         + ' (such as those of a cancelled job, or after a failed predecessor).'}`,
     inputs: [{ label: 'Resume from the last checkpoint where there is one', type: 'checkbox' }],
     action: `Redeliver ${amount(preview, 'execution')}`,
     run: async resume => {
       const totals = await send(targets, resume ? { resume: true } : {}, false).finally(onChange);
-      report(totals, `${plural(totals.done, 'execution')} queued for redelivery.`);
+      report(totals, `${plural(totals.done, 'execution')} queued for redelivery. ${pauseHint(totals)}`.trim());
     },
   });
 }

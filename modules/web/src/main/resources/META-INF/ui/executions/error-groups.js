@@ -27,6 +27,7 @@ function merge(groups) {
       count: known.count + group.count,
       retrying: known.retrying + group.retrying,
       finished: known.finished + group.finished,
+      redeliverable: known.redeliverable + group.redeliverable,
       first_at: [known.first_at, group.first_at].sort()[0],
       handlers: [...new Set([...known.handlers, ...group.handlers])],
     });
@@ -110,10 +111,14 @@ function groupTable(groups, filter, can, onChange) {
           <${ActionButton} class="plain" run=${() => retryAll(only(group), onChange, subject(group))}>
             Retry ${count(group.retrying)} now
           <//>`}
-        ${group.finished > 0 && outcomesOf(filter) && html`
+        ${group.redeliverable > 0 && outcomesOf(filter) && html`
           <${ActionButton} class="plain" run=${() => redeliverAll(only(group), onChange, subject(group))}>
-            Redeliver ${count(group.finished)}
-          <//>`}`,
+            Redeliver ${count(group.redeliverable)}
+          <//>`}
+        ${group.finished > group.redeliverable && html`
+          <div class="sub" title="The job was cancelled, or another execution does its work.">
+            ${count(group.finished - group.redeliverable)} superseded or cancelled
+          </div>`}`,
     },
   ], group => group.id);
 }

@@ -92,7 +92,7 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
       label: 'Duration',
       class: 'number',
       cell: row => row.attempts.slice(-1).map(({ attempt, response_time_ms: millis }) => html`
-        ${elapsed(millis)}${attempt > 1 && html`<div class="sub">attempt ${attempt}</div>`}`)[0],
+        ${elapsed(totalMillis(row) ?? millis)}${attempt > 1 && html`<div class="sub">attempt ${attempt}</div>`}`)[0],
     },
     executions.some(canRedeliver) && {
       label: 'Actions',
@@ -101,4 +101,10 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
         <${ActionButton} class="plain" run=${() => confirmRedelivery(row, onChange, true)}>Redeliver<//>`,
     },
   ], row => `${row.namespace}/${row.webhook_id}`);
+}
+
+/** @type {(row: Pick<Api.Execution, 'first_started_at'|'attempts'>) => number|undefined} includes suspensions */
+function totalMillis({ first_started_at: start, attempts }) {
+  const end = attempts.at(-1)?.ended_at;
+  return start && end && end >= start ? Date.parse(end) - Date.parse(start) : undefined;
 }

@@ -11,6 +11,7 @@ import { childCount, unsuccessfulChildren } from './steps.js';
 
 /** @typedef {Pick<Api.SettledExecution, 'job_id'|'scheduled_at'|'namespace'|'outcome'>} Target */
 
+const PAUSE_HINT = 'The execution can\'t start until the paused job is resumed.';
 const UNSUCCESSFUL = ['failed', 'timeout', 'cancelled', 'missed', 'unknown'];
 
 /** @type {(execution: Target) => string} */
@@ -18,8 +19,10 @@ const pathTo = execution => pathOf(execution, executionPath(execution.job_id, ex
 
 /** @type {(execution: Target, options?: Api.RedeliveryRequest) => Promise<void>} */
 async function redeliver(execution, options) {
+  const { paused } = await get(pathOf(execution, jobPath(execution.job_id)));
   await post(`${pathTo(execution)}/redeliver`, options);
-  toast(`${options?.failed_children ? 'The children were' : 'The execution was'} queued for redelivery.`);
+  const hint = paused ? ` ${PAUSE_HINT}` : '';
+  toast(`${options?.failed_children ? 'The children were' : 'The execution was'} queued for redelivery.${hint}`);
 }
 
 /** @type {(execution: Target) => Promise<Api.GraphJob[]>} the jobs whose failure caused an execution to be skipped */
@@ -70,7 +73,9 @@ export const confirmChildRepair = (execution, total, onChange) => confirmAction(
   title: `${childRepairLabel(total)}?`,
   text: execution.outcome === 'completed'
     ? 'Only the children that are still unsuccessful run again. This execution and its counts stay as they are.'
-    : 'The execution resumes when they have ended. Its finished steps and completed children aren\'t repeated.',
+      + ' Steps stored after the group keep their values.'
+    : 'The execution resumes when they have ended. Its finished steps and completed children aren\'t repeated.'
+      + ' Steps stored after the group keep their values; "Restart" repeats all steps.',
   action: `${childRepairLabel(total)}${execution.outcome === 'completed' ? '' : ' and resume'}`,
   run: () => redeliver(execution, { failed_children: true }).then(onChange),
   alternative: UNSUCCESSFUL.includes(execution.outcome ?? '')
@@ -129,6 +134,7 @@ export async function confirmRedelivery(execution, onChange, onlyIfNeeded = fals
     title: 'Redeliver this execution?',
     text: html`
       ${warning && html`<p class="notice warn">${warning}</p>`}
+      ${job.paused && html`<p class="notice warn">${PAUSE_HINT}</p>`}
       It runs again with the same ${job.handler ? 'execution ID' : 'webhook-id'}, using the job's current settings.
       ${steps.length > 0 && ' Its finished steps aren\'t repeated.'}`,
     inputs: options.map(([, label]) => ({ label, type: 'checkbox' })),

@@ -69,7 +69,12 @@ export function QueuePage({ route: { rest: [name] }, can }) {
 const Obstacles = ({ queue: { name, obstacles = [] }, can, onChange }) => html`
   <div class="stack compact">${obstacles.map(({ code, text, handler, waiting = 0 }) => html`
     <div key="${code}/${handler}" class="notice row ${NEEDS_ATTENTION.includes(code) ? 'warn' : ''}">
-      <span class="grow">${asSentence(inLocalTime(text))}.</span>
+      <span class="grow">
+        ${asSentence(inLocalTime(text))}.
+        ${code === 'no_worker' && html`
+          ${' '}Start a worker or, if the name is wrong, edit the handler of${' '}
+          <a href="#/jobs${query({ queue: name, handler })}">these jobs</a>.`}
+      </span>
       ${handler && html`<a href="#/executions${query({ queue: name, handler, status: 'waiting' })}">Show them</a>`}
       ${handler && code === 'no_worker' && can.write && html`
         <${ActionButton} run=${() => emptyQueue(name, handler, onChange)}>

@@ -17,6 +17,10 @@ export async function emptyQueue(name, handler, onChange) {
   await confirmAction({
     title: handler ? `Cancel the executions that wait for ${handler}?` : `Empty the queue ${name}?`,
     text: html`
+      <p class="notice warn">
+        One-time jobs are cancelled and can't be redelivered.${' '}
+        Jobs that depend on these executions with <code>after_outcome: any</code> will start.
+      </p>
       The waiting executions are cancelled. Running and future executions, and retries that aren't due, stay.${' '}
       Recurring jobs keep their schedules${preview.recurring > 0 && ` (${count(preview.recurring)} waiting)`}.`,
     inputs: [{ label: 'Reason (optional)' }],

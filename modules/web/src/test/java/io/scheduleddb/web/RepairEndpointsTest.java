@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import static io.scheduleddb.web.ShopFixture.ONE_ATTEMPT;
 import static io.scheduleddb.web.ShopFixture.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -11,6 +12,9 @@ import org.junit.jupiter.api.Test;
 
 /// Error groups, stuck queues and the bulk actions that repair them.
 final class RepairEndpointsTest {
+  private static final String LONG_BACKOFF =
+      ",'retry':{'initial_backoff':'1h','max_backoff':'1h','jitter':'none'}";
+
   private final ShopFixture shop = new ShopFixture();
   private final KeyedClient admin = shop.admin();
 
@@ -68,10 +72,12 @@ final class RepairEndpointsTest {
     assertEquals(1, shop.poll("running").size());
     shop.fail("failed-twice", "SMTP");
     shop.pass(1);
+    admin.expect(200, "GET", "/executions/errors", "", "'finished':4,'redeliverable':1");
     String counts = "'taken':1,'left':3,'completed_since':3";
     admin.expect(200, "POST", "/executions/redeliver?dry_run=true", "", counts);
     admin.expect(202, "POST", "/executions/redeliver", "", counts);
     shop.pass(1);
+    admin.expect(200, "GET", "/executions/errors", "", "'finished':3,'redeliverable':0");
     assertEquals(
         "failed-twice", column(admin, "/executions?status=waiting", "executions", "job_id"));
   }
@@ -165,5 +171,125 @@ final class RepairEndpointsTest {
     blind.expect(200, "POST", dryRun + "exit", "", "'taken':2");
     String group = column(admin, "/executions/errors?error=full", "groups", "id");
     assertEquals("full", column(admin, "/executions?error_group=" + group, "executions", "job_id"));
+  }
+
+  @Test
+  void aBulkRedeliveryLeavesOutAJobThatHasANewTimeOrASuccessor() {
+    shop.enqueue("a", "mail", ONE_ATTEMPT);
+    shop.fail("mail", "SMTP");
+    shop.enqueue("b", "mail", ONE_ATTEMPT + ",'unique_key':'u'");
+    shop.fail("mail", "SMTP");
+    shop.pass(1);
+    shop.enqueue("c", "mail", ",'unique_key':'u'");
+    admin.expect(200, "PATCH", "/jobs/a", "{'delay':'1h'}");
+    admin.expect(200, "GET", "/executions/errors", "", "'finished':2,'redeliverable':0");
+    admin.expect(
+        202, "POST", "/executions/redeliver", "", "'taken':0,'left':2,'completed_since':1");
+    admin.expect(200, "POST", "/jobs/a/pause", "");
+    admin.expect(202, "POST", "/executions/redeliver", "", "'taken':0");
+  }
+
+  @Test
+  void aJobThatFailedDuringItsPauseIsRedelivered() {
+    shop.enqueue("a", "mail", ONE_ATTEMPT);
+    String token = shop.poll("mail").getFirst();
+    admin.expect(200, "POST", "/jobs/a/pause", "");
+    admin.expect(200, "POST", "/leases/" + token + "/fail", "{}");
+    shop.pass(1);
+    admin.expect(202, "POST", "/executions/redeliver", "", "'taken':1");
+  }
+
+  private void failThreeTriggers(String retry) {
+    admin.expect(
+        201,
+        "POST",
+        "/jobs",
+        "{'id':'a','manual':true,'overlap_policy':'allow','queue':'shop','handler':'mail'"
+            + retry
+            + "}");
+    for (int order = 9001; order <= 9003; order++) {
+      admin.expect(202, "POST", "/jobs/a/trigger", "{'payload':" + order + "}");
+      shop.pass(1);
+      shop.fail("mail", "SMTP");
+    }
+  }
+
+  @Test
+  void aBulkRetryStartsOnlyTheMatchingExecutionsOfAJob() {
+    failThreeTriggers(LONG_BACKOFF);
+    admin.expect(200, "POST", "/executions/retry?payload=9002", "", "'taken':1");
+    shop.pass(1);
+    assertEquals(
+        "9002", column(admin, "/executions?status=waiting", "executions", "payload_preview"));
+  }
+
+  @Test
+  void theRedeliveriesOfAPausedJobAreCounted() {
+    failThreeTriggers(ONE_ATTEMPT);
+    admin.expect(200, "POST", "/jobs/a/pause", "");
+    admin.expect(202, "POST", "/executions/redeliver", "", "'taken':3,'left':0,'paused':3");
+  }
+
+  @Test
+  void credentialsAreMaskedInAllButTheResult() {
+    shop.enqueue("a", "mail", ONE_ATTEMPT);
+    String lease = "/leases/" + shop.poll("mail").getFirst();
+    admin.expect(200, "POST", lease + "/heartbeat", "{'message':'" + "://a:b@ ".repeat(128) + "'}");
+    admin.expect(
+        200, "POST", lease + "/step", "{'name':'s','result':'pg://s:pw@db','failure':true}");
+    admin.expect(
+        200,
+        "POST",
+        lease + "/fail",
+        "{'error':'pg://a:pw@db','stack_trace':'Bearer t0k','log':'\\u001b[31mpg://b:pw@db','result':'pg://c:pw@db'}");
+    String path =
+        "/jobs/a/executions/" + column(admin, "/executions", "executions", "scheduled_at");
+    admin.expect(200, "GET", path, "", "'error_message':'pg://a:***@db'");
+    admin.expect(200, "GET", path + "/steps", "", "'result':'pg://s:***@db'");
+    admin.expect(
+        200,
+        "GET",
+        path,
+        "",
+        "'stack_trace':['Bearer ***'],'log':['pg://b:***@db'],'result':'pg://c:pw@db'");
+  }
+
+  @Test
+  void theHolderOfAConcurrencyKeyIsNamedToThoseWhoMayReadIt() {
+    shop.enqueue("k1", "mail", ",'concurrency_key':'k'" + LONG_BACKOFF);
+    shop.fail("mail", "SMTP");
+    shop.enqueue("k2", "mail", ",'concurrency_key':'k','labels':{'team':'a'}");
+    shop.pass(1);
+    String path =
+        "/jobs/k2/explain?at="
+            + column(admin, "/executions?status=waiting", "executions", "scheduled_at");
+    assertTrue(
+        column(admin, path, "reasons", "text")
+            .contains("job \"k1\" holds the key and is waiting for a retry"));
+    KeyedClient team = admin.issue("'scopes':['read'],'labels':{'team':'a'}");
+    assertFalse(team.expect(200, "GET", path, "").body().contains("k1"));
+  }
+
+  @Test
+  void listsHaveTheKeysOfChildrenAndTheStartOfAResumedExecution() {
+    shop.enqueue("a", "sync", "");
+    String lease = "/leases/" + shop.poll("sync").getFirst();
+    String start = column(admin, "/leases", "leases", "leased_at");
+    admin.expect(
+        200,
+        "POST",
+        lease + "/children",
+        "{'name':'all','jobs':[{'key':'eu','queue':'shop','handler':'part'}]}");
+    admin.expect(200, "POST", lease + "/suspend", "{'children':'all'}");
+    shop.pass(18);
+    shop.complete(shop.poll("part").getFirst());
+    shop.pass(1);
+    shop.complete(shop.poll("sync").getFirst());
+    shop.pass(5);
+    assertEquals(start, column(admin, "/jobs/a/executions", "executions", "first_started_at"));
+    assertEquals(
+        start, column(admin, "/executions?job=a&status=all", "executions", "first_started_at"));
+    String parent = column(admin, "/jobs/a/executions", "executions", "webhook_id");
+    assertEquals("eu", column(admin, "/jobs?parent=" + parent, "jobs", "child_key"));
   }
 }

@@ -30,7 +30,7 @@ record ShopFixture(KeyedClient admin) implements AutoCloseable {
                 200,
                 "POST",
                 "/queues/shop/leases",
-                "{'worker':'w','wait':'0s','handlers':['" + handler + "']}")
+                "{'worker':'w','wait':'0s','resumable':true,'handlers':['" + handler + "']}")
             .body();
     return Json.objects(Json.object(body), "leases").stream()
         .map(lease -> Json.text(lease, "token"))

@@ -42,14 +42,20 @@ public sealed interface ManualRunCommand extends Command {
   /// Starts the job's pending retries now, under their existing webhook-id.
   ///
   /// @param inFlight as in [JobCommand.CancelJob]
+  /// @param only the scheduled times of the executions to retry; empty for all
   record RetryJob(
-      JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight, boolean keepsSleeps)
+      JobId id,
+      @Nullable IdempotencyKey key,
+      List<Instant> inFlight,
+      boolean keepsSleeps,
+      List<Instant> only)
       implements ManualRunCommand, ClientCommand<Reply.Changed> {
     public RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight) {
-      this(id, key, inFlight, false);
+      this(id, key, inFlight, false, List.of());
     }
 
     public RetryJob {
+      only = List.copyOf(only);
       inFlight = List.copyOf(inFlight);
     }
   }
@@ -149,19 +155,22 @@ public sealed interface ManualRunCommand extends Command {
                   out.maybeMessage(2, it.key(), JobCommand.Types::writeKey);
                   out.times(3, it.inFlight());
                   out.flag(4, it.keepsSleeps());
+                  out.times(5, it.only());
                 })
                 .read(in ->
                     new RetryJob(
                         new JobId(in.text(1)),
                         in.maybeMessage(2, JobCommand.Types::readKey),
                         in.times(3),
-                        in.flag(4)))
-                .since(VERSION_1_1)
+                        in.flag(4),
+                        in.times(5)))
+                .since(it -> it.only().isEmpty() ? VERSION_1_1 : VERSION_1_2)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
-                        new RetryJob(it.id(), it.key(), calls.of(it.id()), it.keepsSleeps()))
+                        new RetryJob(
+                            it.id(), it.key(), calls.of(it.id()), it.keepsSleeps(), it.only()))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(69, CancelExecution.class)

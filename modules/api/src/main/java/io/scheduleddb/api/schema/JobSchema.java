@@ -62,6 +62,7 @@ public final class JobSchema {
           "retrying",
           "next_attempt_at",
           "attempts_made",
+          "child_key",
           "attempts_limit",
           "created_at",
           "updated_at",

@@ -6,6 +6,8 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Port for controlling when pending attempts start. Blocks and reports errors like [JobService].
@@ -19,6 +21,11 @@ public interface DeliveryService {
   default Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
     return retryNow(id, false, key, expected);
   }
+
+  /// Starts the pending retries of only some executions.
+  ///
+  /// @param dues their scheduled times; not empty
+  void retryExecutions(JobId id, List<Instant> dues, Precondition expected);
 
   /// Returns whether deliveries are paused.
   DeliveryState state(Consistency consistency);

@@ -170,6 +170,9 @@ public record Explanation(
   /// @param text a human-readable clause
   /// @param parameters the same information for programs: strings, numbers and instants, in order
   public record Reason(Code code, String text, Map<String, Object> parameters) {
+    /// The parameter that names a job which holds the concurrency key.
+    public static final String KEY_HOLDER = "key_holder";
+
     public static Reason of(Code code, String text) {
       return new Reason(code, text, Map.of());
     }

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Port for redelivery and backfill. Blocks and reports errors like [JobService].
@@ -46,6 +47,10 @@ public interface RedeliveryService {
   /// Returns what the redelivery of one page would do, without doing it.
   Redelivered preview(HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit);
 
+  /// Returns a test for whether one bulk redelivery would take a finished execution. The test has
+  /// state, because only the first execution of a one-time job is taken.
+  Predicate<ExecutionService.Snapshot> newSelection();
+
   /// Delivers a job's scheduled times in a past range, oldest first.
   Backfilled backfill(JobId id, Backfill backfill, Precondition expected);
 
@@ -57,9 +62,11 @@ public interface RedeliveryService {
   /// @param taken the number of executions that are redelivered
   /// @param left the number skipped because the execution or its job changed in the meantime
   /// @param completedSince how many of those belong to one-time jobs that have completed since, or
-  ///   are running again
+  ///   have another open or pending execution
+  /// @param paused how many of those taken wait until their job is resumed
   /// @param next the cursor for the next page; null at the end
-  record Redelivered(int taken, int left, int completedSince, HistoryEntry.@Nullable Place next) {}
+  record Redelivered(
+      int taken, int left, int completedSince, int paused, HistoryEntry.@Nullable Place next) {}
 
   /// A request to deliver a past time range.
   ///

@@ -1,11 +1,14 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.StepList;
+import java.time.Instant;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /// Port for the steps and children of resumable executions. Blocks and reports errors like
 /// [JobService].
@@ -22,4 +25,12 @@ public interface StepService {
   /// Returns the children of an open lease's group whose keys follow `after`, ordered by key. A
   /// page with large results has fewer than `limit`.
   JobService.Page<ChildResult> children(String token, String group, String after, int limit);
+
+  /// Returns when an execution with steps or suspensions first started, or null for any other.
+  ///
+  /// @param job the number of a job that the caller may read
+  @Nullable Instant startedAt(long job, Instant due);
+
+  /// Returns the key that a job has in its parent's group, or null if it isn't a child.
+  @Nullable String childKey(Job job);
 }

@@ -83,8 +83,8 @@ public interface QueueStore {
     /// Returns the ticket of an execution and the state of the queue in `placement`.
     Standing standing(QueuePlacement placement, long job, Instant due);
 
-    /// Returns the key's first ticket that waits for a worker, or null.
-    @Nullable QueueTicket firstReady(String queue, String key);
+    /// Returns the key's first ticket at a stage, or null.
+    @Nullable QueueTicket first(String queue, String key, Stage stage);
 
     Load load(String queue);
 

@@ -80,7 +80,7 @@ final class ErrorGroupTable {
         JsonDocuments.JSON
             .createObjectBuilder(latest)
             .add("first_at", JsonFields.text(earliest, "first_at"));
-    for (String name : List.of("count", "retrying", "finished")) {
+    for (String name : List.of("count", "retrying", "finished", "redeliverable")) {
       sum.add(name, JsonFields.number(one, name) + JsonFields.number(two, name));
     }
     for (String name : List.of("handlers", "queues")) {

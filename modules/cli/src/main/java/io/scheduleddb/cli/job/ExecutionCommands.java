@@ -1,5 +1,7 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.connection.RefusedException;
+import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
@@ -77,10 +79,31 @@ final class ExecutionCommands {
     REDELIVERY_FLAGS.stream()
         .filter(invocation::has)
         .forEach(flag -> options.add(flag.substring(2).replace('-', '_'), true));
+    boolean isPaused = isPaused(target, invocation);
     invocation.server().send("POST", target.url("redeliver"), options.build());
     invocation
         .terminal()
         .show("job/%s: execution %s redelivered".formatted(target.job(), target.time()));
+    if (isPaused) {
+      invocation
+          .terminal()
+          .say("It can't start until the job is resumed: scheduled-db jobs resume " + target.job());
+    }
+    if (invocation.has("--failed-children")) {
+      invocation
+          .terminal()
+          .say("Steps stored after the group keep their values; --restart repeats all steps.");
+    }
     return 0;
+  }
+
+  private static boolean isPaused(ExecutionArgument target, Invocation invocation) {
+    try {
+      return JsonFields.isTrue(
+          invocation.server().get(RequestUrl.of("jobs", target.job())).body(), "paused");
+    } catch (RefusedException e) {
+      // A key may redeliver without being allowed to read.
+      return false;
+    }
   }
 }

@@ -121,11 +121,22 @@ public final class FailureCommands {
             url -> invocation.server().send("POST", url, options));
     long repaired = sum.applyAsLong("completed_since");
     printTaken(sum.applyAsLong("taken"), "redelivered", invocation);
-    printSkipped(repaired, "the one-time job has completed since, or is running again", invocation);
+    printSkipped(
+        repaired,
+        "the one-time job has completed since, or is scheduled or running again",
+        invocation);
     printSkipped(
         sum.applyAsLong("left") - repaired,
         "already in progress, or the job was cancelled",
         invocation);
+    long paused = sum.applyAsLong("paused");
+    if (paused > 0) {
+      invocation
+          .terminal()
+          .say(
+              paused
+                  + " can't start until the job is resumed; see: scheduled-db jobs list --status paused");
+    }
     return 0;
   }
 

@@ -14,7 +14,9 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Prints a human-readable description of a job, with its next and most recent executions.
 final class JobDescription {
@@ -81,7 +83,7 @@ final class JobDescription {
     line("Status", status(job));
     line("Retrying", PendingRetryText.describe(job, terminal));
     leases(job);
-    waits(job);
+    Set<String> suspended = waits(job);
     line("Schedule", JobListing.schedule(job));
     line("Except on", JsonFields.list(job, "exclude_calendars"));
     line(
@@ -91,7 +93,7 @@ final class JobDescription {
     line("Queue", JsonFields.text(job, "queue"));
     line("Labels", JsonFields.pairs(job, "labels"));
     line("Created", TimeText.local(JsonFields.instant(job, "created_at"), terminal.zone()));
-    next(id);
+    next(id, suspended);
   }
 
   private static boolean hasLeases(JsonObject job) {
@@ -109,7 +111,9 @@ final class JobDescription {
   }
 
   /// Prints the executions that are suspended or wait for a worker, which the history may not have.
-  private void waits(JsonObject job) {
+  /// Returns the scheduled times of the suspended ones.
+  private Set<String> waits(JsonObject job) {
+    Set<String> suspended = new HashSet<>();
     if (job.containsKey("handler")) {
       RequestUrl url =
           RequestUrl.of("executions")
@@ -118,8 +122,17 @@ final class JobDescription {
       invocation
           .server()
           .forEach(
-              url, "executions", EXECUTIONS_SHOWN, each -> line("Waiting for", describeWait(each)));
+              url,
+              "executions",
+              EXECUTIONS_SHOWN,
+              each -> {
+                line("Waiting for", describeWait(each));
+                if (each.containsKey("resumes_at")) {
+                  suspended.add(JsonFields.text(each, "scheduled_at"));
+                }
+              });
     }
+    return suspended;
   }
 
   private String describeWait(JsonObject execution) {
@@ -189,9 +202,12 @@ final class JobDescription {
     }
   }
 
-  private void next(String id) {
+  private void next(String id, Set<String> suspended) {
     RequestUrl url = RequestUrl.of("jobs", id, "next").with("count", EXECUTIONS_SHOWN);
-    List<JsonObject> next = JsonFields.objects(invocation.server().get(url).body(), "next");
+    List<JsonObject> next =
+        JsonFields.objects(invocation.server().get(url).body(), "next").stream()
+            .filter(each -> !suspended.contains(JsonFields.text(each, "scheduled_at")))
+            .toList();
     for (int i = 0; i < next.size(); i++) {
       String in = TimeText.until(terminal.now(), JsonFields.instant(next.get(i), "scheduled_at"));
       terminal

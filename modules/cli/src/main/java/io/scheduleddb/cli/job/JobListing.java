@@ -1,13 +1,16 @@
 package io.scheduleddb.cli.job;
 
 import io.scheduleddb.api.Abbreviation;
+import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.TableColumn;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,23 +25,28 @@ final class JobListing {
 
   private JobListing() {}
 
-  static Listing jobs(Terminal terminal) {
+  static Listing jobs(Invocation invocation) {
+    Terminal terminal = invocation.terminal();
     Instant now = terminal.now();
-    return new Listing(
-        "jobs",
-        "id",
-        List.of(
-            TableColumn.field("ID", "id"),
-            TableColumn.of("STATUS", PendingRetryText::status),
-            TableColumn.of("SCHEDULE", job -> truncate(schedule(job), 40)),
-            TableColumn.of("NEXT", job -> next(job, now)),
-            TableColumn.wide("NEXT-AT", job -> TimeText.local(nextCall(job), terminal.zone())),
-            TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
-            TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
-            TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),
-            TableColumn.wide("HANDLER", job -> JsonFields.text(job, "handler")),
-            TableColumn.field("NAME", "name"),
-            TableColumn.of("WORK", job -> work(job, Objects.toString(job.get("payload"), "")))));
+    List<TableColumn> columns =
+        new ArrayList<>(
+            List.of(
+                TableColumn.field("ID", "id"),
+                TableColumn.of("STATUS", PendingRetryText::status),
+                TableColumn.of("SCHEDULE", job -> truncate(schedule(job), 40)),
+                TableColumn.of("NEXT", job -> next(job, now)),
+                TableColumn.wide("NEXT-AT", job -> TimeText.local(nextCall(job), terminal.zone())),
+                TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
+                TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
+                TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),
+                TableColumn.wide("HANDLER", job -> JsonFields.text(job, "handler")),
+                TableColumn.field("NAME", "name"),
+                TableColumn.of(
+                    "WORK", job -> work(job, Objects.toString(job.get("payload"), "")))));
+    if (invocation.has("--parent")) {
+      columns.add(1, TableColumn.field("KEY", "child_key"));
+    }
+    return new Listing("jobs", "id", columns);
   }
 
   /// Describes what a job does, which identifies it if its ID is generated.
@@ -100,7 +108,7 @@ final class JobListing {
             TableColumn.of(
                 "ATTEMPTS", row -> String.valueOf(JsonFields.objects(row, "attempts").size())),
             TableColumn.of("ANSWER", row -> response(last(row))),
-            TableColumn.of("TOOK", row -> milliseconds(last(row), "response_time_ms")),
+            TableColumn.of("TOOK", JobListing::duration),
             TableColumn.wide("LATE", row -> milliseconds(last(row), "lateness_ms")),
             TableColumn.wide("NODE", row -> JsonFields.text(last(row), "node_id")),
             TableColumn.wide("ORIGIN", row -> JsonFields.text(row, "origin")),
@@ -117,7 +125,9 @@ final class JobListing {
 
   private static String outcome(JsonObject execution) {
     String outcome = JsonFields.text(execution, "outcome");
-    return outcome.isEmpty() ? "open" : outcome;
+    String state = outcome.isEmpty() ? execution.getString("state", "open") : outcome;
+    String obstacle = JsonFields.text(execution, "waiting_for").replace('_', ' ');
+    return obstacle.isEmpty() ? state : state + " (" + obstacle + ")";
   }
 
   private static JsonObject last(JsonObject execution) {
@@ -129,6 +139,15 @@ final class JobListing {
   private static String response(JsonObject attempt) {
     String status = JsonFields.text(attempt, "http_status");
     return status.isEmpty() ? JsonFields.text(attempt, "error_type") : status;
+  }
+
+  /// Returns the duration of the last attempt or, with steps or sleeps, of the whole execution.
+  private static String duration(JsonObject execution) {
+    Instant start = JsonFields.instant(execution, "first_started_at");
+    Instant end = JsonFields.instant(last(execution), "ended_at");
+    return start == null || end == null || end.isBefore(start)
+        ? milliseconds(last(execution), "response_time_ms")
+        : TimeText.milliseconds(Duration.between(start, end).toMillis());
   }
 
   private static String milliseconds(JsonObject attempt, String name) {

@@ -64,7 +64,7 @@ public final class JobReadCommands {
     }
     RequestUrl url =
         JobFilters.add(invocation, RequestUrl.of("jobs")).with("sort", invocation.option("--sort"));
-    return invocation.list(JobListing.jobs(invocation.terminal()), url, limit, "No jobs found.");
+    return invocation.list(JobListing.jobs(invocation), url, limit, "No jobs found.");
   }
 
   private static int get(Invocation invocation) {
@@ -79,7 +79,7 @@ public final class JobReadCommands {
     } else if (jobs.size() == 1 && (format == OutputFormat.JSON || format == OutputFormat.YAML)) {
       ResultPrinter.document(format, jobs.getFirst(), terminal.out());
     } else {
-      try (ResultPrinter printer = invocation.printer(JobListing.jobs(terminal))) {
+      try (ResultPrinter printer = invocation.printer(JobListing.jobs(invocation))) {
         jobs.forEach(printer::add);
       }
     }

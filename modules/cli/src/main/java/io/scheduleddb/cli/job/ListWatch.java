@@ -31,7 +31,7 @@ public final class ListWatch {
   /// Prints the jobs, and then each job that is created or changed.
   static int jobs(Invocation invocation, long limit) {
     Map<String, String> seen = new HashMap<>();
-    try (ResultPrinter printer = invocation.printer(JobListing.jobs(invocation.terminal()))) {
+    try (ResultPrinter printer = invocation.printer(JobListing.jobs(invocation))) {
       while (!Thread.currentThread().isInterrupted()) {
         RequestUrl url =
             JobFilters.add(invocation, RequestUrl.of("jobs"))

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
@@ -44,6 +45,9 @@ record QueueExplainer(JobStore.Reader reader) {
               .with("key_concurrency", queue.keyConcurrency())
               .with("since", since));
     }
+    if (ticket != null && ticket.stage() == QueueTicket.Stage.KEY) {
+      addHolder(ticket.placement(), reasons);
+    }
     if (ticket != null
         && queue.order().strictPriority()
         && placement.priority() < QueuePlacement.HIGHEST_PRIORITY) {
@@ -70,6 +74,38 @@ record QueueExplainer(JobStore.Reader reader) {
               .with("queue", placement.queue())
               .with("since", since));
     }
+  }
+
+  /// Names a holder of the key, in a reason of its own, because not every caller may see that job.
+  private void addHolder(QueuePlacement placement, List<Reason> reasons) {
+    String key = placement.key();
+    if (key == null) {
+      return;
+    }
+    for (QueueTicket.Stage stage : QueueTicket.Stage.HOLDING_KEY) {
+      QueueTicket ticket = reader.queues().first(placement.name(), key, stage);
+      Job holder = ticket == null ? null : reader.job(ticket.job());
+      if (ticket != null && holder != null) {
+        String text =
+            "job \"%s\" holds the key and is %s".formatted(holder.id().name(), activity(ticket));
+        reasons.add(
+            Reason.of(Code.CONCURRENCY_KEY, text).with(Reason.KEY_HOLDER, holder.id().name()));
+        return;
+      }
+    }
+  }
+
+  private String activity(QueueTicket ticket) {
+    StoredLease lease = reader.leases().lease(ticket.job(), ticket.due());
+    return switch (ticket.stage()) {
+      case ADMITTED, LEASED -> "running";
+      case RETRY ->
+          lease != null && lease.phase() == StoredLease.Phase.SUSPENDED
+              ? "snoozing"
+              : "waiting for a retry";
+      case READY -> "waiting for a worker";
+      case AHEAD, KEY, QUEUE, TURN, SUSPENDED -> "waiting";
+    };
   }
 
   private void addQuota(String queue, Instant now, List<Reason> reasons) {
@@ -114,7 +150,7 @@ record QueueExplainer(JobStore.Reader reader) {
     }
     QueueTicket first =
         queue.takesTurns() && placement.key() != null
-            ? reader.queues().firstReady(queue.name(), placement.key())
+            ? reader.queues().first(queue.name(), placement.key(), QueueTicket.Stage.READY)
             : null;
     String handler =
         first == null || first.work() == null

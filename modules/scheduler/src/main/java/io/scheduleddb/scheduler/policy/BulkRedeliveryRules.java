@@ -4,7 +4,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -16,7 +15,7 @@ public final class BulkRedeliveryRules {
   private BulkRedeliveryRules() {}
 
   /// Returns whether another execution of a one-time job has done the work of a finished one, or is
-  /// about to.
+  /// open or pending.
   ///
   /// @param open reads the job's open executions
   /// @param hasCompletedSince reads [io.scheduleddb.api.store.RedeliveryStore#hasCompletedSince]
@@ -24,16 +23,14 @@ public final class BulkRedeliveryRules {
       Job job,
       @Nullable Outcome outcome,
       Supplier<List<SlotEntry>> open,
-      BooleanSupplier hasCompletedSince,
-      Instant now) {
+      BooleanSupplier hasCompletedSince) {
     if (job.spec().schedule().recurring()) {
       return false;
     }
     // The status remains if the successful execution was purged early.
     return (job.status() == JobStatus.COMPLETED && outcome != Outcome.COMPLETED)
         || hasCompletedSince.getAsBoolean()
-        || open.get().stream()
-            .anyMatch(entry ->
-                entry.cause().origin() != SlotEntry.Origin.SCHEDULED || !entry.due().isAfter(now));
+        || !job.status().isFinal()
+        || !open.get().isEmpty();
   }
 }

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +24,19 @@ public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<Lo
       JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key, Precondition expected) {
     Job bare =
         commandClient
-            .submit(id, expected, new ManualRunCommand.RetryJob(id, key, List.of(), keepsSleeps))
+            .submit(
+                id,
+                expected,
+                new ManualRunCommand.RetryJob(id, key, List.of(), keepsSleeps, List.of()))
             .job();
     Job stored = commandClient.reader().job(bare.number());
     return stored == null ? bare : stored;
+  }
+
+  @Override
+  public void retryExecutions(JobId id, List<Instant> dues, Precondition expected) {
+    commandClient.submit(
+        id, expected, new ManualRunCommand.RetryJob(id, null, List.of(), true, dues));
   }
 
   @Override

@@ -17,9 +17,8 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.RedeliveryService;
-import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -29,9 +28,9 @@ import io.scheduleddb.scheduler.statemachine.RedeliveryTransitions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -131,35 +130,26 @@ public record ReplicatedRedeliveryService(
     // Pass a size limit of 0, because the executions' attempts aren't needed here.
     HistoryEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<HistoryCommand.Recorded> chosen = new ArrayList<>();
-    Set<Long> oneTimeJobs = new HashSet<>();
-    int superseded = 0;
+    var selection = new RedeliverySelection(commandClient.reader(), clock.instant());
     for (HistoryEntry entry :
         Stream.concat(found.page().items().stream(), found.page().left().stream()).toList()) {
-      Job job = commandClient.reader().job(entry.job());
-      if (job == null
-          || job.status() == JobStatus.CANCELLED
-          || entry.execution().due().isAfter(clock.instant())) {
-        continue;
-      }
-      if (isSuperseded(job, entry.execution())
-          || (!job.spec().schedule().recurring() && !oneTimeJobs.add(job.number()))) {
-        superseded++;
-      } else {
+      if (selection.offer(entry.job(), entry.execution())) {
         chosen.add(recorded(entry));
       }
     }
     int taken = chosen.isEmpty() ? 0 : action.applyAsInt(chosen);
-    return new Redelivered(taken, found.page().size() - taken, superseded, found.next());
+    return new Redelivered(
+        taken,
+        found.page().size() - taken,
+        selection.superseded(),
+        Math.min(taken, selection.paused()),
+        found.next());
   }
 
-  private boolean isSuperseded(Job job, Execution execution) {
-    JobStore.Reader reader = commandClient.reader();
-    return BulkRedeliveryRules.isSuperseded(
-        job,
-        execution.outcome(),
-        () -> reader.entries(job.number()),
-        () -> reader.hasCompletedSince(job.number(), execution.due()),
-        clock.instant());
+  @Override
+  public Predicate<ExecutionService.Snapshot> newSelection() {
+    var selection = new RedeliverySelection(commandClient.reader(), clock.instant());
+    return each -> selection.offer(each.job(), each.execution());
   }
 
   private static HistoryCommand.Recorded recorded(HistoryEntry it) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.DiagnosticText;
 import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
@@ -20,6 +21,7 @@ import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.api.step.ChildResult;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
@@ -48,6 +50,11 @@ public record ReplicatedStepService(
     StepList list = records == null ? StepList.EMPTY : records.list();
     Map<String, String> values = new HashMap<>(list.values());
     values.replaceAll((_, value) -> LeaseTokenMask.mask(value));
+    for (StoredStep step : list.steps()) {
+      if (step.kind() == StoredStep.Kind.FAILURE) {
+        values.computeIfPresent(step.name(), (_, error) -> DiagnosticText.clean(error));
+      }
+    }
     return new StepList(list.restarts(), list.steps(), values);
   }
 
@@ -101,6 +108,18 @@ public record ReplicatedStepService(
       bytes += Utf8Text.size(page.getLast().result());
     }
     return new JobService.Page<>(page, children.hasNext());
+  }
+
+  @Override
+  public @Nullable Instant startedAt(long job, Instant due) {
+    StepRecords records = records(job, due);
+    return records == null ? null : records.state().startedAt;
+  }
+
+  @Override
+  public @Nullable String childKey(Job job) {
+    ParentLink link = StepRecords.parentOf(commandClient.reader().dependencies(), job);
+    return link == null ? null : link.key();
   }
 
   private LeaseId openLease(String token) {

@@ -100,8 +100,7 @@ public final class RedeliveryTransitions {
             job,
             context.writer().outcome(job.number(), due),
             () -> context.entries(job),
-            () -> context.writer().redeliveries().hasCompletedSince(job.number(), due),
-            context.now());
+            () -> context.writer().redeliveries().hasCompletedSince(job.number(), due));
   }
 
   /// Redelivers a finished child for its parent, together with its own failed children.

@@ -24,6 +24,7 @@ import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /// "Retry now": ends the backoff of a job's pending retries, and the delay of a released lease. If
 /// the job has neither, it ends its sleeps.
@@ -45,8 +46,10 @@ final class RetryTransitions {
     if (job == null) {
       return Refusals.notFound(retry.id());
     }
+    Set<Instant> only = Set.copyOf(retry.only());
     List<SlotEntry> waiting =
         context.entries(job).stream()
+            .filter(entry -> only.isEmpty() || only.contains(entry.due()))
             .filter(entry -> awaitsRetry(job, entry, retry, context))
             .toList();
     // A request that is meant for a retry must not end the sleeps of the job's other executions.

@@ -108,8 +108,12 @@ class DashboardOnCallIT {
 
     browser.go("errors?handler=mail").sees("refused customer *").click("Retry 1 now");
     browser.confirm("Retry 1 execution").sees("1 execution retried.");
-    browser.click("Redeliver 3").sees("1 left out").confirm("Redeliver 2 executions");
-    browser.sees("2 executions queued");
+    browser
+        .sees("1 superseded")
+        .click("Redeliver 2")
+        .sees("1 left out")
+        .confirm("Redeliver 2 executions");
+    browser.sees("2 executions queued").stopsSeeing("Redeliver ");
     assertEquals("completed", status("mail-1"));
   }
 
@@ -123,7 +127,12 @@ class DashboardOnCallIT {
         .sees("includes 1 recurring job")
         .sees("Cancel 2 jobs")
         .confirm("Back");
-    browser.go("queues/send-mial").sees("which no worker offers").click("Pause").sees("is paused.");
+    browser
+        .go("queues/send-mial")
+        .sees("which no worker offers")
+        .sees("edit the handler")
+        .click("Pause")
+        .sees("is paused.");
     browser
         .click("Delete")
         .sees("ends the pause")
@@ -131,6 +140,8 @@ class DashboardOnCallIT {
         .confirm("Back");
     browser
         .click("Empty queue")
+        .sees("can't be redelivered")
+        .sees("after_outcome: any")
         .confirm("Cancel 1 waiting execution")
         .sees("1 execution cancelled.");
     assertEquals(List.of("cancelled", "pending"), List.of(status("typo"), status("weekly")));
@@ -181,6 +192,7 @@ class DashboardOnCallIT {
     browser.click("Restart").sees("Discard 2 steps and restart").confirm("Back");
     browser
         .click("Redeliver 1 failed child")
+        .sees("keep their values")
         .confirm("Redeliver 1 failed child and resume")
         .sees("1 open");
     post(lease("account") + "/complete", "{}");
@@ -193,5 +205,19 @@ class DashboardOnCallIT {
         .sees("The sleep was ended.");
     post(lease("sync") + "/complete", "{}");
     assertEquals("completed", status("nightly"));
+  }
+
+  @Test
+  void aRedeliverySaysThatItsJobMustBeResumed() throws Exception {
+    create("held", "export", "'manual':true");
+    post("/jobs/held/trigger", "{}");
+    fail("export", "locked");
+    post("/jobs/held/pause", "{}");
+    browser
+        .open("errors?handler=export")
+        .click("Redeliver 1")
+        .sees("until the paused job is resumed")
+        .confirm("Redeliver 1 execution")
+        .sees("queued for redelivery. 1 can't start");
   }
 }

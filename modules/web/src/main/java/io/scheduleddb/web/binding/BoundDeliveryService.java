@@ -7,6 +7,8 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
+import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A [DeliveryService] for a key that is restricted to some jobs or must not see their headers.
@@ -15,6 +17,11 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   public Job retryNow(
       JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key, Precondition expected) {
     return jobs.shown(all.retryNow(id, keepsSleeps, key, jobs.require(id, expected)));
+  }
+
+  @Override
+  public void retryExecutions(JobId id, List<Instant> dues, Precondition expected) {
+    all.retryExecutions(id, dues, jobs.require(id, expected));
   }
 
   @Override

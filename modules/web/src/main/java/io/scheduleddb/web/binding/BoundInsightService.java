@@ -25,10 +25,16 @@ record BoundInsightService(BoundJobs jobs, InsightService all) implements Insigh
         full.at(),
         full.verdict(),
         full.due(),
-        full.reasons(),
+        full.reasons().stream().filter(reason -> isVisible(reason, id)).toList(),
         full.execution() == null ? null : jobs.shown(id, full.execution()),
         full.before(),
         full.after());
+  }
+
+  private boolean isVisible(Explanation.Reason reason, JobId explained) {
+    Object holder = reason.parameters().get(Explanation.Reason.KEY_HOLDER);
+    return holder == null
+        || jobs.covers(new JobId(explained.namespace().qualify(holder.toString())));
   }
 
   @Override

@@ -48,6 +48,12 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return shown(job);
   }
 
+  /// Returns whether the job exists on this node and the key covers it.
+  boolean covers(JobId id) {
+    Job job = found(id, Consistency.LOCAL);
+    return job != null && binding.covers(job.spec());
+  }
+
   Job shown(Job job) {
     return masks ? HeaderMask.masked(job) : job;
   }

@@ -8,9 +8,11 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.RedeliveryService;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A [RedeliveryService] for a key that is restricted to some jobs or must not see credentials.
@@ -56,7 +58,7 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
       boolean resume) {
     HistoryEntry.Filter within = jobs.within(filter);
     return within == null
-        ? new Redelivered(0, 0, 0, null)
+        ? new Redelivered(0, 0, 0, 0, null)
         : all.redeliver(within, after, limit, reason, resume);
   }
 
@@ -77,7 +79,12 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
   public Redelivered preview(
       HistoryEntry.Filter filter, HistoryEntry.@Nullable Place after, int limit) {
     HistoryEntry.Filter within = jobs.within(filter);
-    return within == null ? new Redelivered(0, 0, 0, null) : all.preview(within, after, limit);
+    return within == null ? new Redelivered(0, 0, 0, 0, null) : all.preview(within, after, limit);
+  }
+
+  @Override
+  public Predicate<ExecutionService.Snapshot> newSelection() {
+    return all.newSelection();
   }
 
   private void require(Backfill backfill) {

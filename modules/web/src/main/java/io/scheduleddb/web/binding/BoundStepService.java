@@ -1,6 +1,7 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.ExecutionService;
@@ -8,8 +9,10 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.StepList;
+import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /// A [StepService] for a key that is restricted to some jobs. A snapshot comes from a restricted
 /// service, and a token authorizes reading its own children.
@@ -30,5 +33,15 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
   public JobService.Page<ChildResult> children(
       String token, String group, String after, int limit) {
     return all.children(token, group, after, limit);
+  }
+
+  @Override
+  public @Nullable Instant startedAt(long job, Instant due) {
+    return all.startedAt(job, due);
+  }
+
+  @Override
+  public @Nullable String childKey(Job job) {
+    return all.childKey(job);
   }
 }

@@ -10,6 +10,7 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.job.ControlForm;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,12 +36,14 @@ public final class BacklogEndpoints {
     int limit = request.query().count("limit", DEFAULT_RETRIES, ListResponse.MAX_LIMIT);
     ExecutionPager pager = new ExecutionPager(request, ExecutionQuery.readRetrying(request));
     List<JobId> matches = new ArrayList<>();
+    Map<JobId, List<Instant>> dues = new LinkedHashMap<>();
     Map<JobId, Precondition> jobs = new LinkedHashMap<>();
     pager
         .next(limit)
         .items()
         .forEachRemaining(each -> {
           matches.add(each.id());
+          dues.computeIfAbsent(each.id(), _ -> new ArrayList<>()).add(each.execution().due());
           jobs.put(each.id(), new Precondition.SameJob(each.job(), Precondition.none()));
         });
     Map<JobId, String> refusals = new ConcurrentHashMap<>();
@@ -48,7 +51,9 @@ public final class BacklogEndpoints {
       DeliveryService deliveries = request.parts().services().deliveries();
       BulkEndpoints.applyConcurrently(
           List.copyOf(jobs.keySet()),
-          id -> deliveries.retryNow(id, true, null, Objects.requireNonNull(jobs.get(id))),
+          id ->
+              deliveries.retryExecutions(
+                  id, Objects.requireNonNull(dues.get(id)), Objects.requireNonNull(jobs.get(id))),
           refusals);
       BulkLog.write(request, "retry", jobs.size() - refusals.size(), refusals.size(), null);
     }

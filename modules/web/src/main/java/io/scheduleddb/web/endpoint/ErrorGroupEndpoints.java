@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /executions/errors`, which counts the listed executions by [ErrorGroup].
@@ -54,7 +55,10 @@ public final class ErrorGroupEndpoints {
                   new Example(
                       each.id(), each.execution().due(), time(each.execution()), error.text());
               groups
-                  .computeIfAbsent(error.group(), group -> new Tally(group, example))
+                  .computeIfAbsent(
+                      error.group(),
+                      group ->
+                          new Tally(group, example, request.parts().redeliveries().newSelection()))
                   .add(each, example, executions.subject(each));
             }
           });
@@ -83,13 +87,16 @@ public final class ErrorGroupEndpoints {
     private final ErrorGroup group;
     private final Set<String> handlers = new TreeSet<>();
     private final Set<String> queues = new TreeSet<>();
+    private final Predicate<Snapshot> redelivery;
     private Example latest;
     private Instant firstAt;
     private int count;
     private int retrying;
     private int finished;
+    private int redeliverable;
 
-    Tally(ErrorGroup group, Example first) {
+    Tally(ErrorGroup group, Example first, Predicate<Snapshot> redelivery) {
+      this.redelivery = redelivery;
       this.group = group;
       latest = first;
       firstAt = first.failedAt;
@@ -99,6 +106,7 @@ public final class ErrorGroupEndpoints {
       count++;
       if (execution.open() == null) {
         finished++;
+        redeliverable += redelivery.test(execution) ? 1 : 0;
       } else if (execution.open().progress() instanceof ExecutionProgress.Retrying) {
         retrying++;
       }
@@ -123,7 +131,7 @@ public final class ErrorGroupEndpoints {
         out.name("http_status").number(group.httpStatus());
       }
       out.name("count").number(count).name("retrying").number(retrying);
-      out.name("finished").number(finished);
+      out.name("finished").number(finished).name("redeliverable").number(redeliverable);
       out.name("first_at").instant(firstAt).name("last_at").instant(latest.failedAt);
       out.name("handlers").open('[');
       handlers.forEach(out::text);

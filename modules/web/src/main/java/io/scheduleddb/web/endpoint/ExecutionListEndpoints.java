@@ -5,6 +5,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.QueryParameters;
@@ -24,11 +25,13 @@ public final class ExecutionListEndpoints {
     int limit = exchange.query().count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     JobService jobs = exchange.parts().scheduling();
     ExecutionService executions = exchange.parts().services().executions();
+    StepService steps = exchange.parts().services().steps();
     return new ListResponse<Snapshot, String>(
             out -> out.name("executions"),
             (it, out) -> {
               ExecutionWriter.open(it, jobs.webhookId(it.id(), it.execution().due()), out);
               write(executions.subject(it), out);
+              ExecutionWriter.writeFirstStart(steps.startedAt(it.job(), it.execution().due()), out);
               out.close('}');
             },
             cursor -> cursor)

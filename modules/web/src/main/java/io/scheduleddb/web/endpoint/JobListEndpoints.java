@@ -16,6 +16,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.service.OverviewService.DuePlace;
+import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -29,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /jobs`.
@@ -69,11 +71,15 @@ public final class JobListEndpoints {
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     JobService scheduling = exchange.parts().scheduling();
     OverviewService overview = exchange.parts().services().overview();
+    StepService steps = exchange.parts().services().steps();
+    BiConsumer<Job, JsonBuffer> writer =
+        (job, out) ->
+            JobWriter.writeListed(job, scheduling.pendingRetry(job), steps.childKey(job), out);
     boolean matches = query.bool("count");
     if (isByDue(query)) {
       return new ListResponse<Job, DuePlace>(
               out -> out.name("jobs"),
-              (job, out) -> JobWriter.write(job, scheduling.pendingRetry(job), out),
+              writer,
               place ->
                   Cursor.of(place.at().toEpochMilli(), place.job(), place.due().toEpochMilli()),
               out -> {
@@ -97,7 +103,7 @@ public final class JobListEndpoints {
     NamespaceService namespaces = exchange.parts().services().namespaces();
     return new ListResponse<Job, Long>(
             out -> out.name("jobs"),
-            (job, out) -> JobWriter.write(job, scheduling.pendingRetry(job), out),
+            writer,
             Cursor::of,
             out -> {
               if (counted) {

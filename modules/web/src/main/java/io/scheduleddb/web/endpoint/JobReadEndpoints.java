@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -89,11 +90,16 @@ public final class JobReadEndpoints {
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     JobId id = exchange.id();
     JobService scheduling = exchange.parts().scheduling();
+    StepService steps = exchange.parts().services().steps();
+    long job = scheduling.job(id, exchange.awaitConsistency()).number();
     return new ListResponse<Execution, Instant>(
             out -> LocalNames.write("job_id", id.value(), out).name("executions"),
-            (it, out) -> ExecutionWriter.write(it, scheduling.webhookId(id, it.due()), out),
+            (it, out) -> {
+              ExecutionWriter.open(it, scheduling.webhookId(id, it.due()), out);
+              ExecutionWriter.writeFirstStart(steps.startedAt(job, it.due()), out).close('}');
+            },
             Cursor::of)
-        .respond(exchange, scheduling.executions(id, before, limit, exchange.awaitConsistency()));
+        .respond(exchange, scheduling.executions(id, before, limit, Consistency.LOCAL));
   }
 
   public static ApiResponse next(ApiRequest exchange) {

@@ -56,6 +56,9 @@ public final class RedeliveryEndpoints {
     if (result.completedSince() > 0) {
       out.name("completed_since").number(result.completedSince());
     }
+    if (result.paused() > 0) {
+      out.name("paused").number(result.paused());
+    }
     String cursor = result.next() == null ? null : Cursor.of(result.next());
     return ApiResponse.json(
         dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor));

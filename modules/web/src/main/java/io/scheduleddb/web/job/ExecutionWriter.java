@@ -8,15 +8,25 @@ import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Instant;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Writes executions as JSON.
 public final class ExecutionWriter {
   private ExecutionWriter() {}
 
   public static void write(Execution execution, String webhookId, JsonBuffer out) {
-    out.open('{');
-    writeMembers(execution, webhookId, (_, _) -> {}, out);
-    out.close('}');
+    open(execution, webhookId, out).close('}');
+  }
+
+  /// Writes when an execution with steps or suspensions started, which its attempts don't show.
+  public static JsonBuffer writeFirstStart(@Nullable Instant start, JsonBuffer out) {
+    return start == null ? out : out.name("first_started_at").instant(start);
+  }
+
+  /// Writes an execution as an unclosed object.
+  public static JsonBuffer open(Execution execution, String webhookId, JsonBuffer out) {
+    writeMembers(execution, webhookId, (_, _) -> {}, out.open('{'));
+    return out;
   }
 
   /// Writes an execution with its job's ID and its state, as an unclosed object.

@@ -42,6 +42,16 @@ public final class JobWriter {
     out.close('}');
   }
 
+  /// Writes a job in a list, with the key that it has as a child.
+  public static void writeListed(
+      Job job, @Nullable PendingRetry retry, @Nullable String childKey, JsonBuffer out) {
+    writeFields(job, NO_OUTLOOK, retry, out.open('{'));
+    if (childKey != null) {
+      out.name("child_key").text(childKey);
+    }
+    out.close('}');
+  }
+
   private static void writeDuplicate(Reply.Stored stored, JsonBuffer out) {
     if (stored.isDuplicate()) {
       out.name("duplicate").bool(true);

@@ -2,6 +2,8 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
+import io.scheduleddb.api.Abbreviation;
+import io.scheduleddb.api.DiagnosticText;
 import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Utf8Text;
@@ -220,21 +222,29 @@ public final class ReportForm {
   }
 
   private static String message(JsonInput in) {
-    String text = output(in);
+    String text = wellFormed(in);
     if (text.length() > LeaseReport.MAX_MESSAGE_LENGTH) {
       throw new InvalidFieldException(
           "must be at most %d characters long, not %d"
               .formatted(LeaseReport.MAX_MESSAGE_LENGTH, text.length()));
     }
-    return text;
+    // A mask can be longer than the text that it hides.
+    String clean = DiagnosticText.clean(text);
+    return clean.length() > LeaseReport.MAX_MESSAGE_LENGTH
+        ? Abbreviation.of(clean, LeaseReport.MAX_MESSAGE_LENGTH - 1)
+        : clean;
+  }
+
+  private static String output(JsonInput in) {
+    return DiagnosticText.clean(wellFormed(in));
   }
 
   /// Reads text that may be a program's output. NUL and unpaired surrogates are replaced instead of
   /// rejected, because they must not prevent a report.
-  private static String output(JsonInput in) {
+  private static String wellFormed(JsonInput in) {
     Scalars.expect(in, Event.VALUE_STRING, "a string");
     byte[] utf8 = in.text().replace('\0', '?').getBytes(StandardCharsets.UTF_8);
-    return LeaseTokenMask.mask(new String(utf8, StandardCharsets.UTF_8));
+    return new String(utf8, StandardCharsets.UTF_8);
   }
 
   private static String excerpt(String text) {

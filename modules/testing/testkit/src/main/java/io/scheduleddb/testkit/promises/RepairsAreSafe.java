@@ -79,6 +79,12 @@ public final class RepairsAreSafe extends Promise {
               || completed.getOrDefault(job.id(), Instant.MIN).isBefore(entry.due()),
           "redelivered although its job has completed since",
           entry);
+      check(
+          before.contains(key)
+              || store.entries(job.number()).stream()
+                  .noneMatch(each -> each.cause().origin() == SlotEntry.Origin.SCHEDULED),
+          "redelivered although its job is scheduled",
+          entry);
       open.add(key);
     }
     store.executions(job.number(), null, 100).stream()

@@ -65,11 +65,11 @@ final class MemoryQueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public @Nullable QueueTicket firstReady(String queue, String key) {
+  public @Nullable QueueTicket first(String queue, String key, Stage stage) {
     return store
         .committed(tables ->
             tables.tickets.values().stream()
-                .filter(MemoryQueues.with(queue, key, Stage.READY))
+                .filter(MemoryQueues.with(queue, key, stage))
                 .min(QueueTicket.KEY_ORDER))
         .orElse(null);
   }

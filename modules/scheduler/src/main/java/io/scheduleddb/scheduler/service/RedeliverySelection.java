@@ -1,0 +1,71 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
+import io.scheduleddb.scheduler.statemachine.UniqueJobs;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+
+/// Chooses the finished executions that one bulk redelivery takes. It lasts for one request.
+final class RedeliverySelection {
+  private final JobStore.Reader reader;
+  private final Instant now;
+  private final Set<Long> oneTimeJobs = new HashSet<>();
+  private int superseded;
+  private int paused;
+
+  RedeliverySelection(JobStore.Reader reader, Instant now) {
+    this.reader = reader;
+    this.now = now;
+  }
+
+  /// Returns whether an execution is taken. Executions must be offered newest first.
+  boolean offer(long number, Execution execution) {
+    Job job = reader.job(number);
+    if (job == null
+        || job.status() == JobStatus.CANCELLED
+        || execution.due().isAfter(now)
+        || hasLostUniqueKey(job)) {
+      return false;
+    }
+    if (isSuperseded(job, execution)
+        || (!job.spec().schedule().recurring() && !oneTimeJobs.add(number))) {
+      superseded++;
+      return false;
+    }
+    if (job.status() == JobStatus.PAUSED) {
+      paused++;
+    }
+    return true;
+  }
+
+  private boolean hasLostUniqueKey(Job job) {
+    Uniqueness unique = job.spec().policies().unique();
+    Job holder =
+        unique == null ? null : UniqueJobs.holder(job.id().namespace(), unique.key(), reader, now);
+    return holder != null && holder.number() != job.number();
+  }
+
+  private boolean isSuperseded(Job job, Execution execution) {
+    return BulkRedeliveryRules.isSuperseded(
+        job,
+        execution.outcome(),
+        () -> reader.entries(job.number()),
+        () -> reader.hasCompletedSince(job.number(), execution.due()));
+  }
+
+  /// Returns how many were left out because another execution does their work.
+  int superseded() {
+    return superseded;
+  }
+
+  /// Returns how many of those taken belong to paused jobs.
+  int paused() {
+    return paused;
+  }
+}
