@@ -15,7 +15,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.schedule.JobExclusions;
-import io.scheduleddb.storage.table.JobSearch;
+import io.scheduleddb.storage.search.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -85,7 +85,7 @@ public final class AttemptTable {
   ///
   /// @param columns expressions on the columns of `attempt`
   /// @param condition a condition whose parameters are numbered
-  static String select(String columns, String condition) {
+  public static String select(String columns, String condition) {
     String inLedger = columns.replaceAll("(started|ended)_at", "(recorded_at - $1_before_ms)");
     return "SELECT %s FROM attempt WHERE %s UNION ALL SELECT %s FROM ledger WHERE %s AND number IS NOT NULL"
         .formatted(columns, condition, inLedger, condition);
@@ -266,7 +266,7 @@ public final class AttemptTable {
 
   /// Returns a query for the last attempt of the execution with the job `?1` and the scheduled time
   /// `?2`.
-  static String selectLast(String columns) {
+  public static String selectLast(String columns) {
     return select(columns + ", number", "job = ?1 AND due = ?2") + " ORDER BY number DESC LIMIT 1";
   }
 }

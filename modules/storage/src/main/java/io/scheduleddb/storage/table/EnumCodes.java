@@ -28,7 +28,7 @@ public final class EnumCodes<E extends Enum<E>> {
   /// Codes from this value up are final statuses. The index `job_finished` relies on this.
   static final int FIRST_FINAL_STATUS = 10;
 
-  static final EnumCodes<JobStatus> STATUS =
+  public static final EnumCodes<JobStatus> STATUS =
       new EnumCodes<>(
           JobStatus.class,
           status ->
@@ -42,7 +42,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case TIMEOUT -> 13;
               });
 
-  static final EnumCodes<Outcome> OUTCOME =
+  public static final EnumCodes<Outcome> OUTCOME =
       new EnumCodes<>(
           Outcome.class,
           outcome ->
@@ -56,7 +56,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case UNKNOWN -> 6;
               });
 
-  static final EnumCodes<Origin> ORIGIN =
+  public static final EnumCodes<Origin> ORIGIN =
       new EnumCodes<>(
           Origin.class,
           origin ->
@@ -93,7 +93,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case KEYS -> 5;
               });
 
-  static final EnumCodes<ErrorType> ERROR =
+  public static final EnumCodes<ErrorType> ERROR =
       new EnumCodes<>(
           ErrorType.class,
           error ->
@@ -130,7 +130,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case LAST_UNBLOCK -> 2;
               });
 
-  static final EnumCodes<QueueTicket.Stage> STAGE =
+  public static final EnumCodes<QueueTicket.Stage> STAGE =
       new EnumCodes<>(
           QueueTicket.Stage.class,
           stage ->
@@ -237,7 +237,7 @@ public final class EnumCodes<E extends Enum<E>> {
     }
   }
 
-  int of(E word) {
+  public int of(E word) {
     return Objects.requireNonNull(codes.get(word));
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The row of an open execution in `slot_entry`: its slot entry, its queue ticket and its latest
 /// lease. Each part is optional. The immutable row holds the stored values, so a cached row can't
 /// differ from one that is read.
-final class ExecutionRow {
+public final class ExecutionRow {
   /// The `slot` and `at` of a row without an entry. A pause can withdraw an execution whose ended
   /// lease carries a checkpoint.
   private static final long NO_ENTRY = -1;
@@ -52,7 +52,7 @@ final class ExecutionRow {
   }
 
   /// Reads only the columns of an entry, which must exist.
-  static SlotEntry readEntry(Row row) {
+  public static SlotEntry readEntry(Row row) {
     return requireNonNull(new ExecutionRow(row.verifiedColumns(CheckedTables.SLOT_ENTRY)).entry());
   }
 

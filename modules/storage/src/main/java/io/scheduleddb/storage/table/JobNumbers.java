@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param first the lowest number
 /// @param last the highest number
-record JobNumbers(long first, long last) {
+public record JobNumbers(long first, long last) {
   /// The range of all jobs.
-  static final JobNumbers ALL = new JobNumbers(1, Long.MAX_VALUE);
+  public static final JobNumbers ALL = new JobNumbers(1, Long.MAX_VALUE);
 
   private static final int BITS = 40;
   private static final String NUMBER = "SELECT number FROM namespace WHERE name = ?";
 
   /// Returns the range of the namespace with this number.
-  static JobNumbers of(long namespace) {
+  public static JobNumbers of(long namespace) {
     return new JobNumbers((namespace << BITS) + 1, ((namespace + 1) << BITS) - 1);
   }
 
   /// Returns the range of a namespace, or of all jobs if `name` is null. The range is empty if the
   /// namespace doesn't exist.
-  static JobNumbers of(@Nullable NamespaceName name, Session session) {
+  public static JobNumbers of(@Nullable NamespaceName name, Session session) {
     if (name == null) {
       return ALL;
     }
@@ -48,14 +48,14 @@ record JobNumbers(long first, long last) {
   ///
   /// @param after the last number of the previous page, or 0 for the first page
   /// @param down whether the order is descending
-  long start(long after, boolean down) {
+  public long start(long after, boolean down) {
     if (down) {
       return after == 0 ? last : Math.min(after, last);
     }
     return Math.max(after, first - 1);
   }
 
-  boolean has(long job) {
+  public boolean has(long job) {
     return job >= first && job <= last;
   }
 }

@@ -113,7 +113,7 @@ public final class JobTable {
   ///
   /// @param after the last number of the previous page, or 0 for the first page
   /// @param down whether the order is descending
-  PartialPage<Job, Long> page(
+  public PartialPage<Job, Long> page(
       JobNumbers numbers, long after, int limit, long maxBytes, boolean down) {
     long to = down ? numbers.first() : numbers.last();
     List<Job> found = new ArrayList<>();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// without an entry; see [ExecutionRow].
 public final class SlotTable {
   /// The columns that [ExecutionRow#readEntry] expects.
-  static final String COLUMNS = CheckedTables.SLOT_ENTRY.selectList();
+  public static final String COLUMNS = CheckedTables.SLOT_ENTRY.selectList();
 
   private static final String BY_JOB =
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND at <> -1 ORDER BY due";

@@ -6,6 +6,7 @@ import io.scheduleddb.api.audit.AuditFilter;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.store.AuditStore;
+import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;

@@ -11,6 +11,8 @@ import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.web.body.CalendarMediaType;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.common.NamespacePages;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;

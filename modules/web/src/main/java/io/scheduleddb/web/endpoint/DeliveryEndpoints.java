@@ -4,6 +4,8 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.web.endpoint.common.PauseBarrier;
+import io.scheduleddb.web.endpoint.job.JobWriteEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.job.ControlForm;

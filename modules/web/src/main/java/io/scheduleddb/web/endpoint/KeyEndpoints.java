@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.web.access.KeyIssuingRules;
+import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;

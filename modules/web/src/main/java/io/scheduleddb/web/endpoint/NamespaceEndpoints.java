@@ -15,6 +15,8 @@ import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NamespaceService.Details;
 import io.scheduleddb.web.access.AccessRights;
 import io.scheduleddb.web.binding.SecretWarnings;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.common.NamespacePages;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;

@@ -9,6 +9,8 @@ import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.SecretService;
 import io.scheduleddb.web.binding.SecretUsage;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.common.NamespacePages;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;

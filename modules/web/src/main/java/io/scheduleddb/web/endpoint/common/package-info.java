@@ -1,0 +1,2 @@
+/// Filters, pages and responses that several endpoints share.
+package io.scheduleddb.web.endpoint.common;

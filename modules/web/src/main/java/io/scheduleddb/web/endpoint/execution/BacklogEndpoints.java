@@ -1,0 +1,97 @@
+package io.scheduleddb.web.endpoint.execution;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.ScanBudget;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.web.endpoint.common.BulkLog;
+import io.scheduleddb.web.endpoint.common.BulkResponse;
+import io.scheduleddb.web.endpoint.common.FilterParameters;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.job.BulkEndpoints;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.Cursor;
+import io.scheduleddb.web.job.ControlForm;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The bulk actions on open executions.
+public final class BacklogEndpoints {
+  public static final Set<String> RETRY_QUERY = ExecutionQuery.parameters("limit", "dry_run");
+  public static final Set<String> EMPTY_QUERY = Set.of("handler", "cursor", "dry_run");
+
+  /// Each retry is a command of its own, so a full page can take seconds on a busy node.
+  private static final int DEFAULT_RETRIES = 250;
+
+  private BacklogEndpoints() {}
+
+  /// `POST /executions/retry`.
+  public static ApiResponse retry(ApiRequest request) {
+    ControlForm.read(request.content().text());
+    boolean dryRun = request.query().bool("dry_run");
+    int limit = request.query().count("limit", DEFAULT_RETRIES, ListResponse.MAX_LIMIT);
+    ExecutionPager pager = new ExecutionPager(request, ExecutionQuery.readRetrying(request));
+    List<JobId> matches = new ArrayList<>();
+    Map<JobId, List<Instant>> dues = new LinkedHashMap<>();
+    Map<JobId, Precondition> jobs = new LinkedHashMap<>();
+    pager
+        .next(limit)
+        .items()
+        .forEachRemaining(each -> {
+          matches.add(each.id());
+          dues.computeIfAbsent(each.id(), _ -> new ArrayList<>()).add(each.execution().due());
+          jobs.put(each.id(), new Precondition.SameJob(each.job(), Precondition.none()));
+        });
+    Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    if (!dryRun) {
+      DeliveryService deliveries = request.parts().services().deliveries();
+      BulkEndpoints.applyConcurrently(
+          List.copyOf(jobs.keySet()),
+          id ->
+              deliveries.retryExecutions(
+                  id, Objects.requireNonNull(dues.get(id)), Objects.requireNonNull(jobs.get(id))),
+          refusals);
+      BulkLog.write(request, "retry", jobs.size() - refusals.size(), refusals.size(), null);
+    }
+    long left = matches.stream().filter(refusals::containsKey).count();
+    JsonBuffer out = new JsonBuffer().open('{');
+    out.name("taken").number(matches.size() - left).name("left").number(left);
+    return ApiResponse.ok(BulkResponse.close(out, dryRun, pager.cursor()));
+  }
+
+  /// `POST /queues/{name}/empty`.
+  public static ApiResponse empty(ApiRequest request) {
+    String reason = ControlForm.read(request.content().text(), "reason").reason;
+    boolean dryRun = request.query().bool("dry_run");
+    QueueBacklog.Selection selection =
+        new QueueBacklog.Selection(
+            request.name("queue"),
+            FilterParameters.handler(request.query()),
+            Cursor.backlogPosition(request.query()));
+    QueueBacklog.Emptied emptied =
+        request
+            .parts()
+            .services()
+            .executions()
+            .emptyQueue(selection, reason, dryRun, new ScanBudget()::hasTime);
+    if (!dryRun) {
+      BulkLog.write(
+          request, "empty " + request.rawId(), emptied.cancelled(), emptied.left(), reason);
+    }
+    JsonBuffer out = new JsonBuffer().open('{').name("cancelled").number(emptied.cancelled());
+    out.name("recurring").number(emptied.recurring()).name("left").number(emptied.left());
+    QueueBacklog.Position next = emptied.next();
+    return ApiResponse.ok(
+        BulkResponse.close(
+            out, dryRun, next == null ? null : Cursor.of(next.job(), next.due().toEpochMilli())));
+  }
+}

@@ -1,0 +1,158 @@
+package io.scheduleddb.web.endpoint.execution;
+
+import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.service.ExecutionDetails;
+import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.ExecutionService.Snapshot;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.job.AttemptRequestWriter;
+import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.job.ExecutionDetailsWriter;
+import io.scheduleddb.web.job.ExecutionWriter;
+import io.scheduleddb.web.json.InvalidFieldException;
+import io.scheduleddb.web.json.TimeParser;
+import io.scheduleddb.web.resource.StepWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// The endpoints of a single execution.
+public final class ExecutionEndpoints {
+  public static final Set<String> QUERY = Set.of("attempt", "wait", QueryParameters.CONSISTENCY);
+
+  private static final int MAX_ATTEMPT = 9_999_999;
+
+  /// Below the idle timeout of common proxies, which is 60 seconds.
+  private static final Duration MAX_WAIT = Duration.ofSeconds(50);
+
+  private static final Duration ABORT_WAIT = Duration.ofSeconds(2);
+  private static final int MAX_CANCEL_TRIES = 3;
+
+  private ExecutionEndpoints() {}
+
+  public static ApiResponse get(ApiRequest exchange) {
+    int attempt = exchange.query().count("attempt", 0, MAX_ATTEMPT);
+    Snapshot snapshot = awaitOutcome(exchange, exchange.query().duration("wait", MAX_WAIT));
+    ExecutionService executions = exchange.parts().services().executions();
+    ExecutionService.AttemptRequest request = executions.request(snapshot, attempt);
+    ExecutionDetails details = executions.details(snapshot, attempt, exchange.rights().binding());
+    if (request == null
+        && details.input() == null
+        && attempt != 0
+        && snapshot.execution().attempts().stream().noneMatch(it -> it.number() == attempt)) {
+      throw new ProblemException(Problem.Kind.NOT_FOUND, "the execution has no attempt " + attempt);
+    }
+    String webhookId =
+        exchange.parts().scheduling().webhookId(snapshot.id(), snapshot.execution().due());
+    JsonBuffer out =
+        new ExecutionDetailsWriter(snapshot, webhookId, details, exchange.parts().calls().logUrl())
+            .open(new JsonBuffer());
+    ParentLink parent = details.parent();
+    if (parent != null) {
+      StepWriter.write(
+          parent, exchange.parts().scheduling().webhookId(parent.id(), parent.due()), out);
+    }
+    if (request != null) {
+      AttemptRequestWriter.write(request, out);
+    }
+    return ApiResponse.ok(out.close('}'));
+  }
+
+  /// Responds once the execution has ended. An aborted call may still have succeeded, in which case
+  /// the outcome isn't `cancelled`.
+  public static ApiResponse cancel(ApiRequest exchange) {
+    String reason = ControlForm.read(exchange.content().text(), "reason").reason;
+    Instant due = scheduledTime(exchange);
+    ExecutionService executions = exchange.parts().services().executions();
+    for (int tries = 0; tries < MAX_CANCEL_TRIES; tries++) {
+      boolean stopsLease = executions.cancel(exchange.id(), due, reason, Precondition.none());
+      Snapshot current = awaitOutcome(exchange, Duration.ZERO);
+      if (current.open() != null
+          && current.open().entry().state() == ExecutionState.Untimed.LEASED) {
+        if (!stopsLease) {
+          continue; // The lease began after the cancel had been applied.
+        }
+        // The holder of a lease learns of the cancellation only with its next heartbeat.
+        return ApiResponse.json(Status.ACCEPTED_202, cancelled(exchange, current).close('}'));
+      }
+      Snapshot snapshot = current.open() == null ? current : awaitOutcome(exchange, ABORT_WAIT);
+      if (snapshot.open() == null) {
+        return ApiResponse.ok(cancelled(exchange, snapshot).close('}'));
+      }
+    }
+    throw new ProblemException(
+        Problem.Kind.UNAVAILABLE, "the execution's call hasn't ended yet; repeat the request");
+  }
+
+  /// Writes a cancelled execution. Its attempts are omitted for a caller who may not read the
+  /// history.
+  private static JsonBuffer cancelled(ApiRequest exchange, Snapshot snapshot) {
+    return open(
+        exchange,
+        exchange.rights().mayRead()
+            ? snapshot
+            : snapshot.with(snapshot.execution().with(List.of())));
+  }
+
+  /// Returns the execution as soon as it has finished, or else when the wait ends.
+  private static Snapshot awaitOutcome(ApiRequest exchange, Duration wait) {
+    long deadline = System.nanoTime() + wait.toNanos();
+    ExecutionService executions = exchange.parts().services().executions();
+    Instant due = scheduledTime(exchange);
+    boolean mayWait = true;
+    while (true) {
+      Snapshot snapshot = executions.execution(exchange.id(), due, exchange.awaitConsistency());
+      Duration left = Duration.ofNanos(deadline - System.nanoTime());
+      if (snapshot.open() == null || !mayWait || !left.isPositive()) {
+        return snapshot;
+      }
+      CompletableFuture<Void> change = executions.nextChange(snapshot);
+      try {
+        mayWait = exchange.await(change, left);
+      } finally {
+        change.cancel(false);
+      }
+    }
+  }
+
+  private static JsonBuffer open(ApiRequest exchange, Snapshot snapshot) {
+    String webhookId =
+        exchange.parts().scheduling().webhookId(snapshot.id(), snapshot.execution().due());
+    return ExecutionWriter.open(snapshot, webhookId, new JsonBuffer());
+  }
+
+  /// Returns the scheduled time of the execution in the path, which has either that time or the
+  /// `webhook-id`.
+  static Instant scheduledTime(ApiRequest exchange) {
+    JobId id = exchange.id();
+    String name = exchange.names().get(1);
+    try {
+      String millis = name.substring(name.lastIndexOf('@') + 1);
+      if (millis.length() == name.length()) {
+        return TimeParser.instant(name);
+      }
+      Instant due = Instant.ofEpochMilli(Long.parseLong(millis));
+      if (exchange.parts().scheduling().webhookId(id, due).equals(name)) {
+        return due;
+      }
+    } catch (InvalidFieldException | NumberFormatException e) {
+      // Reported below.
+    }
+    throw new ProblemException(
+        Problem.Kind.NOT_FOUND,
+        "an execution of job \""
+            + id
+            + "\" must be identified by its scheduled_at or its webhook_id");
+  }
+}

@@ -1,0 +1,58 @@
+package io.scheduleddb.web.endpoint.execution;
+
+import io.scheduleddb.api.Abbreviation;
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.ExecutionService.Snapshot;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.StepService;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.job.ExecutionWriter;
+import java.util.Set;
+
+/// `GET /executions`, which lists the open executions and then the finished ones.
+public final class ExecutionListEndpoints {
+  public static final Set<String> QUERY =
+      ExecutionQuery.parameters("status", "limit", QueryParameters.CONSISTENCY);
+
+  private static final int PREVIEW_CHARS = 120;
+
+  private ExecutionListEndpoints() {}
+
+  public static ApiResponse list(ApiRequest exchange) {
+    int limit = exchange.query().count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
+    JobService jobs = exchange.parts().scheduling();
+    ExecutionService executions = exchange.parts().services().executions();
+    StepService steps = exchange.parts().services().steps();
+    return new ListResponse<Snapshot, String>(
+            out -> out.name("executions"),
+            (it, out) -> {
+              ExecutionWriter.open(it, jobs.webhookId(it.id(), it.execution().due()), out);
+              write(executions.subject(it), out);
+              ExecutionWriter.writeFirstStart(steps.startedAt(it.job(), it.execution().due()), out);
+              out.close('}');
+            },
+            cursor -> cursor)
+        .respond(
+            exchange,
+            new ExecutionPager(exchange, ExecutionQuery.read(exchange, Set.of())).next(limit));
+  }
+
+  private static void write(ExecutionService.Subject subject, JsonBuffer out) {
+    if (subject.name() != null) {
+      out.name("job_name").text(subject.name());
+    }
+    if (subject.queue() != null) {
+      out.name("queue").text(subject.queue());
+    }
+    if (subject.handler() != null) {
+      out.name("handler").text(subject.handler());
+    }
+    if (subject.payload() != null) {
+      out.name("payload_preview").text(Abbreviation.of(subject.payload(), PREVIEW_CHARS));
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.scheduleddb.web.endpoint.execution;
+
+import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.web.endpoint.common.BulkLog;
+import io.scheduleddb.web.endpoint.common.BulkResponse;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.job.JobControlEndpoints;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.Cursor;
+import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.job.ControlForm;
+import java.time.Instant;
+import java.util.Set;
+
+/// The endpoints that redeliver finished executions.
+public final class RedeliveryEndpoints {
+  /// The query parameters of a bulk redelivery.
+  public static final Set<String> FILTER = ExecutionQuery.parameters("status", "limit", "dry_run");
+
+  private RedeliveryEndpoints() {}
+
+  public static ApiResponse redeliver(ApiRequest exchange) {
+    String body = exchange.content().text();
+    ControlForm form =
+        ControlForm.read(
+            body, "reason", "resume", "include_dependents", "restart", "failed_children");
+    JobId id = exchange.id();
+    JobService scheduling = exchange.parts().scheduling();
+    Instant due = ExecutionEndpoints.scheduledTime(exchange);
+    return JobControlEndpoints.placed(
+        exchange
+            .parts()
+            .redeliveries()
+            .redeliver(id, due, form.redelivery(), exchange.key(body), exchange.ifMatch()),
+        scheduling);
+  }
+
+  public static ApiResponse redeliverAll(ApiRequest exchange) {
+    QueryParameters query = exchange.query();
+    ControlForm form = ControlForm.read(exchange.content().text(), "reason", "resume");
+    int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
+    boolean dryRun = query.bool("dry_run");
+    HistoryEntry.Filter filter = ExecutionQuery.readFinished(exchange);
+    RedeliveryService service = exchange.parts().redeliveries();
+    RedeliveryService.Redelivered result =
+        dryRun
+            ? service.preview(filter, Cursor.place(query), limit)
+            : service.redeliver(filter, Cursor.place(query), limit, form.reason, form.resume);
+    if (!dryRun) {
+      BulkLog.write(exchange, "redeliver", result.taken(), result.left(), form.reason);
+    }
+    JsonBuffer out = new JsonBuffer().open('{');
+    out.name("taken").number(result.taken()).name("left").number(result.left());
+    if (result.completedSince() > 0) {
+      out.name("completed_since").number(result.completedSince());
+    }
+    if (result.paused() > 0) {
+      out.name("paused").number(result.paused());
+    }
+    String cursor = result.next() == null ? null : Cursor.of(result.next());
+    return ApiResponse.json(
+        dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor));
+  }
+}

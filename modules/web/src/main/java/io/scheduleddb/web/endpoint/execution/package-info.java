@@ -1,0 +1,2 @@
+/// The endpoints for executions, with their leases, steps and statistics.
+package io.scheduleddb.web.endpoint.execution;

@@ -1,0 +1,116 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.PauseService;
+import io.scheduleddb.api.service.SelectedJob;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.job.BulkForm;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Iterator;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Applies a bulk action to one job, or predicts the result for a dry run. In either case, a
+/// [ProblemException] is thrown if the job's state doesn't allow the action.
+record BulkChange(
+    ApiRequest request,
+    BulkForm form,
+    JobService jobs,
+    PauseService pauses,
+    DeliveryService deliveries,
+    InstantSource clock) {
+
+  /// @param selected null for a job that the request named by its id
+  void apply(JobId id, @Nullable SelectedJob selected) {
+    if (selected == null) {
+      apply(id, Precondition.none());
+    } else {
+      selected.change(jobs, expected -> apply(id, expected));
+    }
+  }
+
+  private void apply(JobId id, Precondition expected) {
+    switch (form.action()) {
+      case PAUSE -> pauses.pause(id, null, null, form.reason(), expected);
+      case RESUME -> pauses.resume(id, null, form.reason(), expected);
+      case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
+      case RETRY -> deliveries.retryNow(id, true, null, expected);
+      case CANCEL -> jobs.cancel(id, form.reason(), expected);
+      case DELETE -> jobs.delete(id, expected);
+      case MOVE ->
+          JobReplaceEndpoints.patched(request, id, null, expected, this::movePatch, _ -> {});
+    }
+  }
+
+  /// Predicts whether the action would succeed, by repeating the scheduler's status checks.
+  /// `BulkActionsIT` verifies that both give the same result. The caller has already waited for
+  /// this node to catch up. Returns the job.
+  Job check(JobId id) {
+    Job job = jobs.job(id, Consistency.LOCAL);
+    JobStatus status = job.status();
+    if (form.action() == BulkForm.Action.RETRY && jobs.pendingRetry(job) == null) {
+      throw new ProblemException(
+          Problem.Kind.CONFLICT, "job \"" + id.name() + "\" isn't waiting for a retry");
+    }
+    boolean allowed =
+        switch (form.action()) {
+          case DELETE -> true;
+          case RESUME -> status == JobStatus.PAUSED;
+          case PAUSE -> status != JobStatus.CANCELLED && isActive(job);
+          case TRIGGER, RETRY -> status != JobStatus.CANCELLED;
+          case CANCEL -> status == JobStatus.CANCELLED || isActive(job);
+          case MOVE -> isMovable(job);
+        };
+    if (!allowed) {
+      throw form.action() == BulkForm.Action.MOVE
+          ? notMovable()
+          : new ProblemException(Problem.Kind.CONFLICT, "the job's status is " + status.text());
+    }
+    return job;
+  }
+
+  private boolean isActive(Job job) {
+    return !job.status().isFinal() || jobs.earlierExecution(job) != null;
+  }
+
+  private String movePatch(Job job) {
+    if (!isMovable(job)) {
+      throw notMovable();
+    }
+    Duration by = Objects.requireNonNull(form.by());
+    return "{\"timestamp\":\"" + Objects.requireNonNull(job.nextDue()).plus(by) + "\"}";
+  }
+
+  /// Returns whether the job can be moved. An execution that is already due may start at any
+  /// moment, and its new time may be in the past, so moving it could deliver the job twice. A job
+  /// that was paused before its scheduled time has no such execution.
+  private boolean isMovable(Job job) {
+    Instant due = job.nextDue();
+    if (job.spec().schedule().recurring() || due == null || job.status() == JobStatus.IN_PROGRESS) {
+      return false;
+    }
+    return due.isAfter(clock.instant())
+        || (job.status() == JobStatus.PAUSED && !hasOpenExecution(job));
+  }
+
+  private boolean hasOpenExecution(Job job) {
+    Iterator<Execution> latest = jobs.executions(job.id(), null, 1, Consistency.LOCAL).items();
+    return latest.hasNext() && latest.next().outcome() == null;
+  }
+
+  private static ProblemException notMovable() {
+    return new ProblemException(
+        Problem.Kind.CONFLICT, "only a one-time job that isn't due yet can be moved");
+  }
+}

@@ -1,0 +1,198 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.audit.AuditedRequest;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.schedule.WorkMeter;
+import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.service.SelectedJob;
+import io.scheduleddb.web.access.Permission;
+import io.scheduleddb.web.endpoint.common.BulkLog;
+import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.Cursor;
+import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.http.SharedWorkMeter;
+import io.scheduleddb.web.job.BulkForm;
+import io.scheduleddb.web.json.Scalars;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// `POST /jobs/bulk`: applies one action to the jobs that match a filter, or to a list of jobs.
+public final class BulkEndpoints {
+  private static final List<String> FILTER =
+      List.of(
+          "status",
+          "type",
+          "label",
+          "parent",
+          "queue",
+          "q",
+          "last_outcome",
+          "retrying",
+          "after",
+          "handler",
+          "payload",
+          "contains");
+
+  public static final Set<String> QUERY =
+      Stream.concat(FILTER.stream(), Stream.of("cursor", "limit", "dry_run"))
+          .collect(Collectors.toUnmodifiableSet());
+
+  /// How many jobs are changed at a time. Concurrent changes are batched into shared log entries.
+  private static final int MAX_CONCURRENT_JOBS = 64;
+
+  /// The response lists at most this many refusals and, for a dry run, at most this many affected
+  /// jobs.
+  private static final int MAX_LISTED_JOBS = 20;
+
+  private BulkEndpoints() {}
+
+  /// @param matched the jobs that a filter selected; empty if the request lists ids
+  /// @param next the position of the next page, or null on the last page
+  private record Selection(List<JobId> ids, Map<JobId, SelectedJob> matched, @Nullable Long next) {}
+
+  public static ApiResponse run(ApiRequest request) {
+    boolean dryRun = request.query().bool("dry_run");
+    BulkForm form = BulkForm.read(request.content().requiredText());
+    if (form.action() == BulkForm.Action.TRIGGER || form.action() == BulkForm.Action.RETRY) {
+      request.rights().require(Permission.TRIGGER);
+    }
+    Selection selection = form.ids() == null ? matching(request) : listed(form.ids(), request);
+    NodeServices node = request.parts();
+    BulkChange change =
+        new BulkChange(
+            request,
+            form,
+            node.scheduling(),
+            node.pauses(),
+            node.services().deliveries(),
+            node.clock());
+    Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    Set<JobId> recurring = new HashSet<>();
+    if (dryRun) {
+      Consumer<JobId> check =
+          id -> {
+            if (change.check(id).spec().schedule().recurring()) {
+              recurring.add(id);
+            }
+          };
+      selection.ids.forEach(id -> attempt(id, check, refusals));
+    } else {
+      applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
+      int done = selection.ids.size() - refusals.size();
+      BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
+    }
+    return ApiResponse.ok(result(selection, refusals, dryRun, recurring.size()));
+  }
+
+  private static Selection matching(ApiRequest request) {
+    QueryParameters query = request.query();
+    if (query.names().stream().noneMatch(FILTER::contains)) {
+      throw new ProblemException(
+          Problem.Kind.INVALID_REQUEST,
+          "no jobs are selected: set ids in the body, or at least one of the query parameters "
+              + String.join(", ", FILTER));
+    }
+    JobFilter filter = JobListEndpoints.filter(request);
+    int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
+    ResultPage<Job, Long> page =
+        request
+            .parts()
+            .scheduling()
+            .jobs(filter, Cursor.number(query), limit, request.awaitConsistency());
+    Map<JobId, SelectedJob> matched = new LinkedHashMap<>();
+    page.items().forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
+    return new Selection(List.copyOf(matched.keySet()), matched, page.next());
+  }
+
+  private static Selection listed(List<String> ids, ApiRequest request) {
+    for (String parameter : request.query().names()) {
+      if (!parameter.equals("dry_run")) {
+        throw QueryParameters.bad(parameter, "can't be combined with ids in the body");
+      }
+    }
+    var _ = request.awaitConsistency();
+    return new Selection(
+        ids.stream().distinct().map(id -> new JobId(request.namespace().qualify(id))).toList(),
+        Map.of(),
+        null);
+  }
+
+  /// Changes the jobs, and adds the reason for each refusal to `refusals`, which must be
+  /// thread-safe.
+  public static void applyConcurrently(
+      List<JobId> ids, Consumer<JobId> change, Map<JobId, String> refusals) {
+    Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
+    AuditedRequest audited = AuditedRequest.CURRENT.isBound() ? AuditedRequest.CURRENT.get() : null;
+    Consumer<JobId> apply =
+        audited == null
+            ? change
+            : id -> ScopedValue.where(AuditedRequest.CURRENT, audited).run(() -> change.accept(id));
+    SharedWorkMeter work = new SharedWorkMeter(WorkMeter.current());
+    try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (JobId id : ids) {
+        permits.acquireUninterruptibly();
+        workers.execute(() -> {
+          try {
+            work.run(() -> attempt(id, apply, refusals));
+          } finally {
+            permits.release();
+          }
+        });
+      }
+    }
+  }
+
+  private static void attempt(JobId id, Consumer<JobId> action, Map<JobId, String> refusals) {
+    try {
+      action.accept(id);
+    } catch (ProblemException refusal) {
+      refusals.put(id, refusal.problem().detail());
+    }
+  }
+
+  private static JsonBuffer result(
+      Selection selection, Map<JobId, String> refusals, boolean dryRun, int recurring) {
+    JsonBuffer out = new JsonBuffer().open('{');
+    out.name("done").number(selection.ids.size() - refusals.size());
+    out.name("refused").number(refusals.size()).name("refusals").open('[');
+    for (JobId id : first(selection, refusals::containsKey)) {
+      out.open('{').name("job_id").text(id.name());
+      out.name("detail").text(Objects.requireNonNull(refusals.get(id))).close('}');
+    }
+    out.close(']');
+    if (dryRun) {
+      out.name("dry_run").bool(true).name("job_ids").open('[');
+      first(selection, id -> !refusals.containsKey(id)).forEach(id -> out.text(id.name()));
+      out.close(']').name("recurring").number(recurring);
+    }
+    if (selection.next != null) {
+      out.name("next_cursor").text(Cursor.of(selection.next));
+    }
+    return out.close('}');
+  }
+
+  private static List<JobId> first(Selection selection, Predicate<JobId> condition) {
+    return selection.ids.stream().filter(condition).limit(MAX_LISTED_JOBS).toList();
+  }
+}

@@ -1,0 +1,83 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.web.binding.CallerIdentityCheck;
+import io.scheduleddb.web.binding.SecretWarnings;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Checks the jobs of one request against the caller's rights, and collects warnings about them.
+public final class DraftReview {
+  /// Warnings are headers, so a large batch gets only this many.
+  private static final int MAX_WARNINGS = 5;
+
+  private final CallerIdentityCheck identity;
+  private final SecretWarnings secrets;
+  private final List<String> warnings = new ArrayList<>();
+
+  public DraftReview(ApiRequest exchange) {
+    secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
+    identity = exchange.identityCheck();
+  }
+
+  /// Checks that the caller may store the job.
+  ///
+  /// @throws io.scheduleddb.api.ProblemException if the job's body, token or signature would
+  ///   impersonate another team or queue
+  public void check(JobDraft draft) {
+    identity.require(draft);
+    secrets.check(draft);
+  }
+
+  /// Warns if a create has the ID of a finished job, and returns `stored`.
+  Reply.Stored created(Reply.Stored stored) {
+    Job job = stored.job();
+    if (stored.match() == Reply.Match.ID
+        && job.status().isFinal()
+        && warnings.size() < MAX_WARNINGS) {
+      warnings.add(
+          "job %s has already finished as %s and won't run again; trigger it, or use unique_key instead of an ID"
+              .formatted(job.id().name(), job.status().text()));
+    }
+    return stored;
+  }
+
+  /// Warns if the job of a dry run has a key that another job holds.
+  void previewed(JobDraft draft, JobService jobs) {
+    Job holder = jobs.uniqueHolder(draft, Consistency.LINEARIZABLE);
+    if (holder != null && !holder.id().equals(draft.id())) {
+      warnings.add(
+          Uniqueness.CONFLICT + "job " + holder.id().name() + ", so this job can't run now");
+    }
+  }
+
+  /// Warns if a replaced one-time job will run more than once.
+  void replaced(Reply.Stored stored, JobService jobs) {
+    Job job = stored.job();
+    boolean runsAgain = job.nextDue() != null || !job.spec().schedule().hasInstants();
+    Instant earlier =
+        stored.created() || job.spec().schedule().recurring() || !runsAgain
+            ? null
+            : jobs.earlierExecution(job);
+    if (earlier != null) {
+      warnings.add(
+          "the earlier execution at "
+              + earlier
+              + " is still open and runs in addition to the new one; cancel it to run the job only once");
+    }
+  }
+
+  /// Adds the warnings about all checked jobs to `response`.
+  public ApiResponse warned(ApiResponse response) {
+    return response.warning(Stream.concat(secrets.warnings().stream(), warnings.stream()).toList());
+  }
+}

@@ -1,0 +1,89 @@
+package io.scheduleddb.web.endpoint.job;
+
+import static java.time.temporal.ChronoUnit.MILLIS;
+
+import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.web.access.Permission;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.LocalNames;
+import io.scheduleddb.web.job.ControlForm;
+import java.time.Instant;
+
+/// The endpoints that trigger, pause and resume a job.
+public final class JobControlEndpoints {
+  private JobControlEndpoints() {}
+
+  public static ApiResponse trigger(ApiRequest exchange) {
+    String body = exchange.content().text();
+    ControlForm form = ControlForm.read(body, "overlap_policy", "payload", "reason");
+    JobService scheduling = exchange.parts().scheduling();
+    if (form.payload != null) {
+      JobSpec spec = scheduling.job(exchange.id(), Consistency.LEADER).spec();
+      if (!(spec.schedule() instanceof Schedule.Manual)) {
+        // Only the receiver of a manual job expects its payload to come from any caller that
+        // may trigger it.
+        exchange.rights().require(Permission.WRITE);
+      }
+      exchange.identityCheck().requireForTrigger(spec, form.payload);
+    }
+    Reply.Placed placed =
+        scheduling.trigger(
+            exchange.id(),
+            form.overlap,
+            form.reason,
+            form.payload,
+            exchange.key(body),
+            exchange.ifMatch());
+    Job job = placed.job();
+    boolean retryPending =
+        !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;
+    return placed(placed, scheduling, retryPending);
+  }
+
+  public static ApiResponse pause(ApiRequest exchange) {
+    ControlForm form =
+        ControlForm.read(exchange.content().text(), "until", "misfire_policy", "reason");
+    NodeServices parts = exchange.parts();
+    Instant until =
+        form.span == null
+            ? form.until
+            : parts.clock().instant().plus(form.span).truncatedTo(MILLIS);
+    Job job =
+        parts.pauses().pause(exchange.id(), until, form.misfire, form.reason, exchange.ifMatch());
+    return JobWriteEndpoints.job(parts.scheduling(), job);
+  }
+
+  public static ApiResponse resume(ApiRequest exchange) {
+    ControlForm form = ControlForm.read(exchange.content().text(), "misfire_policy", "reason");
+    NodeServices parts = exchange.parts();
+    Job job = parts.pauses().resume(exchange.id(), form.misfire, form.reason, exchange.ifMatch());
+    return JobWriteEndpoints.job(parts.scheduling(), job);
+  }
+
+  public static ApiResponse placed(Reply.Placed placed, JobService scheduling) {
+    return placed(placed, scheduling, false);
+  }
+
+  private static ApiResponse placed(
+      Reply.Placed placed, JobService scheduling, boolean retryPending) {
+    JsonBuffer out = new JsonBuffer().open('{');
+    LocalNames.write("job_id", placed.job().id().value(), out);
+    out.name("scheduled_at").instant(placed.due());
+    out.name("webhook_id").text(scheduling.webhookId(placed.job().id(), placed.due()));
+    out.name("origin").text(placed.origin().text());
+    if (retryPending) {
+      out.name("retry_pending").bool(true);
+    }
+    return ApiResponse.json(Status.ACCEPTED_202, out.close('}'))
+        .with(JobWriteEndpoints.etag(placed.job()));
+  }
+}

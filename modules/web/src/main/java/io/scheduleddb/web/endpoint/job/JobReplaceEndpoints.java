@@ -1,0 +1,183 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.LocalNames;
+import io.scheduleddb.web.http.RequestMemory;
+import io.scheduleddb.web.job.JobFields;
+import io.scheduleddb.web.job.JobForm;
+import io.scheduleddb.web.job.JobPatch;
+import io.scheduleddb.web.job.MaskedPatchCheck;
+import io.scheduleddb.web.job.PolicyPatch;
+import io.scheduleddb.web.json.Fingerprint;
+import io.scheduleddb.web.json.ObjectReader;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// `PUT` and `PATCH /jobs/{id}`.
+public final class JobReplaceEndpoints {
+  /// The maximum number of times that a patch is tried while the job keeps changing concurrently.
+  /// Every execution of a recurring job changes the job.
+  private static final int MAX_TRIES = 10;
+
+  /// The refusals that can depend on the job's current state.
+  private static final Set<Problem.Kind> STATE_CHECKS =
+      Set.of(Problem.Kind.PRECONDITION_FAILED, Problem.Kind.INVALID_REQUEST);
+
+  private JobReplaceEndpoints() {}
+
+  public static ApiResponse put(ApiRequest exchange) {
+    JobId id = exchange.id();
+    String body = exchange.content().requiredText();
+    JobDraft draft = draft(body, id, JobFields.READER_IGNORING_READ_ONLY);
+    Precondition expected = exchange.ifMatchOrAbsent();
+    JobService scheduling = exchange.parts().scheduling();
+    DraftReview review = new DraftReview(exchange);
+    review.check(draft);
+    JobDraft kept =
+        PolicyPatch.editsDefaultRetry(draft) && stopsRetrying(id, scheduling)
+            ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
+            : draft;
+    if (exchange.query().bool("dry_run")) {
+
+      return review.warned(
+          JobWriteEndpoints.preview(
+              scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED)));
+    }
+    IdempotencyKey key = exchange.key(body);
+    Reply.Stored stored =
+        once(
+            scheduling,
+            key,
+            () -> replace(kept, draft, each -> scheduling.replace(each, key, expected)));
+    review.replaced(stored, scheduling);
+    return review.warned(JobWriteEndpoints.stored(scheduling, stored));
+  }
+
+  /// Returns whether the job exists, and its retries stop at its next execution.
+  private static boolean stopsRetrying(JobId id, JobService jobs) {
+    try {
+      return jobs.job(id, Consistency.LINEARIZABLE).spec().retry().stopsAtNextExecution();
+    } catch (ProblemException refusal) {
+      if (refusal.problem().kind() != Problem.Kind.NOT_FOUND) {
+        throw refusal;
+      }
+      return false;
+    }
+  }
+
+  /// Runs a replacement. A repeated request can fail a check that its first attempt passed, such as
+  /// `If-Match`, because that attempt changed the job. It then gets the current job instead.
+  private static Reply.Stored once(
+      JobService scheduling, @Nullable IdempotencyKey key, Supplier<Reply.Stored> replacement) {
+    try {
+      return replacement.get();
+    } catch (ProblemException refusal) {
+      boolean dependsOnState = STATE_CHECKS.contains(refusal.problem().kind());
+      Job job = key != null && dependsOnState ? scheduling.storedBy(key) : null;
+      if (job == null) {
+        throw refusal;
+      }
+      return new Reply.Stored(job, false);
+    }
+  }
+
+  private static JobDraft draft(String body, JobId id, ObjectReader<JobForm> reader) {
+    return LocalNames.qualified(JobForm.read(body, id.name(), reader), id.namespace());
+  }
+
+  public static ApiResponse patch(ApiRequest exchange) {
+    JobId id = exchange.id();
+    String patch = exchange.content().mergePatch();
+    // A patch needs extra memory, because it holds the current job three times: as text, as a map
+    // and as a parsed form.
+    exchange.memory().reserve(2 * RequestMemory.READING);
+    Precondition expected = exchange.ifMatch();
+    JobService scheduling = exchange.parts().scheduling();
+    DraftReview review = new DraftReview(exchange);
+    IdempotencyKey key = patchKey(exchange, patch);
+    Reply.Stored stored =
+        once(
+            exchange.unmaskedJobs(),
+            key,
+            () -> patched(exchange, id, key, expected, _ -> patch, review::check));
+    review.replaced(stored, scheduling);
+    Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
+    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)));
+  }
+
+  private static @Nullable IdempotencyKey patchKey(ApiRequest exchange, String patch) {
+    String key = exchange.qualifiedKey();
+    if (key == null) {
+      return null;
+    }
+    JobPatch.requireObject(patch);
+    return new IdempotencyKey(key, Fingerprint.ofPatch(exchange.path(), patch));
+  }
+
+  /// Applies the merge patch that `patch` computes from the current job, and returns the unmasked
+  /// result.
+  ///
+  /// @param check inspects the patched job before it is stored
+  static Reply.Stored patched(
+      ApiRequest exchange,
+      JobId id,
+      @Nullable IdempotencyKey key,
+      Precondition expected,
+      Function<Job, String> patch,
+      Consumer<JobDraft> check) {
+    JobService scheduling = exchange.unmaskedJobs();
+    for (int tries = 1; ; tries++) {
+      Job job = scheduling.job(id, Consistency.LINEARIZABLE);
+      Problem violation = expected.violation(id, job);
+      if (violation != null) {
+        throw new ProblemException(violation);
+      }
+      String changes = patch.apply(job);
+      JobDraft draft = draft(JobPatch.apply(changes, job.spec()), id, JobFields.READER);
+      if (!exchange.rights().seesHeaders()) {
+        MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
+      }
+      check.accept(draft);
+      try {
+        Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
+        return replace(
+            PolicyPatch.keepRetryRule(draft, changes, job.spec()),
+            draft,
+            each -> scheduling.replace(each, key, unchanged));
+      } catch (ProblemException refusal) {
+        boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
+        if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {
+          throw refusal;
+        }
+      }
+    }
+  }
+
+  /// Stores `draft`, or `fallback` if a rolling upgrade doesn't allow that yet.
+  private static Reply.Stored replace(
+      JobDraft draft, JobDraft fallback, Function<JobDraft, Reply.Stored> store) {
+    try {
+      return store.apply(draft);
+    } catch (ProblemException refusal) {
+      if (refusal.problem().kind() != Problem.Kind.NOT_UPGRADED || draft.equals(fallback)) {
+        throw refusal;
+      }
+      return store.apply(fallback);
+    }
+  }
+}

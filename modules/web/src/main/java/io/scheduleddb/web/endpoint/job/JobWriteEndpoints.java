@@ -1,0 +1,129 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.http.Status;
+import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.PendingRetry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.WorkMeter;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.JobService.Outlook;
+import io.scheduleddb.api.service.JobService.Preview;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.LocalNames;
+import io.scheduleddb.web.http.RequestPath;
+import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.job.JobForm;
+import io.scheduleddb.web.job.JobWriter;
+
+/// The endpoints that create, cancel and delete a job.
+public final class JobWriteEndpoints {
+  /// The number of upcoming scheduled times in the response when a job is created or previewed with
+  /// a dry run.
+  static final int PREVIEWED = 5;
+
+  private JobWriteEndpoints() {}
+
+  public static ApiResponse create(ApiRequest exchange) {
+    boolean dryRun = exchange.query().bool("dry_run");
+    JobDraft draft =
+        exchange.qualified(
+            JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));
+    JobService scheduling = exchange.parts().scheduling();
+    DraftReview review = new DraftReview(exchange);
+    review.check(draft);
+    if (dryRun) {
+      review.previewed(draft, scheduling);
+      return review.warned(preview(scheduling.preview(draft, PREVIEWED)));
+    }
+    Reply.Stored stored =
+        review.created(scheduling.create(GeneratedIds.of(exchange, 1).mark(0, draft)));
+    return review.warned(
+        MinimalResponse.isPreferred(exchange) ? receipt(stored) : stored(scheduling, stored));
+  }
+
+  private static ApiResponse receipt(Reply.Stored stored) {
+    JsonBuffer out = new JsonBuffer(128).open('{');
+    JobWriter.writeReceipt(stored, out);
+    return respond(stored, out.close('}'));
+  }
+
+  /// Builds the response for a job that was stored, by this request or an earlier identical one.
+  static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
+    JsonBuffer out = new JsonBuffer();
+    Reply.Stored whole = scheduling.withWholeJob(stored);
+    write(scheduling, whole, out);
+    return respond(whole, out);
+  }
+
+  private static ApiResponse respond(Reply.Stored stored, JsonBuffer body) {
+    return ApiResponse.json(stored.isNewToClient() ? Status.CREATED_201 : Status.OK_200, body)
+        .creating(stored.created() ? 1 : 0)
+        .with(etag(stored.job()))
+        .with(location(stored.job().id()));
+  }
+
+  /// Writes a whole job as the body of [#stored] has it.
+  static void write(JobService scheduling, Reply.Stored stored, JsonBuffer out) {
+    PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
+    JobWriter.write(stored, outlook(scheduling, stored.job()), retry, out);
+  }
+
+  /// Computes the job's upcoming scheduled times. If that is too expensive, computes only the next
+  /// one instead of failing the request, because the job is already stored.
+  private static Outlook outlook(JobService scheduling, Job job) {
+    try {
+      return scheduling.outlook(job, PREVIEWED);
+    } catch (ProblemException e) {
+      return WorkMeter.NONE.measure(() -> scheduling.outlook(job, 1));
+    }
+  }
+
+  private static Header location(JobId id) {
+    return HeaderValues.create(
+        HeaderNames.LOCATION, RequestPath.to(id.namespace(), "/jobs/" + id.name()));
+  }
+
+  static ApiResponse preview(Preview preview) {
+    JsonBuffer out = new JsonBuffer().open('{').name("job").open('{');
+    JobWriter.writeSpec(preview.spec(), out);
+    JobWriter.writeOutlook(preview.spec(), preview.outlook(), out);
+    out.close('}').name("next").open('[');
+    preview.outlook().next().forEach(out::instant);
+    return ApiResponse.ok(out.close(']').close('}'));
+  }
+
+  public static ApiResponse cancel(ApiRequest exchange) {
+    String reason = ControlForm.read(exchange.content().text(), "reason").reason;
+    Reply.Cancelled cancelled =
+        exchange.parts().scheduling().cancel(exchange.id(), reason, exchange.ifMatch());
+    JsonBuffer out = new JsonBuffer().open('{');
+    LocalNames.write("job_id", cancelled.job().id().value(), out);
+    out.name("status").text(cancelled.inFlight() ? "in_flight" : "cancelled");
+    JobWriter.writeState(cancelled.job(), out);
+    return ApiResponse.ok(out.close('}')).with(etag(cancelled.job()));
+  }
+
+  public static ApiResponse delete(ApiRequest exchange) {
+    exchange.parts().scheduling().delete(exchange.id(), exchange.ifMatch());
+    return ApiResponse.noContent();
+  }
+
+  /// Builds a response with the job and its `ETag`.
+  public static ApiResponse job(JobService scheduling, Job job) {
+    JsonBuffer out = new JsonBuffer();
+    JobWriter.write(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), out);
+    return ApiResponse.ok(out).with(etag(job));
+  }
+
+  static Header etag(Job job) {
+    return HeaderValues.create(HeaderNames.ETAG, ApiRequest.tag(job));
+  }
+}

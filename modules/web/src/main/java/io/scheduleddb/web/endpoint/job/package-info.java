@@ -1,0 +1,2 @@
+/// The endpoints that create, read and change jobs.
+package io.scheduleddb.web.endpoint.job;
