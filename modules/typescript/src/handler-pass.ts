@@ -25,7 +25,7 @@ export class HandlerPass {
   readonly #running = new Set<Promise<unknown>>();
   readonly #onError: (error: unknown) => void;
   readonly #names: Set<string>;
-  /** The errors of the steps that have thrown in this pass, and haven't been tried again. */
+  /** The errors of the steps that have thrown in this pass, and haven't been retried. */
   readonly #caught = new Map<string, unknown>();
   /** The stored failures that this pass has thrown again. */
   readonly #replayed = new Map<string, unknown>();
@@ -46,7 +46,7 @@ export class HandlerPass {
     return this.#failure ? undefined : this.#suspension;
   }
 
-  /** The failures to store with the pending wait. A snooze has none, because it is used to try again. */
+  /** The failures to store with the pending wait. A snooze has none, because it is used to retry. */
   get caughtFailures(): [name: string, error: unknown][] {
     return this.suspension && this.#suspendedBy !== 'snooze' ? [...this.#caught] : [];
   }

@@ -60,7 +60,7 @@ export class LeaseSteps {
         if (!isSuspension(error)) {
           job.log(`The step "${name}" failed: ${summaryOf(error)}`);
           if (job.signal.aborted) {
-            // The step was interrupted, so the handler must not go on as if it had failed.
+            // The step was interrupted, so the handler must not continue as if it had failed.
             this.pass.fail(error);
           }
         }

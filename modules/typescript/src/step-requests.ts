@@ -52,7 +52,7 @@ export class StepRequests {
     try {
       return (await this.#host.deliver({ action: 'step', name, result, failure }, onRetry)).result ?? null;
     } catch (error) {
-      // The work is done, so the handler must not go on as if it had failed.
+      // The work is done, so the handler must not continue as if it had failed.
       throw this.#pass.fail(this.#failure(subject, error));
     }
   }

@@ -25,7 +25,7 @@ final class HandlerPass {
   private final Map<String, Step> stored = new HashMap<>();
   private final Set<String> used = new HashSet<>();
 
-  /** The steps that have thrown in this pass, and haven't been tried again. */
+  /** The steps that have thrown in this pass, and haven't been retried. */
   private final Map<String, Throwable> caught = new LinkedHashMap<>();
 
   /** The stored failures that this pass has thrown again. */
@@ -166,7 +166,7 @@ final class HandlerPass {
 
   /**
    * Returns the failures to store with the pending wait. A snooze has none, because it is used to
-   * try again.
+   * retry.
    */
   synchronized Map<String, Throwable> caughtFailures() {
     return suspension() == null || isSnoozing ? Map.of() : new LinkedHashMap<>(caught);

@@ -80,7 +80,7 @@ final class LeaseSteps {
         valueBytes.remove(name);
         state.log("The step \"" + name + "\" failed: " + ErrorText.summary(e));
         if (state.stopReason() != null) {
-          // The step was interrupted, so the handler must not go on as if it had failed.
+          // The step was interrupted, so the handler must not continue as if it had failed.
           pass.fail(e);
         }
       }

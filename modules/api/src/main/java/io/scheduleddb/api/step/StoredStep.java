@@ -25,7 +25,7 @@ public record StoredStep(
     STEP,
     SLEEP,
     CHILDREN,
-    /// A step that threw, and whose handler went on to a wait. Its value describes the error.
+    /// A step that threw, and whose handler continued to a wait. Its value describes the error.
     FAILURE;
 
     /// Returns the name used in the API.
