@@ -1,18 +1,23 @@
-import { ConflictError } from './errors.js';
+import { ApiError, ConflictError, messageOf, NotFoundError, UnavailableError } from './errors.js';
 import { awaitJob } from './job-outcome.js';
 import type { Jobs } from './jobs.js';
 import { outcomeError, WaitTimeoutError } from './outcome-errors.js';
 import { inRange, type RequestOptions } from './request.js';
 import { guardResult } from './results.js';
+import type { ExecutionDetails } from './schemas.js';
+import { onAbort } from './shared-abort.js';
 import { checkTask, type UntypedTask } from './task.js';
 import { startTimer } from './timing.js';
-import type { Transport } from './transport.js';
+import { pause, type Transport } from './transport.js';
 import { parse } from './validation.js';
+
+const OUTAGE_PAUSE_MS = 500;
+const LAST_PROBLEM_MS = 1000;
 
 export interface ResultOptions {
   /** Ends the wait, but doesn't cancel the job. */
   signal?: AbortSignal | undefined;
-  /** The time limit for the whole wait. Default: none. */
+  /** The time limit for the whole wait. Reading the last problem can take another second. Default: none. */
   timeoutMs?: number | undefined;
 }
 
@@ -21,6 +26,8 @@ export class JobHandle<Result = unknown> {
   readonly #transport: Transport;
   readonly #jobs: Jobs;
   readonly #task: UntypedTask;
+  /** Is used only once the job is deleted, because a stored job can run again. */
+  #finished: ExecutionDetails | undefined;
 
   constructor(
     transport: Transport,
@@ -32,10 +39,14 @@ export class JobHandle<Result = unknown> {
     this.#transport = transport;
     this.#jobs = jobs;
     this.#task = task;
+    // The methods can be destructured, but aren't copied or printed with the fields.
+    for (const name of ['result', 'cancel'] as const) {
+      Object.defineProperty(this, name, { value: this[name].bind(this), writable: true, configurable: true });
+    }
   }
 
   /**
-   * Waits until the job has ended, including its retries, and returns its result.
+   * Waits until the job has ended, including its retries, and returns its result. The wait continues through outages.
    *
    * @throws JobFailedError if it didn't complete; `JobCancelledError` and `JobTimedOutError` are subclasses
    * @throws ResultTooLargeError if it completed, but its result was too large to store
@@ -48,7 +59,7 @@ export class JobHandle<Result = unknown> {
       const error = outcome === 'cancelled' ? undefined : attempts.at(-1)?.error_message;
       throw outcomeError(this.id, outcome, error ?? reason, execution);
     }
-    return parse(this.#task, 'result', guardResult(execution).result) as Result;
+    return parse(this.#task, 'result', guardResult(structuredClone(execution)).result) as Result;
   }
 
   async #wait(options: ResultOptions) {
@@ -58,35 +69,83 @@ export class JobHandle<Result = unknown> {
     const { signal, timeoutMs } = options;
     signal?.throwIfAborted();
     const end = new AbortController();
-    const abort = () => end.abort(signal?.reason);
     const cancelTimer = startTimer(
       timeoutMs === undefined ? Infinity : inRange('timeoutMs', timeoutMs, 1, Number.MAX_SAFE_INTEGER),
-      () =>
-        end.abort(new WaitTimeoutError(`The job "${this.id}" has no outcome after ${timeoutMs} ms, and may still run`)),
+      () => end.abort(),
     );
-    signal?.addEventListener('abort', abort);
+    const unregister = signal && onAbort(signal, () => end.abort());
     try {
-      return await awaitJob(this.#transport, this.id, { signal: end.signal }, this.#task.name);
+      this.#finished = await this.#outcome(end.signal);
+      return this.#finished;
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (!end.signal.aborted) {
+        throw error;
+      }
+      const problem = await this.#lastProblem();
+      throw new WaitTimeoutError(
+        `The job "${this.id}" has no outcome after ${timeoutMs} ms, and may still run${problem}`,
+      );
     } finally {
       cancelTimer();
-      signal?.removeEventListener('abort', abort);
+      unregister?.();
+    }
+  }
+
+  async #outcome(signal: AbortSignal): Promise<ExecutionDetails> {
+    for (;;) {
+      try {
+        return await awaitJob(this.#transport, this.id, { signal }, this.#task.name);
+      } catch (error) {
+        if (isMissing(error)) {
+          if (this.#finished) {
+            return this.#finished;
+          }
+          const detail = `${error.message}; a finished job is deleted when its retention ends`;
+          throw new NotFoundError({ ...error.problem, detail });
+        }
+        if (!isOutage(error)) {
+          throw error;
+        }
+      }
+      await pause(OUTAGE_PAUSE_MS, signal);
+    }
+  }
+
+  /** Reads the job's last error, which a long poll doesn't report until it ends. */
+  async #lastProblem(): Promise<string> {
+    try {
+      const { items } = await this.#jobs.executions(this.id, { limit: 1 }, { timeoutMs: LAST_PROBLEM_MS }).page();
+      const error = items[0]?.attempts.findLast((each) => each.error_message)?.error_message;
+      return error ? `. Its last error: ${error}` : '';
+    } catch (error) {
+      return `. Its state is unknown: ${messageOf(error)}`;
     }
   }
 
   /**
    * Cancels the job. A running handler gets its stop signal, but can still complete.
    *
-   * @returns false if the job had already ended in another way
+   * @returns false if the job had already ended in another way, or is no longer stored
    */
   async cancel(reason?: string, options?: RequestOptions): Promise<boolean> {
     try {
       await this.#jobs.cancel(this.id, { reason }, options);
       return true;
     } catch (error) {
-      if (error instanceof ConflictError) {
+      if (error instanceof ConflictError || isMissing(error)) {
         return false;
       }
       throw error;
     }
   }
+}
+
+/** Tells a missing job from a missing namespace, which has the same problem type. */
+function isMissing(error: unknown): error is NotFoundError {
+  return error instanceof NotFoundError && error.message.startsWith('there is no job ');
+}
+
+function isOutage(error: unknown): boolean {
+  return error instanceof ApiError ? error.status === 429 || error.status >= 500 : error instanceof UnavailableError;
 }

@@ -21,7 +21,7 @@ export interface TaskDefinition<Payload, Result, ParsedPayload = Stored<Payload>
 export interface Task<Payload = void, Result = void, ParsedPayload = Stored<Payload>, ParsedResult = Stored<Result>>
   extends TaskDefinition<Payload, Result, ParsedPayload, ParsedResult> {
   readonly defaults: TaskDefaults;
-  /** Returns a handler for `db.work`. An invalid payload or result fails the execution without a retry. */
+  /** Returns a handler for `db.work`. An invalid payload fails the attempt, and an invalid result the execution. */
   readonly handler: <Checkpoint = unknown>(
     run: (job: LeasedJob<ParsedPayload, Checkpoint>) => Result | PromiseLike<Result>,
   ) => TaskHandler;
@@ -85,7 +85,8 @@ export function checkTask(task: UntypedTask): void {
 
 async function handle(task: UntypedTask, job: LeasedJob, run: TaskHandler['run']): Promise<unknown> {
   const stored = job.data;
-  Object.assign(job, { data: await withoutRetry(() => parse(task, 'payload', stored)) });
+  // An invalid payload is retried, because a newer worker may accept it.
+  Object.assign(job, { data: await parse(task, 'payload', stored) });
   try {
     const value = await run(job);
     return job.suspended ? undefined : await withoutRetry(() => validated(task, 'result', value));
@@ -95,7 +96,7 @@ async function handle(task: UntypedTask, job: LeasedJob, run: TaskHandler['run']
   }
 }
 
-/** A retry would get the same payload, or repeat finished work. A validator's own exception is retried. */
+/** A retry would repeat finished work. A validator's own exception is retried. */
 async function withoutRetry(validate: () => unknown): Promise<unknown> {
   try {
     return await validate();

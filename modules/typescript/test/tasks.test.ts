@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
+import { getEventListeners, once } from 'node:events';
 import { describe, it } from 'node:test';
 import { z } from 'zod';
 import {
@@ -87,11 +87,44 @@ describe('tasks', () => {
     assert.deepEqual(await db().jobs.list().toArray(), []);
   });
 
-  it('do not retry an invalid payload or result', async () => {
+  it('leave an invalid payload to a newer worker, and name the error in a timeout', async () => {
+    const older = await node().work([splitting], { onError: () => {} });
+    const newer = defineTask<number, number>({ name: 'split', queue: 'q' });
+    const job = await db().enqueue(newer, 7);
+    await node().advance('1ms');
+    await assert.rejects(job.result({ timeoutMs: 50 }), /Its last error: .*The payload of/);
+    await older.stop();
+    await node().work([newer.handler(({ data }) => data)]);
+    await node().advance('1m');
+    assert.equal(await job.result(), 7);
+  });
+
+  it('wait through an outage, and name it in a timeout', async (t) => {
+    let isDown = true;
+    const { url } = await proxy(t, node().url, () => (isDown ? { status: 502, detail: 'bad gateway' } : undefined));
+    await node().work([doubling]);
+    const job = new ScheduledDb({ url, timeoutMs: 200 }).job(double, (await db().enqueue(double, 2)).id);
+    const result = job.result();
+    await assert.rejects(job.result({ timeoutMs: 400 }), { name: 'WaitTimeoutError', message: /bad gateway/ });
+    isDown = false;
+    assert.equal(await result, 4);
+  });
+
+  it('have handles that can be destructured, share a signal and outlive their job', async () => {
+    await node().work([doubling]);
+    const { id, result, cancel } = await db().enqueue(double, 2);
+    const { signal } = new AbortController();
+    const results = Array.from({ length: 20 }, () => result({ signal }));
+    assert.equal(getEventListeners(signal, 'abort').length, 1);
+    await Promise.all(results);
+    await db().jobs.delete(id);
+    assert.deepEqual([await result(), await cancel()], [4, false]);
+    await assert.rejects(db().job(double, id).result(), { name: 'NotFoundError', message: /retention/ });
+  });
+
+  it('do not retry an invalid result', async () => {
     // @ts-expect-error
     await node().work([splitting, double.handler(() => new Map())]);
-    const { id } = await db().jobs.enqueue({ queue: 'q', handler: 'split', payload: 7 });
-    await assert.rejects(db().job(split, id).result(), /ended as failed: The payload of/);
     await assert.rejects((await db().enqueue(split, { words: 'a b c d' })).result(), /failed: The result of/);
     await assert.rejects((await db().enqueue(double, 1)).result(), /is a Map/);
   });

@@ -102,6 +102,11 @@ public final class ApiException extends RuntimeException {
     return new ApiException(response.status(), node + what, JsonObject.of(Map.of()), false);
   }
 
+  /** Returns a copy whose message ends with an explanation. */
+  ApiException explained(String explanation) {
+    return new ApiException(status, getMessage() + "; " + explanation, problem(), mayHaveBeenDone);
+  }
+
   private static List<FieldError> errors(JsonObject problem) {
     return problem.objects("errors").stream()
         .map(each ->

@@ -14,9 +14,14 @@ public interface JobHandle<R extends @Nullable Object> {
   /** Returns the job's ID. */
   String id();
 
+  /** Returns {@link #id()} as a bean property, for serializers such as Jackson. */
+  default String getId() {
+    return id();
+  }
+
   /**
    * Returns whether the server answered {@code enqueue} with an earlier job that holds the unique
-   * key. An outbox gets no such answer.
+   * key.
    */
   boolean isDuplicate();
 
@@ -26,16 +31,21 @@ public interface JobHandle<R extends @Nullable Object> {
   }
 
   /**
-   * Waits until the job has finished, including its retries, and returns the handler's result.
+   * Waits until the job has finished, including its retries, and returns the handler's result. The
+   * wait continues through outages, and its last request can exceed the timeout by two seconds.
+   * Once the job is deleted, a handle repeats the outcome that it has already reported.
    *
    * @throws JobOutcomeException if the job has failed, timed out or been cancelled
    * @throws ResultTimeoutException if the job hasn't finished in time. It continues
    * @throws ResultTooLargeException if the job has completed, but its result exceeds 64 KB
    * @throws ApiException with status 404 if the job does not exist
-   * @throws NoAnswerException if the cluster is unreachable, or the thread is interrupted
+   * @throws NoAnswerException if the thread is interrupted
    */
   R result(Duration timeout);
 
-  /** Cancels the job, and stops its handler if it is running. Has no effect on a finished job. */
+  /**
+   * Cancels the job, and stops its handler if it is running. Has no effect on a finished or deleted
+   * job. It returns nothing, because an outbox applies it later.
+   */
   void cancel();
 }

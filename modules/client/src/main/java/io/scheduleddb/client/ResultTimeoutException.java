@@ -6,6 +6,8 @@ import java.time.Duration;
 public final class ResultTimeoutException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final String state;
+
   /**
    * Creates the exception.
    *
@@ -13,5 +15,13 @@ public final class ResultTimeoutException extends RuntimeException {
    */
   public ResultTimeoutException(String jobId, Duration timeout, String state) {
     super("the job \"%s\" has not finished within %s; it is %s".formatted(jobId, timeout, state));
+    this.state = state;
+  }
+
+  /**
+   * Describes what the job was doing, with its last error or the reason why it couldn't be read.
+   */
+  public String state() {
+    return state;
   }
 }

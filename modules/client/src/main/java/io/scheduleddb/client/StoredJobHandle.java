@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   /** Stays below 15 seconds, a common response timeout of proxies. */
   private static final long LONGEST_POLL_MS = 10_000;
 
+  private static final long POLL_GRACE_MS = 250;
   private static final long LONGEST_PAUSE_MS = 1000;
   private static final Map<JobStatus, Outcome> FINISHED =
       Map.of(
@@ -36,6 +38,9 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private final Task<?, R> task;
   private final String id;
   private final boolean isDuplicate;
+
+  /** Returns or throws the outcome of the latest read. It is null if that job was unfinished. */
+  private volatile @Nullable Supplier<R> lastOutcome;
 
   StoredJobHandle(Requests requests, Jobs jobs, Task<?, R> task, String id, boolean isDuplicate) {
     this.requests = requests;
@@ -57,31 +62,63 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   @Override
   public R result(Duration timeout) {
-    long start = System.nanoTime();
-    long limitMs = Math.max(0, TimeUnit.MILLISECONDS.convert(timeout));
+    ResultDeadline deadline = new ResultDeadline(timeout, requests.timeLimit());
     for (long pauseMs = 1; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
-      Job job = read();
-      Outcome status = FINISHED.get(job.status());
-      if (status != null) {
-        return resultOf(job, status);
-      }
-      long leftMs = Math.max(0, limitMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
       long polledAt = System.nanoTime();
-      Optional<Execution> current =
-          job.nextDue()
-              .or(this::latest)
-              .flatMap(due -> execution(due, Math.min(leftMs, LONGEST_POLL_MS)));
-      if (leftMs == 0) {
-        throw new ResultTimeoutException(id, timeout, state(job, current));
+      try {
+        Job job = read(deadline);
+        Outcome status = FINISHED.get(job.status());
+        if (status != null) {
+          Execution last = latest(deadline).flatMap(due -> execution(due, deadline)).orElse(null);
+          lastOutcome = () -> resultOf(job, status, last);
+          return resultOf(job, status, last);
+        }
+        lastOutcome = null;
+        Optional<Instant> current = job.nextDue().or(() -> latest(deadline));
+        if (deadline.leftMs() == 0) {
+          Optional<Execution> open = current.flatMap(due -> execution(due, deadline));
+          throw new ResultTimeoutException(id, timeout, state(job, open) + lastError(open));
+        }
+        current.ifPresent(due -> poll(due, Math.min(deadline.leftMs(), LONGEST_POLL_MS)));
+      } catch (ApiException | NoAnswerException e) {
+        if (e instanceof ApiException refusal && isMissing(refusal)) {
+          return remembered(refusal);
+        }
+        if (!isOutage(e)) {
+          throw e;
+        }
+        if (deadline.leftMs() <= pauseMs) {
+          pause(deadline.leftMs());
+          throw new ResultTimeoutException(id, timeout, "in an unknown state: " + e.getMessage());
+        }
       }
       // A poll returns at once if there is no open execution, as while predecessors are running.
-      pause(
-          Math.min(leftMs, pauseMs) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - polledAt));
+      long spentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - polledAt);
+      pause(Math.min(deadline.leftMs(), pauseMs - spentMs));
     }
   }
 
-  private Job read() {
-    Job job = jobs.get(id);
+  private static boolean isOutage(RuntimeException e) {
+    return e instanceof ApiException refusal
+        ? refusal.status() == 429 || refusal.status() >= 500
+        : !Thread.currentThread().isInterrupted();
+  }
+
+  /** Tells a missing job from a missing namespace, which has the same problem type. */
+  private static boolean isMissing(ApiException e) {
+    return e.isNotFound() && e.detail().startsWith("there is no job ");
+  }
+
+  private R remembered(ApiException missing) {
+    Supplier<R> outcome = lastOutcome;
+    if (outcome == null) {
+      throw missing.explained("a finished job is deleted when its retention ends");
+    }
+    return outcome.get();
+  }
+
+  private Job read(ResultDeadline deadline) {
+    Job job = jobs.get(id, RequestOption.timeLimit(deadline.forRequest()));
     String handler = job.handler().orElse("");
     if (!handler.equals(task.name())) {
       throw new IllegalStateException(
@@ -97,8 +134,7 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     return job;
   }
 
-  private R resultOf(Job job, Outcome status) {
-    Execution last = latest().flatMap(due -> execution(due, 0)).orElse(null);
+  private R resultOf(Job job, Outcome status, @Nullable Execution last) {
     Outcome outcome = last == null ? null : last.outcome().orElse(null);
     // A job that was replaced and then cancelled still has the execution of its earlier version.
     boolean hasRun =
@@ -116,21 +152,34 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   }
 
   /** Returns the scheduled time of an open execution, or else of the one that ended last. */
-  private Optional<Instant> latest() {
-    return Requests.await(jobs.async().executions(id, null)).items().stream()
+  private Optional<Instant> latest(ResultDeadline deadline) {
+    RequestOption limit = RequestOption.timeLimit(deadline.forRequest());
+    return Requests.await(jobs.async().executions(id, null, limit)).items().stream()
         .max(Comparator.comparing(each -> each.recordedAt().orElse(Instant.MAX)))
         .map(Execution::scheduledAt);
   }
 
-  private Optional<Execution> execution(Instant due, long waitMs) {
+  /** Waits for an execution to end. An overdue poll is abandoned, and the next read tells why. */
+  private void poll(Instant due, long waitMs) {
     Duration wait = Duration.ofMillis(waitMs);
     ApiRequest request =
-        ApiRequest.get("/jobs", id, "executions", due.toString())
-            .parameter("wait", wait)
-            .timeLimit(waitMs == 0 ? requests.timeLimit() : requests.timeLimitForWaiting(wait))
-            .maybeMissing();
-    ApiResponse response =
-        Requests.await(requests.independent().send(request, Function.identity()));
+        executionRequest(due).parameter("wait", wait).timeLimit(requests.timeLimitForWaiting(wait));
+    var answered = requests.independent().send(request, response -> true);
+    try {
+      Requests.await(
+          answered.copy().completeOnTimeout(false, waitMs + POLL_GRACE_MS, TimeUnit.MILLISECONDS));
+    } finally {
+      answered.cancel(true);
+    }
+  }
+
+  private ApiRequest executionRequest(Instant due) {
+    return ApiRequest.get("/jobs", id, "executions", due.toString()).maybeMissing();
+  }
+
+  private Optional<Execution> execution(Instant due, ResultDeadline deadline) {
+    ApiRequest request = executionRequest(due).timeLimit(deadline.forRequest());
+    ApiResponse response = Requests.await(requests.send(request, Function.identity()));
     return response.status() == 200
         ? Optional.of(new Execution(response.json(), id))
         : Optional.empty();
@@ -144,6 +193,15 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
                 .formatted(job.queue().orElse(""), cause))
         .or(() -> json.flatMap(each -> each.string("state")))
         .orElse(EnumNames.of(job.status()));
+  }
+
+  private static String lastError(Optional<Execution> current) {
+    return current.stream()
+        .flatMap(each -> each.attempts().stream())
+        .flatMap(attempt -> attempt.errorMessage().stream())
+        .reduce((earlier, later) -> later)
+        .map(error -> "; its last error: " + error)
+        .orElse("");
   }
 
   private static void pause(long millis) {
@@ -160,7 +218,7 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     try {
       jobs.cancel(id);
     } catch (ApiException e) {
-      if (!e.type().endsWith("conflict")) {
+      if (!e.type().endsWith("conflict") && !isMissing(e)) {
         throw e;
       }
     }

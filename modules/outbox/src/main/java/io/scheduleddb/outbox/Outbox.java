@@ -101,10 +101,20 @@ public final class Outbox implements AutoCloseable {
    * Creates a job of a task, like {@link #create}. Use the handle only after the commit.
    *
    * @param settings the time and further fields, such as {@code NewJob.now().id("order-7")}
+   * @throws IllegalArgumentException if the job is invalid, or has a unique key. The ID of such a
+   *     job is unknown until it is sent, so pass it to {@link #create}
    */
   public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
       Connection connection, Task<P, R> task, P payload, NewJob settings) throws SQLException {
-    return job(task, create(connection, task.job(payload, settings)));
+    JsonObject fields = task.job(payload, settings).toJson(client.payloadCodec());
+    if (fields.value("unique_key") != null) {
+      throw new IllegalArgumentException(
+          "the outbox cannot return a handle for a job with the unique_key \""
+              + fields.value("unique_key")
+              + "\", because a duplicate is detected only after the commit; use an id instead,"
+              + " or create(task.job(payload, settings)) if nothing refers to the job");
+    }
+    return job(task, create(connection, NewJob.fromJson(fields)));
   }
 
   /**
@@ -112,7 +122,8 @@ public final class Outbox implements AutoCloseable {
    * {@link IllegalStateException} if there is no such job. Its cancellation is committed at once.
    */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return new OutboxJobHandle<>(client.job(task, id), table, transactions, thread, clock);
+    return new OutboxJobHandle<>(
+        client.job(task, id), client.jobs(), table, transactions, thread, clock);
   }
 
   /**

@@ -2,6 +2,8 @@ package io.scheduleddb.outbox;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.JobHandle;
+import io.scheduleddb.client.JobOutcomeException;
+import io.scheduleddb.client.Jobs;
 import io.scheduleddb.client.ResultTimeoutException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,18 +19,24 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private static final long LONGEST_PAUSE_MS = 500;
 
   private final JobHandle<R> sent;
+  private final Jobs jobs;
   private final OutboxTable table;
   private final OutboxTransactions transactions;
   private final OutboxThread thread;
   private final InstantSource clock;
 
+  /** Tells a deleted job from one whose transaction is open, and which would still run. */
+  private volatile boolean hasSeenOutcome;
+
   OutboxJobHandle(
       JobHandle<R> sent,
+      Jobs jobs,
       OutboxTable table,
       OutboxTransactions transactions,
       OutboxThread thread,
       InstantSource clock) {
     this.sent = sent;
+    this.jobs = jobs;
     this.table = table;
     this.transactions = transactions;
     this.thread = thread;
@@ -48,21 +56,28 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   @Override
   public R result(Duration timeout) {
     long start = System.nanoTime();
-    Duration left = timeout;
     thread.wake();
     for (long pauseMs = 5; isPending(); pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
-      left = timeout.minusMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+      Duration left = timeout.minusNanos(System.nanoTime() - start);
       if (left.isNegative()) {
-        throw new ResultTimeoutException(id(), timeout, "still in the outbox");
+        String problem = thread.failure().map(e -> ": " + e.getMessage()).orElse("");
+        throw new ResultTimeoutException(id(), timeout, "still in the outbox" + problem);
       }
-      pause(pauseMs);
+      pause(Math.min(pauseMs - 1, TimeUnit.MILLISECONDS.convert(left)) + 1);
     }
     run(connection -> table.rejection(connection, id()))
         .ifPresent(problem -> {
           throw new IllegalStateException("the job \"" + id() + "\" was rejected: " + problem);
         });
     try {
-      return sent.result(left);
+      R result = sent.result(timeout.minusNanos(System.nanoTime() - start));
+      hasSeenOutcome = true;
+      return result;
+    } catch (JobOutcomeException e) {
+      hasSeenOutcome = true;
+      throw e;
+    } catch (ResultTimeoutException e) {
+      throw new ResultTimeoutException(id(), timeout, e.state());
     } catch (ApiException e) {
       throw explained(e);
     }
@@ -79,9 +94,12 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       return;
     }
     try {
-      sent.cancel();
+      jobs.cancel(id());
     } catch (ApiException e) {
-      throw explained(e);
+      Refusal refusal = Refusal.of(e);
+      if (refusal != Refusal.FINISHED && !(refusal == Refusal.NO_SUCH_JOB && hasSeenOutcome)) {
+        throw explained(e);
+      }
     }
   }
 
@@ -95,7 +113,8 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
             "the job \""
                 + id()
                 + "\" is neither in the outbox nor in the cluster: its transaction has not"
-                + " committed, another job held its unique key, or it was deleted",
+                + " committed, another job held its unique key, or it was deleted, as at the"
+                + " end of its retention",
             e)
         : e;
   }

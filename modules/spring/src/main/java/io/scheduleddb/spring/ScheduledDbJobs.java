@@ -60,14 +60,12 @@ public final class ScheduledDbJobs {
    * Creates a job of a task, like {@link #create}. With the outbox, ask for its result only after
    * the commit.
    *
-   * @param settings the time and further fields, such as {@code NewJob.now().uniqueKey("order-7")}
+   * @param settings the time and further fields, such as {@code NewJob.now().id("order-7")}
+   * @throws IllegalArgumentException if the job has a unique key and the outbox is enabled
    */
   public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
       Task<P, R> task, P payload, NewJob settings) {
     NewJob job = inQueue(task.job(payload, settings));
-    if (outbox != null) {
-      return outbox.job(task, outbox.create(job));
-    }
     NewJob completed = NewJob.fromJson(JsonObject.parse("{}"));
     job.toJson(client.payloadCodec())
         .asMap()
@@ -76,7 +74,9 @@ public final class ScheduledDbJobs {
             completed.set(field, value);
           }
         });
-    return client.enqueue(task, payload, completed);
+    return outbox == null
+        ? client.enqueue(task, payload, completed)
+        : outbox.enqueue(task, payload, completed);
   }
 
   /** Returns the handle of an existing job of a task. */

@@ -78,6 +78,11 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     outbox.start();
   }
 
+  <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
+      Task<P, R> task, P payload, NewJob settings) {
+    return job(task, write(connection -> outbox.enqueue(connection, task, payload, settings).id()));
+  }
+
   String create(NewJob job) {
     return write(connection -> outbox.create(connection, job));
   }

@@ -11,6 +11,7 @@ import io.scheduleddb.client.ResultTimeoutException;
 import io.scheduleddb.client.Task;
 import io.scheduleddb.sdk.TestDatabase;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,6 +19,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OutboxTasksIT extends OutboxTestBase {
   private static final Task<String, Integer> LENGTH =
       Task.of("length", String.class, Integer.class).withQueue("q");
+
+  @Test
+  void aHandleGivesNoWrongAnswer() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> outbox.enqueue(connection, LENGTH, "Ada", NewJob.now().uniqueKey("k")));
+    var handle = outbox.enqueue(connection, LENGTH, "Ada");
+    assertThrows(IllegalStateException.class, handle::cancel);
+    commitAndFlush();
+    assertEquals(1, jobs().size());
+    String message =
+        assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ofMillis(100)))
+            .getMessage();
+    assertTrue(message.contains("within PT0.1S"), message);
+    NODE.startWorker(NODE.client().worker("q").handle(LENGTH, (text, _) -> text.length()));
+    assertEquals(3, handle.result());
+    handle.cancel();
+    NODE.client().jobs().delete(handle.id());
+    handle.cancel();
+    assertEquals(3, handle.result());
+  }
 
   @ParameterizedTest
   @EnumSource(TestDatabase.class)

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -144,6 +145,10 @@ class TaskHandlersIT {
             return open;
           });
       assertEquals("7 " + Shipping.class.getName() + ".handle", handle.result());
+      assertEquals(handle.id(), new BeanWrapperImpl(handle).getPropertyValue("id"));
+      assertThrows(
+          IllegalArgumentException.class,
+          () -> jobs.enqueue(SHIP, new Parcel(7), NewJob.now().uniqueKey("k")));
       Job stored = NODE.client().jobs().get(handle.id());
       assertEquals(Optional.of("parcels"), stored.queue());
       assertEquals(Optional.of(Duration.ofHours(2)), stored.workTimeout());

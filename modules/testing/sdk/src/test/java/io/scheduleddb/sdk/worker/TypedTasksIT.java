@@ -15,6 +15,7 @@ import io.scheduleddb.client.JobOutcomeException;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Occurrence;
 import io.scheduleddb.client.Outcome;
+import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ResultTimeoutException;
 import io.scheduleddb.client.ResultTooLargeException;
 import io.scheduleddb.client.RetryPolicy;
@@ -24,6 +25,9 @@ import io.scheduleddb.client.TaskFunction;
 import io.scheduleddb.client.TypeRef;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.ChildProgram;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +92,47 @@ class TypedTasksIT {
   }
 
   @Test
+  void theCallersLimitEndsAWaitDuringAnOutage() throws Exception {
+    try (Socket refusing = new Socket()) {
+      refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      String url = "http://127.0.0.1:" + refusing.getLocalPort();
+      for (Duration requestLimit : List.of(Duration.ofMillis(100), Duration.ofMinutes(1))) {
+        var handle = ScheduledDbClient.builder(url).timeLimit(requestLimit).build().job(COUNT, "a");
+        long start = System.nanoTime();
+        String message =
+            assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ofMillis(500)))
+                .getMessage();
+        long waitedMs = Duration.ofNanos(System.nanoTime() - start).toMillis();
+        assertTrue(waitedMs >= 500 && waitedMs < 8000, waitedMs + " ms");
+        assertTrue(message.contains(url), message);
+      }
+    }
+  }
+
+  @Test
+  void anUnreadablePayloadIsRetriedAndNamedInTheTimeout() {
+    start((line, _) -> line.count());
+    var handle = client.enqueue(Task.of("count", String.class).withQueue("q"), "newer");
+    NODE.advance(Duration.ofMillis(1));
+    String message =
+        assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ZERO)).getMessage();
+    assertTrue(message.matches("(?s).*its last error: .*cannot convert.*"), message);
+  }
+
+  @Test
+  void aHandleOutlivesItsJob() {
+    start((line, _) -> line.count());
+    var handle = client.enqueue(COUNT, LINE);
+    assertEquals(3, handle.result());
+    client.jobs().delete(handle.id());
+    handle.cancel();
+    assertEquals(3, handle.result());
+    String message =
+        assertThrows(ApiException.class, client.job(COUNT, handle.id())::result).getMessage();
+    assertTrue(message.contains("retention"), message);
+  }
+
+  @Test
   void aDuplicateIsAHandleOfTheFirstJob() {
     var first = client.enqueue(COUNT, LINE, NewJob.now().uniqueKey("k"));
     var second = client.enqueue(COUNT, LINE, NewJob.now().uniqueKey("k"));
@@ -124,6 +169,30 @@ class TypedTasksIT {
     assertEquals(4, failure(handle).execution().orElseThrow().attempts().size());
     assertEquals(Optional.of(Outcome.FAILED), client.executions().await(again, DAY).outcome());
     assertEquals(List.of(false, true, false, true), flags);
+  }
+
+  @Test
+  void aRedeliveryCanResumeFromTheCheckpointAndIncludeDependents() {
+    start((line, job) -> {
+      Optional<Integer> saved = job.checkpoint(Integer.class);
+      if (line.equals(LINE) && saved.isEmpty()) {
+        job.saveCheckpoint(7);
+        throw JobFailedException.permanent("sold out");
+      }
+      return saved.orElse(line.count());
+    });
+    var first = client.enqueue(COUNT, LINE);
+    var dependent = client.enqueue(COUNT, new Line("milk", 4), NewJob.after(first));
+    NODE.advance(DAY);
+    assertEquals(Outcome.SKIPPED, failure(dependent).outcome());
+    client
+        .executions()
+        .redeliver(
+            failure(first).execution().orElseThrow(),
+            RequestOption.resumeFromCheckpoint(),
+            RequestOption.includeDependents());
+    NODE.advance(DAY);
+    assertEquals(List.of(7, 4), List.of(first.result(), dependent.result()));
   }
 
   @Test
