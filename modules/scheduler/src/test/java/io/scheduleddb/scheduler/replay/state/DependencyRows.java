@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Graphs, their runs, and the inputs of executions.
+/// Graphs, their runs, and the inputs and notes of executions. Notes hold steps and output.
 final class DependencyRows {
   private DependencyRows() {}
 
@@ -22,6 +22,11 @@ final class DependencyRows {
     for (Instant due : all) {
       String key = Rows.key(job, due);
       rows.put("input " + key, new Fields().add("payload", store.payload(job, due)));
+      // The keys of all other notes start with "!".
+      store
+          .notes(job, due, "!", "\"", Rows.ALL)
+          .forEach(
+              (name, text) -> rows.put("note " + key + " " + name, new Fields().add("text", text)));
       DependentRun run = store.run(job, due);
       if (run != null) {
         rows.put("run " + key, fields(run));
@@ -39,6 +44,7 @@ final class DependencyRows {
     Fields fields =
         new Fields()
             .add("last_trigger", store.mark(job, DependencyStore.Mark.LAST_TRIGGER))
+            .add("last_unblock", store.mark(job, DependencyStore.Mark.LAST_UNBLOCK))
             .add("restored", store.mark(job, DependencyStore.Mark.RESTORED));
     GraphNode node = store.node(job);
     if (node != null) {

@@ -72,6 +72,7 @@ final class ExecutionStateRows {
     Attempt.Result result = attempt.result();
     return new Fields()
         .add("node", attempt.node())
+        .add("worker", attempt.worker())
         .add("status", result.httpStatus())
         .add("excerpt", result.excerpt())
         .add("error", result.errorType(), ErrorType::text)

@@ -1,14 +1,16 @@
 package io.scheduleddb.scheduler.replay.state;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.store.JobStore;
 import java.util.Set;
 
-/// Jobs, their specs and their idempotency keys.
+/// Jobs, their specs, and their unique and idempotency keys.
 final class JobRows {
   private JobRows() {}
 
@@ -19,6 +21,14 @@ final class JobRows {
         new Fields()
             .add("encoded", JobSpecCodec.bytes(job.spec()))
             .add("fingerprint", rows.writer().fingerprint(job.number())));
+    Uniqueness unique = job.spec().policies().unique();
+    if (unique != null) {
+      NamespaceName namespace = job.id().namespace();
+      Long holder = rows.reader().uniqueKeys().lastHolder(namespace, unique.key());
+      rows.put(
+          "unique_key " + namespace.value() + " " + unique.key(),
+          new Fields().add("holder", holder, number -> Long.toString(number)));
+    }
   }
 
   static Fields fields(Job job) {

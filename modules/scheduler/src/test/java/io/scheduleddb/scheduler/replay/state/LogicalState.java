@@ -45,6 +45,7 @@ public final class LogicalState {
         batch.jobs().forEach(this::observe);
         addKey(batch.key());
       }
+      case JobCommand.CreateChildren children -> children.jobs().forEach(this::observe);
       case JobCommand.ReplaceJob replace -> {
         observe(replace.job());
         addKey(replace.key());

@@ -7,9 +7,11 @@ import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.codec.SecretCodec;
 import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.lease.QuotaWait;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.secret.Secret;
+import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
 
 /// Namespaces, credentials and the audit log.
@@ -24,7 +26,13 @@ final class NamespaceRows {
           "namespace " + name.value(),
           fields(namespace)
               .add("jobs", rows.writer().namespaces().jobs(name))
+              .add("record_bytes", reader.recordUsage().bytes(name), bytes -> Long.toString(bytes))
               .add("next_create_micros", rows.writer().namespaces().nextCreate(name)));
+      for (QuotaWait wait : rows.writer().queues().turns().line(name)) {
+        rows.put(
+            "quota_wait " + wait.queue(),
+            new Fields().add("number", wait.number()).add("offered", wait.offeredAt()));
+      }
     }
     reader
         .apiKeys()
@@ -33,6 +41,7 @@ final class NamespaceRows {
     for (Secret secret : reader.secrets().secrets("", Rows.ALL)) {
       rows.put("secret " + secret.name(), fields(secret));
     }
+    rows.put("audit_settings", fields(reader.audit().settings()));
     for (AuditRecord audit :
         reader.audit().records(AuditFilter.NONE, Long.MAX_VALUE, Rows.ALL).records()) {
       // The hash covers all fields of the record.
@@ -43,6 +52,15 @@ final class NamespaceRows {
               .add("subject", audit.entry().subject())
               .add("hash", audit.hash()));
     }
+  }
+
+  private static Fields fields(AuditStore.Settings settings) {
+    Fields fields = new Fields().add("new_cluster", settings.isNewCluster());
+    return switch (settings.mode()) {
+      case DETAILED -> fields;
+      case SUMMARIES_NEAR_QUOTA -> fields.add("summaries", "near_quota");
+      case SUMMARIES -> fields.add("summaries", "all");
+    };
   }
 
   static Fields fields(Namespace namespace) {

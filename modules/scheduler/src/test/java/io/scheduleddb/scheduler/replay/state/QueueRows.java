@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.TurnStore;
 import java.util.Set;
 
 /// Queues, their tickets and the order in which the tickets wait.
@@ -25,6 +26,30 @@ final class QueueRows {
               .add("admitted", queues.count(name, QueueTicket.Stage.ADMITTED, Rows.ALL))
               .addAll(
                   "order", queues.first(name, QueueTicket.Stage.QUEUE, Rows.ALL), QueueRows::key));
+      addTurns(name, rows);
+    }
+  }
+
+  private static void addTurns(String queue, Rows rows) {
+    TurnStore turns = rows.writer().queues().turns();
+    TurnStore.QueueState state = turns.state(queue);
+    rows.put(
+        "turns " + queue,
+        new Fields()
+            .add("last", state.lastTurn())
+            .add("limited_keys", state.limitedKeys())
+            .add(
+                "reordered",
+                state.reordered(),
+                it -> text(it.stage()) + " " + Rows.key(it.job(), it.due())));
+    for (TurnStore.KeyLimit limit : turns.keyLimits(queue, Rows.ALL)) {
+      rows.put(
+          "key_limit " + queue + " " + limit.key(),
+          new Fields()
+              .add("rate", limit.rate())
+              .add("next_start_micros", limit.nextMicros())
+              .add("held_until", limit.heldUntil())
+              .add("check", limit.checkAt()));
     }
   }
 
@@ -38,6 +63,10 @@ final class QueueRows {
         .add("on_failure", queue.notifications().onFailure(), NotificationRule::text)
         .add("on_success", queue.notifications().onSuccess(), NotificationRule::text)
         .add("oauth", queue.oauth(), OAuthClient::text)
+        .add("fair", queue.order().fair())
+        .add("strict_priority", queue.order().strictPriority())
+        .add("key_rate", queue.keyRate(), QueueRows::text)
+        .add("keep_completed", queue.keepCompleted())
         .add("paused", queue.paused())
         .add("reason", queue.reason());
   }
@@ -52,6 +81,8 @@ final class QueueRows {
         .add("tried", ticket.tried())
         .add("handler", work, QueueTicket.Work::handler)
         .add("deadline", work == null ? null : work.deadline())
+        .add("level", ticket.level())
+        .add("turn", ticket.turn())
         .add("since", ticket.since())
         .add("asked", ticket.asked());
   }
@@ -61,7 +92,10 @@ final class QueueRows {
   }
 
   static String text(Queue.Rate rate) {
-    return rate.starts() + "/" + rate.period().toMillis();
+    return rate.starts()
+        + "/"
+        + rate.period().toMillis()
+        + (rate.burst() == 0 ? "" : " burst " + rate.burst());
   }
 
   private static String text(QueueTicket.Stage stage) {

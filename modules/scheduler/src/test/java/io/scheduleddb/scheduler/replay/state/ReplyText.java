@@ -13,7 +13,12 @@ public final class ReplyText {
 
   public static String of(Reply reply) {
     return switch (reply) {
-      case Reply.Stored it -> text("stored", JobRows.fields(it.job()).add("new", it.created()));
+      case Reply.Stored it ->
+          text(
+              "stored",
+              JobRows.fields(it.job())
+                  .add("new", it.created())
+                  .add("duplicate", it.match() == Reply.Match.UNIQUE_KEY));
       case Reply.StoredAll it -> list("stored_all", it.jobs(), ReplyText::of);
       case Reply.Cancelled it ->
           text("cancelled", JobRows.fields(it.job()).add("in_flight", it.inFlight()));

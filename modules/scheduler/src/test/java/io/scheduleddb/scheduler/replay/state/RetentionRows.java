@@ -9,6 +9,7 @@ import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
+import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.PastSpecStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,7 @@ final class RetentionRows {
     rows.reader().namespaces().namespaces("", Rows.ALL).forEach(each -> names.add(each.name()));
     for (NamespaceName name : names) {
       addStatistics(name, last.time(), rows);
+      addHandlerStatistics(name, last.time(), rows);
       // The store derives the usage in every format, but earlier releases couldn't report it.
       if (last.format() >= LogFormat.VERSION_1_1) {
         rows.reader()
@@ -56,6 +58,27 @@ final class RetentionRows {
     }
   }
 
+  private static void addHandlerStatistics(NamespaceName name, Instant now, Rows rows) {
+    HandlerStatistics statistics =
+        new HandlerStatistics(
+            new HandlerStatistics.Filter(name, Set.of(), null),
+            ExecutionSeries.endingAt(now, Duration.ofDays(1), 2));
+    rows.reader().statistics().addHandlers(statistics);
+    statistics
+        .byHandler()
+        .forEach((key, totals) -> {
+          Fields fields =
+              new Fields()
+                  .add("calls", totals.calls())
+                  .add("failed_calls", totals.failedCalls())
+                  .add("mean_wait_millis", totals.meanQueueWait().toMillis());
+          for (Outcome outcome : Outcome.values()) {
+            fields.add(outcome.text(), totals.count(outcome));
+          }
+          rows.put("handler " + name.value() + " " + key.queue() + " " + key.handler(), fields);
+        });
+  }
+
   private static void addStatistics(NamespaceName name, Instant now, Rows rows) {
     ExecutionSeries series = ExecutionSeries.endingAt(now, Duration.ofDays(1), 2);
     rows.reader().statistics().addNamespace(name, series);
@@ -65,6 +88,7 @@ final class RetentionRows {
         new Fields()
             .add("mean_millis", totals.meanResponseTime().toMillis())
             .add("max_lateness_millis", totals.lateness(1).toMillis())
+            .add("waits", totals.waits())
             .add("failed", totals.failedCalls())
             .add("count", totals.calls()));
     for (Outcome outcome : Outcome.values()) {
