@@ -18,7 +18,6 @@
     <test.reads>--add-reads=${module.name}=java.sql,java.management,ALL-UNNAMED</test.reads>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <hikaricp.version>5.1.0</hikaricp.version>
-    <postgresql.version>42.7.13</postgresql.version>
   </properties>
 
   <dependencies>

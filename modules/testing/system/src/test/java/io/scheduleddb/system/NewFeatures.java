@@ -43,6 +43,37 @@ final class NewFeatures implements AutoCloseable {
         "an attempt fails with 500",
         () -> node.api().get("/jobs/retrying/executions").body(),
         it -> it.contains("500"));
+    createRepairableJobs(node);
+    if (release.hasWorkers()) {
+      HttpWorker worker = new HttpWorker(node.api(), "open", false);
+      worker.create(
+          "open", "run", "\"delay\":\"0s\",\"work_timeout\":\"1h\",\"heartbeat_timeout\":\"1h\"");
+      String token = worker.take("run");
+      requests.replaceAll(request -> request.replace("{lease}", token));
+    } else {
+      requests.removeIf(request -> request.contains("{lease}"));
+    }
+  }
+
+  private void createRepairableJobs(ServerProcess node) throws Exception {
+    assertTrue(ReleasedRequests.send(node.api(), "PUT /queues/backlog {\"paused\":true}").isOk());
+    createFailing(node, "backlog", "backlog");
+    for (String id : List.of("failed-1", "failed-2", "failed-3", "failed-4")) {
+      createFailing(node, id, "failing");
+      Await.LONG.untilEquals(
+          id, "failed", () -> node.api().get("/jobs/" + id).json().get("status"));
+    }
+  }
+
+  private void createFailing(ServerProcess node, String id, String queue) throws Exception {
+    String job =
+        """
+        {"id":"%s","queue":"%s","timestamp":"2026-01-01T00:00:00Z","webhook_url":"%s",
+         "retry":{"max_attempts":1}}\
+        """
+            .formatted(id, queue, receiver.url("/broken"));
+    Response response = node.api().post("/jobs", job);
+    assertTrue(response.isOk(), response::toString);
   }
 
   /// Asserts that an upgraded node refuses each feature, and names the nodes in `outdated`.
@@ -67,8 +98,8 @@ final class NewFeatures implements AutoCloseable {
   /// Asserts that each feature is accepted once the node has learned of the last upgrade.
   void assertAccepted(ServerProcess node) throws Exception {
     Await.LONG.untilValue(
-        "deliveries are resumed",
-        () -> node.api().post("/deliveries/resume", "{}"),
+        "a feature of the newest log format is accepted",
+        () -> ReleasedRequests.send(node.api(), "PUT /queues/upgraded {\"order\":\"fair\"}"),
         it -> it.isOk());
     assertEquals(404, node.api().get("/jobs/new-first").status(), "a refused batch stores nothing");
     assertEach(node, Response::isOk);

@@ -3,35 +3,49 @@ package io.scheduleddb.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.PostgresServer;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.monitoring.MonitoringFiles;
 import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
+import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Programs that were written for release 1.0, and that use a cluster while it is upgraded. The
-/// Java program runs twice: with the client of that release, and with the current client, because
-/// applications may be upgraded before the cluster.
+/// Programs that were written for an earlier release, and that use a cluster while it is upgraded.
+/// The Java programs run twice: with the libraries of that release, and with the current ones,
+/// because applications may be upgraded before the cluster.
 ///
 /// Each program works in rounds until the file `stop` exists, and exits with an error if a request
 /// fails. It prints `expect ID` for each job that must be called, and `round` after each round.
 final class ReleasedClients implements AutoCloseable {
   private static final Path SOURCES = Path.of("src/test/resources/upgrade").toAbsolutePath();
 
+  /// The first round of a Java program includes its compilation.
+  private static final Await ROUND = Await.within(Duration.ofMinutes(3));
+
   private final Receiver receiver = new Receiver().on("/broken", Behavior.status(500));
   private final List<Program> programs = new ArrayList<>();
   private final List<ServerProcess> nodes;
   private final Path folder;
+  private final List<String> lateQueues = new ArrayList<>();
+  private @Nullable PostgresServer database;
 
   private record Program(Process process, Path log) {
     String output() {
@@ -47,32 +61,64 @@ final class ReleasedClients implements AutoCloseable {
   ReleasedClients(Release release, List<ServerProcess> nodes, Path folder) throws Exception {
     this.nodes = nodes;
     this.folder = Files.createDirectories(folder);
-    if (release.hasClients()) {
-      startJava("old-java", release.javaClient());
-      startJava(
-          "new-java",
-          Path.of(
-              ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
-      String program = release.image().resolve("bin/scheduled-db").toString();
-      start("old-cli", "sh", SOURCES.resolve("cli-load.sh").toString(), program);
+    try {
+      if (release.hasWorkers()) {
+        startWorkers(release);
+      }
+      if (release.hasClients()) {
+        startClients(release);
+      }
+    } catch (Exception | AssertionError e) {
+      close();
+      throw e;
     }
   }
 
-  private void startJava(String name, Path client) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
-    String source = SOURCES.resolve("ClientLoad.java").toString();
+  private void startClients(Release release) throws Exception {
+    start("old-java", java("ClientLoad", release.javaClient()));
+    start("new-java", java("ClientLoad", location(ScheduledDbClient.class)));
+    String program = release.image().resolve("bin/scheduled-db").toString();
+    start("old-cli", List.of("sh", SOURCES.resolve("cli-load.sh").toString()), program);
+  }
+
+  private void startWorkers(Release release) throws Exception {
+    database =
+        PostgresServer.start(
+            Objects.requireNonNull(PostgresServer.programs(), "PostgreSQL is not installed"));
+    String url = database.url();
+    // Only the Maven profile "upgrade" has these two libraries.
+    Path driver = location(Class.forName("org.postgresql.Driver"));
+    Path outbox = location(Class.forName("io.scheduleddb.outbox.Outbox"));
+    start("old-worker", java("WorkerLoad", release.javaClient(), release.outbox(), driver), url);
     start(
-        name,
-        java,
+        "old-typescript",
+        List.of("node", SOURCES.resolve("worker-load.mjs").toString()),
+        release.typeScriptSdk().toString());
+    if (!LogFeature.STEPS.isIn(release.logFormat())) {
+      lateQueues.addAll(List.of("old-worker-late", "old-typescript-late"));
+    }
+    // The old outbox must be the one that creates the table.
+    awaitRound();
+    start("new-worker", java("WorkerLoad", location(ScheduledDbClient.class), outbox, driver), url);
+  }
+
+  private static List<String> java(String program, Path... libraries) {
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin/java").toString(),
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
         "-cp",
-        client.toString(),
-        source);
+        Stream.of(libraries).map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+        SOURCES.resolve(program + ".java").toString());
   }
 
-  private void start(String name, String... program) throws IOException {
-    List<String> command = new ArrayList<>(List.of(program));
+  private static Path location(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+  }
+
+  private void start(String name, List<String> program, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of(arguments));
     command.addAll(List.of(name, receiver.url("")));
     nodes.forEach(node -> command.add(node.url()));
     Path log = folder.resolve(name + ".log");
@@ -81,15 +127,26 @@ final class ReleasedClients implements AutoCloseable {
     programs.add(new Program(builder.start(), log));
   }
 
+  /// Returns one queue for each worker that doesn't support steps. See [#startLateWorker].
+  List<String> lateQueues() {
+    return List.copyOf(lateQueues);
+  }
+
+  /// Makes a program start to complete the jobs with the handler `run` in its late queue.
+  void startLateWorker(String queue) throws IOException {
+    Files.createFile(folder.resolve(queue));
+  }
+
   /// Waits until each program has finished another round.
   void awaitRound() throws Exception {
     List<Long> before = programs.stream().map(Program::rounds).toList();
     for (int i = 0; i < programs.size(); i++) {
       Program program = programs.get(i);
       long rounds = before.get(i);
-      Await.LONG.until(
+      ROUND.until(
           "the client finishes another round",
-          () -> program.rounds() > rounds || !program.process().isAlive());
+          () -> program.rounds() > rounds || !program.process().isAlive(),
+          program::output);
       assertTrue(program.process().isAlive(), program::output);
     }
   }
@@ -124,5 +181,8 @@ final class ReleasedClients implements AutoCloseable {
       program.process().destroyForcibly().onExit().join();
     }
     receiver.close();
+    if (database != null) {
+      database.close();
+    }
   }
 }

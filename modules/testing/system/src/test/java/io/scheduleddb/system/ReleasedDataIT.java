@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.NodePlace;
@@ -103,36 +102,8 @@ class ReleasedDataIT {
     assertEquals(List.of(), differences, node::lastOutput);
     Path lease = RELEASED.resolve(release).resolve("lease.txt");
     if (Files.exists(lease)) {
-      assertWorkContinues(api, Files.readString(lease).strip());
+      new SavedWork(api).assertContinues(Files.readAllLines(lease));
     }
-  }
-
-  /// Finishes the work that was open when the data was saved; see `requests/format-18.txt`.
-  private static void assertWorkContinues(ApiClient api, String token) throws Exception {
-    assertEquals(200, api.post("/deliveries/resume", "{}").status());
-    assertEquals(Map.of("page", 4.0), lease(api, "resume").get("checkpoint"));
-
-    Response failed = api.post("/leases/" + token + "/fail", "{\"retry_after\":\"1h\"}");
-    assertEquals(true, failed.json().get("applied"), failed::body);
-    assertTrue(api.post("/jobs/leased/retry", "{}").isOk());
-    Map<String, @Nullable Object> third = lease(api, "export");
-    assertEquals(3.0, third.get("attempt"));
-    assertEquals(Map.of("page", 2.0), third.get("checkpoint"));
-
-    assertTrue(api.post("/leases/" + third.get("token") + "/complete", "{\"result\":4}").isOk());
-    List<Map<String, @Nullable Object>> after = Json.objects(lease(api, "report"), "after");
-    assertEquals(
-        List.of("completed", "leased"), after.stream().map(it -> it.get("job_id")).toList());
-    assertEquals(4.0, after.getLast().get("result"));
-  }
-
-  private static Map<String, @Nullable Object> lease(ApiClient api, String handler)
-      throws Exception {
-    String poll = "{\"handlers\":[\"%s\"],\"wait\":\"15s\"}".formatted(handler);
-    Response response = api.post("/queues/exports/leases", poll);
-    List<Map<String, @Nullable Object>> leases = Json.objects(response.json(), "leases");
-    assertEquals(1, leases.size(), response::body);
-    return leases.getFirst();
   }
 
   /// Records where `now` lacks or changes a value of `then`.

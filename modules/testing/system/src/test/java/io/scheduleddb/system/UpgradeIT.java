@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
@@ -30,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Upgrades a cluster of each earlier release as in `docs/upgrading.md`, and tests both rollback
 /// procedures. It needs the builds of those releases, which `scripts/soak upgrade` makes.
-/// `scripts/soak upgrade` makes.
 @Timeout(600)
 class UpgradeIT {
   private static final String ADMIN = "the-key-of-the-administrator";
@@ -49,6 +49,9 @@ class UpgradeIT {
       ServerProcess first = cluster.node(1);
       ServerProcess last = cluster.node(3);
       ReleasedRequests.assertServed(release, leader, "-before");
+      OpenGraphs untilOldLeader = OpenGraphs.begin(release, leader, "until-old-leader");
+      OpenGraphs untilNewLeader = OpenGraphs.begin(release, leader, "until-new-leader");
+      OpenGraphs untilUpgraded = OpenGraphs.begin(release, leader, "until-upgraded");
       try (NewFeatures features = new NewFeatures(release, leader);
           ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
           Trial trial = trial(cluster)) {
@@ -58,12 +61,16 @@ class UpgradeIT {
         Clusters.lead(cluster, last);
         ReleasedRequests.assertServed(release, first, "-old-leader");
         features.assertRefused(first, "n3");
+        untilOldLeader.finish(first);
+        OpenGraphs ofOldLeader = OpenGraphs.begin(release, first, "of-old-leader");
         clients.awaitRound();
 
         Clusters.lead(cluster, first);
         ReleasedRequests.assertServed(release, last, "-new-leader");
         features.assertRefused(first, "n2, n3");
         features.assertUnknown(last);
+        untilNewLeader.finish(last);
+        OpenGraphs ofNewLeader = OpenGraphs.begin(release, first, "of-new-leader");
         clients.awaitRound();
 
         Clusters.restart(cluster, trial, cluster.node(2), () -> cluster.node(2).use(NEW));
@@ -72,7 +79,11 @@ class UpgradeIT {
 
         Clusters.restart(cluster, trial, last, () -> last.use(NEW));
         features.assertAccepted(last);
-        ReleasedRequests.assertServed(release, last, "-after");
+        ReleasedRequests.assertServed(LogFormat.NEWEST, last, "-after");
+        for (OpenGraphs graphs : List.of(untilUpgraded, ofOldLeader, ofNewLeader)) {
+          graphs.finish(last);
+        }
+        StepRouting.assertOldWorkersGetNoSteps(clients, last);
         clients.awaitRound();
         clients.finish();
         Clusters.assertAllServed(trial);
@@ -130,7 +141,7 @@ class UpgradeIT {
   @EnumSource
   void rollsBackUnderLoadWhileOneNodeIsStillOld(Release release) throws Exception {
     try (ServerCluster cluster = cluster(release.image(), optionalKeys())) {
-      cluster.form(WAIT_TIMEOUT);
+      OpenGraphs ofOldLeader = OpenGraphs.begin(release, cluster.form(WAIT_TIMEOUT), "old");
       List<ServerProcess> upgraded = cluster.others(cluster.node(3));
       try (ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
           Trial trial = trial(cluster)) {
@@ -140,6 +151,7 @@ class UpgradeIT {
         }
         Clusters.lead(cluster, cluster.node(1));
         ReleasedRequests.assertServed(release, cluster.node(1), "-new-leader");
+        OpenGraphs ofNewLeader = OpenGraphs.begin(release, cluster.node(1), "new");
         clients.awaitRound();
         String token = Files.writeString(folder.resolve("token"), ServerCluster.TOKEN).toString();
         String[] lead = {
@@ -150,6 +162,8 @@ class UpgradeIT {
           Clusters.restart(cluster, trial, node, () -> node.use(release.image()).wipe());
           cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
         }
+        ofOldLeader.finish(cluster.node(1));
+        ofNewLeader.finish(cluster.node(2));
         clients.awaitRound();
         clients.finish();
         Clusters.assertAllServed(trial);
@@ -166,10 +180,12 @@ class UpgradeIT {
       ServerProcess first = cluster.node(1);
       cluster.form(WAIT_TIMEOUT);
       String before = Clusters.create(first, "old").body();
+      OpenGraphs graphs = OpenGraphs.begin(release, first, "old");
       assertEquals(0, first.run(WAIT_TIMEOUT, "backup", "--output", backup), first::lastOutput);
       stop(cluster);
       cluster.nodes().forEach(node -> node.use(NEW));
       Clusters.create(cluster.form(WAIT_TIMEOUT), "new");
+      graphs.finish(first);
       stop(cluster);
 
       assertNotEquals(
@@ -181,6 +197,7 @@ class UpgradeIT {
       cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
       assertEquals(before, cluster.node(3).api().get("/jobs/old").body());
       assertEquals(404, cluster.node(3).api().get("/jobs/new").status());
+      graphs.finish(cluster.node(3));
     }
   }
 
