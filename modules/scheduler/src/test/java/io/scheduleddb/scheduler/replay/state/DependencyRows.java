@@ -16,17 +16,15 @@ final class DependencyRows {
 
   static void add(long job, Set<Instant> dues, Rows rows) {
     addNode(job, rows);
+    // The link from a child to its parent is stored under this time.
+    addNotes(job, DependentRun.ONCE, rows);
     DependencyStore.Reader store = rows.reader().dependencies();
     Set<Instant> all = new HashSet<>(dues);
     store.openRuns(job, Rows.ALL).forEach(run -> all.add(run.due()));
     for (Instant due : all) {
       String key = Rows.key(job, due);
       rows.put("input " + key, new Fields().add("payload", store.payload(job, due)));
-      // The keys of all other notes start with "!".
-      store
-          .notes(job, due, "!", "\"", Rows.ALL)
-          .forEach(
-              (name, text) -> rows.put("note " + key + " " + name, new Fields().add("text", text)));
+      addNotes(job, due, rows);
       DependentRun run = store.run(job, due);
       if (run != null) {
         rows.put("run " + key, fields(run));
@@ -37,6 +35,15 @@ final class DependencyRows {
             new Fields().add("outcome", result.outcome().text()).add("result", result.result()));
       }
     }
+  }
+
+  /// Adds the notes other than the payload. Their keys start with `!`, or with `#` for steps.
+  private static void addNotes(long job, Instant due, Rows rows) {
+    String prefix = "note " + Rows.key(job, due) + " ";
+    rows.reader()
+        .dependencies()
+        .notes(job, due, "!", "$", Rows.ALL)
+        .forEach((name, text) -> rows.put(prefix + name, new Fields().add("text", text)));
   }
 
   private static void addNode(long job, Rows rows) {
