@@ -10,10 +10,12 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClientCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -28,7 +30,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safe. Every method except [#propose] may block. A refused command is thrown as a
 /// [ProblemException].
-public record CommandClient(Replicator replicator, JobStore.Reader reader) {
+///
+/// @param fallsBack whether [UpgradeFallback] may replace a command that older nodes can't apply
+public record CommandClient(Replicator replicator, JobStore.Reader reader, boolean fallsBack) {
+  public CommandClient(Replicator replicator, JobStore.Reader reader) {
+    this(replicator, reader, true);
+  }
+
+  /// Returns the client for commands that store these drafts.
+  CommandClient storing(List<JobDraft> drafts) {
+    return UpgradeFallback.suits(drafts) ? this : new CommandClient(replicator, reader, false);
+  }
 
   /// Waits until the local store satisfies `consistency`.
   void catchUp(Consistency consistency) {
@@ -83,7 +95,11 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
   /// command, because followers forward only those to the leader.
   CompletableFuture<Reply> propose(Command command) {
     Invariant.check(command.isFromClient(), "not a client command", command);
-    return UpgradeFallback.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
+    CompletableFuture<Reply> reply =
+        fallsBack
+            ? UpgradeFallback.submit(replicator, audited(command))
+            : PinnedCommands.submit(replicator, audited(command));
+    return reply.thenApply(CommandClient::accepted);
   }
 
   /// Attaches the current request to the command, if the request is audited.

@@ -116,6 +116,7 @@ public final class ReplicatedJobService implements JobService {
     JobCommand.CreateJob create = command(draft);
     checkCapacity(1);
     return commandClient
+        .storing(List.of(draft))
         .proposeAs(create, dueTimes.withCalendarCheck(index, create.spec(), create))
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
@@ -165,7 +166,7 @@ public final class ReplicatedJobService implements JobService {
     for (JobCommand.CreateJob create : creates) {
       sent = dueTimes.withCalendarCheck(index, create.spec(), sent);
     }
-    return commandClient.submitAs(all, sent).jobs();
+    return commandClient.storing(drafts).submitAs(all, sent).jobs();
   }
 
   @Override
@@ -329,21 +330,23 @@ public final class ReplicatedJobService implements JobService {
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     try {
-      return submit((debounced == null ? replace : debounced).withKey(key), pinned, index);
+      return submit(draft, (debounced == null ? replace : debounced).withKey(key), pinned, index);
     } catch (ProblemException refusal) {
       if ((debounced == null && key == null)
           || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
         throw refusal;
       }
       // Older nodes accept this request too, but can't debounce it or record its key.
-      return submit(replace, pinned, index);
+      return submit(draft, replace, pinned, index);
     }
   }
 
-  private Reply submit(JobCommand.ReplaceJob replace, Precondition pinned, long index) {
+  private Reply submit(
+      JobDraft draft, JobCommand.ReplaceJob replace, Precondition pinned, long index) {
     Command command = CommandClient.given(replace.id(), pinned, replace);
-    return commandClient.submitAs(
-        replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+    return commandClient
+        .storing(List.of(draft))
+        .submitAs(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
   }
 
   @Override

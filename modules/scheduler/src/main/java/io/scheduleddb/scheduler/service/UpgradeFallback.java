@@ -10,6 +10,9 @@ import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// the other reports of its batch. The output of an attempt is dropped for the same reason.
 final class UpgradeFallback {
   private UpgradeFallback() {}
+
+  /// Returns false if a draft asks for that field by name, which no request of 1.1 does.
+  static boolean suits(List<JobDraft> drafts) {
+    for (JobDraft draft : drafts) {
+      if (draft.get(JobSchema.TRIGGERED_RUNS) == Policies.TriggeredRuns.SKIP) {
+        return false;
+      }
+    }
+    return true;
+  }
 
   static CompletableFuture<Reply> submit(Replicator replicator, Command command) {
     CompletableFuture<Reply> reply = PinnedCommands.submit(replicator, command);
