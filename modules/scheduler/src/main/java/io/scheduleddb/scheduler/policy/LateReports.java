@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.lease.LeaseId;
@@ -13,7 +12,7 @@ import java.util.List;
 public final class LateReports {
   private LateReports() {}
 
-  /// @param attempts the last [AttemptOutput#MAX_ATTEMPTS] attempts of the lease's execution
+  /// @param attempts the last `AttemptOutput.MAX_ATTEMPTS` attempts of the lease's execution
   public static boolean isAwaited(
       LeaseId lease, List<Attempt> attempts, DependencyStore.Reader notes) {
     return attempts.stream()
