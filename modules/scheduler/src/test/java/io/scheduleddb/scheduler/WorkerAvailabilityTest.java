@@ -187,4 +187,19 @@ class WorkerAvailabilityTest {
     }
     assertEquals(List.of(Outcome.MISSED), observed.outcomes());
   }
+
+  @Test
+  void aWorkerThatIsBusyInAnotherQueueIsNoOutage() {
+    minutely(Misfire.SKIP, Overlap.ALLOW);
+    observed.workUntil(20);
+    LeaseFixture other = new LeaseFixture(simulation);
+    other.enqueue("long");
+    GrantedLease lease = other.take();
+    for (int i = 0; i < 7; i++) {
+      observed.idle(10);
+      other.report(lease, new LeaseReport.Heartbeat(null, null, null));
+    }
+    observed.workUntil(100);
+    assertEquals(Collections.nCopies(2, Outcome.COMPLETED), observed.outcomes());
+  }
 }

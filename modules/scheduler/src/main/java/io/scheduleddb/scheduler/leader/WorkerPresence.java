@@ -15,11 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class WorkerPresence {
   private static final int MAX_WORKERS = 1_000;
   private static final int MAX_MERGED_HANDLERS = 256;
   private static final int MAX_LEASES_READ = 256;
+  private static final int MAX_OTHER_QUEUES = 8;
 
   private record Worker(String queue, @Nullable String name) {}
 
@@ -156,6 +159,7 @@ final class WorkerPresence {
   private boolean holdsLease(QueueHandler handler) {
     List<StoredLease> leases = reader.leases().open(handler.queue(), MAX_LEASES_READ);
     return leases.size() == MAX_LEASES_READ
+        || isBusyInAnotherQueue(handler)
         || leases.stream()
             .filter(StoredLease::isOfWorker)
             .anyMatch(lease -> {
@@ -164,5 +168,27 @@ final class WorkerPresence {
                   || handler.handler().equals(lease.holder().handler())
                   || known.mayOffer(handler.handler());
             });
+  }
+
+  /// A worker that shares its slots among several queues doesn't poll one while others fill them.
+  private boolean isBusyInAnotherQueue(QueueHandler handler) {
+    Set<String> names = new HashSet<>();
+    workers.forEach((worker, activity) -> {
+      if (worker.name != null
+          && worker.queue.equals(handler.queue())
+          && activity.mayOffer(handler.handler())) {
+        names.add(worker.name);
+      }
+    });
+    NamespaceName namespace = NamespaceName.of(handler.queue());
+    return workers.reversed().keySet().stream()
+        .filter(worker -> names.contains(worker.name))
+        .map(Worker::queue)
+        .filter(
+            queue -> !queue.equals(handler.queue()) && NamespaceName.of(queue).equals(namespace))
+        .distinct()
+        .limit(MAX_OTHER_QUEUES)
+        .flatMap(queue -> reader.leases().open(queue, MAX_LEASES_READ).stream())
+        .anyMatch(lease -> names.contains(lease.holder().worker()));
   }
 }
