@@ -2,6 +2,7 @@ package io.scheduleddb.cli.work;
 
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.cli.receiver.ListedCommand;
+import io.scheduleddb.cli.terminal.ClientVariables;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
@@ -23,9 +24,17 @@ final class CommandInputs implements AutoCloseable {
   private static final String CHECKPOINT = "SCHEDULED_CHECKPOINT";
   private static final String AFTER_FILE = "SCHEDULED_AFTER_FILE";
 
-  /// The worker's API key, and variables that would describe another job.
+  /// The worker's credentials, and variables that would describe another job.
   private static final List<String> NOT_INHERITED =
-      List.of("SCHEDULED_DB_KEY", "SCHEDULED_DB_KEY_FILE", "TRACEPARENT", CHECKPOINT, AFTER_FILE);
+      List.of(
+          ClientVariables.KEY,
+          ClientVariables.KEY_FILE,
+          ClientVariables.PROXY,
+          ClientVariables.CLIENT_CERT,
+          ClientVariables.CLIENT_KEY,
+          "TRACEPARENT",
+          CHECKPOINT,
+          AFTER_FILE);
 
   private final ListedCommand command;
   private final Map<String, String> variables = new HashMap<>();
