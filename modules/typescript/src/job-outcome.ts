@@ -33,14 +33,15 @@ export async function awaitJob(
       throw error;
     }
   };
-  const newest = async () => {
-    const request = { ...options, query: { limit: 1 } };
+  /** Returns the time of an open execution, or else of the one that ended last. */
+  const latest = async () => {
     const { executions } = await transport.send<{ executions: Execution[] }>(
       'GET',
       path`/jobs/${id}/executions`,
-      request,
+      options,
     );
-    return executions[0]?.scheduled_at;
+    const end = ({ recorded_at }: Execution) => (recorded_at ? Date.parse(recorded_at) : Number.MAX_SAFE_INTEGER);
+    return executions.sort((one, other) => end(other) - end(one))[0]?.scheduled_at;
   };
   for (let misses = 0; ; ) {
     const job = await transport.send<Job>('GET', path`/jobs/${id}`, options);
@@ -55,15 +56,17 @@ export async function awaitJob(
       );
     }
     const hasEnded = FINAL_STATUSES.includes(job.status);
-    const execution =
-      (await read(job.timestamp ?? job.next_due)) ?? (hasEnded ? await read(await newest()) : undefined);
-    if (execution?.outcome) {
+    // A trigger of a finished job adds an execution, so an outcome counts only once the job has ended.
+    const execution = await read(hasEnded ? await latest() : (job.timestamp ?? job.next_due));
+    if (hasEnded && execution?.outcome) {
       return execution;
     }
     if (hasEnded && !execution) {
       throw outcomeError(id, job.status, job.reason ?? 'its history has no execution');
     }
-    misses = execution ? 0 : misses + 1;
-    await pause(Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 2 ** misses), options?.signal);
+    misses = execution && !execution.outcome ? 0 : misses + 1;
+    if (misses !== 1) {
+      await pause(Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 2 ** Math.max(0, misses - 1)), options?.signal);
+    }
   }
 }

@@ -177,6 +177,17 @@ describe('tasks', () => {
     assert.deepEqual(flags, [false, true, false, true]);
   });
 
+  it('return the outcome of a later trigger', async () => {
+    let calls = 0;
+    await node().work([ping.handler(() => assert.ok(calls++))]);
+    const job = await db().enqueue(ping, undefined, { retry: { max_attempts: 1 } });
+    await assert.rejects(job.result(), JobFailedError);
+    await node().advance('1m');
+    await db().jobs.trigger(job.id);
+    await job.result();
+    assert.equal(calls, 2);
+  });
+
   it('report a cancellation in each state', async () => {
     await node().work([ping.handler(({ signal }) => once(signal, 'abort').then(() => signal.throwIfAborted()))], {
       heartbeatIntervalMs: 50,

@@ -62,7 +62,10 @@ final class HandlerLimits {
           .filter(stored -> stored <= maxAttempts)
           .isPresent();
     } catch (ApiException | NoAnswerException unreadable) {
-      return false;
+      // An outage must not make a failure final. The next attempt checks again.
+      return !(unreadable instanceof ApiException refusal)
+          || refusal.status() == 429
+          || refusal.status() >= 500;
     }
   }
 

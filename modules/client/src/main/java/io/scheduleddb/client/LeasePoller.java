@@ -212,6 +212,7 @@ final class LeasePoller {
         pool.decline(lease, overLimit.get());
         lookahead += 2;
       } else if (free == 0) {
+        slots.released(lease.string("webhook_id").orElse(""));
         pool.release(lease);
       } else {
         free--;

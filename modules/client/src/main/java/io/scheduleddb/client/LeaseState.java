@@ -238,6 +238,8 @@ final class LeaseState {
   synchronized boolean abandonIfOverdue() {
     boolean isDue = !isAbandoned && overdueSeconds() >= 0;
     isAbandoned |= isDue;
+    // The server doesn't know the handler's own timeout, and would keep the lease open.
+    isLost |= isDue && isTimeoutShortened && isTimedOut();
     return isDue;
   }
 

@@ -25,6 +25,9 @@ interface PollSlots {
     return asked;
   }
 
+  /** Records that the lease of an execution was released, because it got no slot. */
+  default void released(String webhookId) {}
+
   /** Gives back slots in which no handler has started. */
   void give(int count);
 

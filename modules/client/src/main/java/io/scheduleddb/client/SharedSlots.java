@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
  * in the order in which they ask, so a backlog in one can't starve another.
  *
  * <p>A released lease may not be available again at once, for example because of its queue's rate.
- * The lane therefore keeps its next slot for a while, and twice as long after each further release.
+ * The lane therefore keeps its next slot for a while, and twice as long whenever it has to release
+ * the same execution again.
  *
  * <p>This object's lock guards the counts, including those of the groups.
  */
@@ -120,6 +121,7 @@ final class SharedSlots {
     private int held;
     private long holdSeconds;
     private long holdUntil;
+    private String lastReleased = "";
 
     Claim(Group group) {
       this.group = group;
@@ -164,12 +166,20 @@ final class SharedSlots {
         demand = Demand.IDLE;
       } else if (slots == 0) {
         demand = Demand.RELEASED;
-        holdSeconds = Math.min(LONGEST_HOLD_SECONDS, Math.max(1, 2 * holdSeconds));
       } else {
         demand = Demand.BUSY;
         holdSeconds = 0;
       }
       return slots;
+    }
+
+    @Override
+    public void released(String webhookId) {
+      holdSeconds =
+          webhookId.equals(lastReleased)
+              ? Math.min(LONGEST_HOLD_SECONDS, Math.max(1, 2 * holdSeconds))
+              : 1;
+      lastReleased = webhookId;
     }
 
     @Override

@@ -114,7 +114,8 @@ public final class Outbox implements AutoCloseable {
               + "\", because a duplicate is detected only after the commit; use an id instead,"
               + " or create(task.job(payload, settings)) if nothing refers to the job");
     }
-    return job(task, create(connection, NewJob.fromJson(fields)));
+    WrittenRow row = writeCreate(connection, fields);
+    return handle(task, row.jobId(), row.key());
   }
 
   /**
@@ -122,8 +123,13 @@ public final class Outbox implements AutoCloseable {
    * {@link IllegalStateException} if there is no such job. Its cancellation is committed at once.
    */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
+    return handle(task, id, null);
+  }
+
+  private <R extends @Nullable Object> JobHandle<R> handle(
+      Task<?, R> task, String id, @Nullable String rowKey) {
     return new OutboxJobHandle<>(
-        client.job(task, id), client.jobs(), table, transactions, thread, clock);
+        client.job(task, id), rowKey, client.jobs(), table, transactions, thread, clock);
   }
 
   /**
@@ -137,7 +143,10 @@ public final class Outbox implements AutoCloseable {
    *     after the commit
    */
   public String create(Connection connection, NewJob job) throws SQLException {
-    JsonObject fields = job.toJson(client.payloadCodec());
+    return writeCreate(connection, job.toJson(client.payloadCodec())).jobId();
+  }
+
+  private WrittenRow writeCreate(Connection connection, JsonObject fields) throws SQLException {
     boolean mayWait = hasWrittenHiddenRows && fields.value("after") != null;
     return write(connection, mayWait ? Operation.CREATE_DEPENDENT : Operation.CREATE, fields);
   }
@@ -150,7 +159,7 @@ public final class Outbox implements AutoCloseable {
    * @throws IllegalArgumentException if the job is invalid or has no ID
    */
   public String createIfAbsent(Connection connection, NewJob job) throws SQLException {
-    return write(connection, Operation.CREATE_IF_ABSENT, withRequiredId(job));
+    return write(connection, Operation.CREATE_IF_ABSENT, withRequiredId(job)).jobId();
   }
 
   /**
@@ -161,7 +170,7 @@ public final class Outbox implements AutoCloseable {
    * @throws IllegalArgumentException if the job is invalid or has no ID
    */
   public String replace(Connection connection, NewJob job) throws SQLException {
-    return write(connection, Operation.REPLACE, withRequiredId(job));
+    return write(connection, Operation.REPLACE, withRequiredId(job)).jobId();
   }
 
   private JsonObject withRequiredId(NewJob job) {
@@ -172,7 +181,9 @@ public final class Outbox implements AutoCloseable {
     return fields;
   }
 
-  private String write(Connection connection, Operation operation, JsonObject job)
+  private record WrittenRow(String jobId, String key) {}
+
+  private WrittenRow write(Connection connection, Operation operation, JsonObject job)
       throws SQLException {
     Instant now = clock.instant();
     JsonObject fixed = OutboxJobs.fixed(job, now);
@@ -181,8 +192,7 @@ public final class Outbox implements AutoCloseable {
     if (operation.isHidden()) {
       hasWrittenHiddenRows = true;
     }
-    table.insert(connection, operation, id, fixed, now);
-    return id;
+    return new WrittenRow(id, table.insert(connection, operation, id, fixed, now));
   }
 
   /**

@@ -19,6 +19,10 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private static final long LONGEST_PAUSE_MS = 500;
 
   private final JobHandle<R> sent;
+
+  /** The key of the row that creates the job, or null if the handle was made from an ID. */
+  private final @Nullable String rowKey;
+
   private final Jobs jobs;
   private final OutboxTable table;
   private final OutboxTransactions transactions;
@@ -30,12 +34,14 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   OutboxJobHandle(
       JobHandle<R> sent,
+      @Nullable String rowKey,
       Jobs jobs,
       OutboxTable table,
       OutboxTransactions transactions,
       OutboxThread thread,
       InstantSource clock) {
     this.sent = sent;
+    this.rowKey = rowKey;
     this.jobs = jobs;
     this.table = table;
     this.transactions = transactions;
@@ -65,10 +71,9 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       }
       pause(Math.min(pauseMs - 1, TimeUnit.MILLISECONDS.convert(left)) + 1);
     }
-    run(connection -> table.rejection(connection, id()))
-        .ifPresent(problem -> {
-          throw new IllegalStateException("the job \"" + id() + "\" was rejected: " + problem);
-        });
+    if (rowKey != null) {
+      requireNotRejected();
+    }
     try {
       R result = sent.result(timeout.minusNanos(System.nanoTime() - start));
       hasSeenOutcome = true;
@@ -79,8 +84,18 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     } catch (ResultTimeoutException e) {
       throw new ResultTimeoutException(id(), timeout, e.state());
     } catch (ApiException e) {
+      if (e.isNotFound()) {
+        requireNotRejected();
+      }
       throw explained(e);
     }
+  }
+
+  private void requireNotRejected() {
+    run(connection -> table.rejection(connection, id(), rowKey))
+        .ifPresent(problem -> {
+          throw new IllegalStateException("the job \"" + id() + "\" was rejected: " + problem);
+        });
   }
 
   @Override

@@ -84,14 +84,15 @@ final class OutboxTable {
     }
   }
 
-  /** Adds a row. {@code job} is null for a cancellation. */
-  void insert(
+  /** Adds a row, and returns its key. {@code job} is null for a cancellation. */
+  String insert(
       Connection connection,
       Operation operation,
       String jobId,
       @Nullable JsonObject job,
       Instant now)
       throws SQLException {
+    String rowKey = UUID.randomUUID().toString();
     update(
         connection,
         "INSERT INTO {table} (job_id, operation, body, row_key, written, problem)"
@@ -99,9 +100,10 @@ final class OutboxTable {
         jobId,
         operation.text(),
         job == null ? null : operation.body(job),
-        UUID.randomUUID().toString(),
+        rowKey,
         now.toEpochMilli(),
         operation.initialProblem());
+    return rowKey;
   }
 
   /** Returns the ID of the last pending row, up to {@code maxId}. */
@@ -115,13 +117,16 @@ final class OutboxTable {
     return !lines(connection, List.of(jobId)).isEmpty();
   }
 
-  /** Returns the problem of a job's last rejected row. */
-  Optional<String> rejection(Connection connection, String jobId) throws SQLException {
+  /** Returns the problem of a job's last rejected row, or of only the row with this key. */
+  Optional<String> rejection(Connection connection, String jobId, @Nullable String rowKey)
+      throws SQLException {
     String sql =
-        "SELECT problem FROM {table} WHERE job_id = ? AND NOT "
+        "SELECT problem FROM {table} WHERE job_id = ? AND row_key LIKE ? AND NOT "
             + IS_PENDING
             + " ORDER BY id DESC LIMIT 1";
-    return query(connection, row -> row.getString(1), sql, jobId).stream().findFirst();
+    return query(connection, row -> row.getString(1), sql, jobId, rowKey == null ? "%" : rowKey)
+        .stream()
+        .findFirst();
   }
 
   /** Returns a page of pending rows, without locking them. */

@@ -80,7 +80,7 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
 
   <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
       Task<P, R> task, P payload, NewJob settings) {
-    return job(task, write(connection -> outbox.enqueue(connection, task, payload, settings).id()));
+    return transactional(write(connection -> outbox.enqueue(connection, task, payload, settings)));
   }
 
   String create(NewJob job) {
@@ -102,9 +102,13 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     });
   }
 
-  /** Returns a handle whose cancellation joins the current transaction. */
   <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    JobHandle<R> handle = outbox.job(task, id);
+    return transactional(outbox.job(task, id));
+  }
+
+  /** Returns a handle whose cancellation joins the current transaction. */
+  private <R extends @Nullable Object> JobHandle<R> transactional(JobHandle<R> handle) {
+    String id = handle.id();
     return new JobHandle<R>() {
       @Override
       public String id() {
@@ -133,12 +137,13 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     };
   }
 
-  private String write(ConnectionCallback<String> insert) {
+  private <T> T write(ConnectionCallback<T> insert) {
     // A manager whose synchronization is turned off doesn't report its transaction as active.
     boolean isInTransaction =
         TransactionSynchronizationManager.isActualTransactionActive() || isManaged();
     if (isInTransaction && !commits.hasEnded()) {
-      return String.valueOf(jdbc.execute((Connection connection) -> joined(connection, insert)));
+      return Objects.requireNonNull(
+          jdbc.execute((Connection connection) -> joined(connection, insert)));
     }
     try {
       return committed(insert);
@@ -149,8 +154,7 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     }
   }
 
-  private String joined(Connection connection, ConnectionCallback<String> insert)
-      throws SQLException {
+  private <T> T joined(Connection connection, ConnectionCallback<T> insert) throws SQLException {
     if (connection.getAutoCommit() || !(hasGlobalTransactions || isManaged())) {
       throw new IllegalTransactionStateException(
           "the current transaction does not include the outbox's DataSource, so a rollback would"
@@ -160,7 +164,7 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     if (TransactionSynchronizationManager.isSynchronizationActive()) {
       TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
     }
-    return String.valueOf(insert.doInConnection(connection));
+    return Objects.requireNonNull(insert.doInConnection(connection));
   }
 
   /**
@@ -185,7 +189,7 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
   }
 
   /** Writes a row outside a transaction, and commits nothing else with it. */
-  private String committed(ConnectionCallback<String> insert) throws SQLException {
+  private <T> T committed(ConnectionCallback<T> insert) throws SQLException {
     DataSource target = Objects.requireNonNull(localTransactions.getDataSource());
     if (TransactionSynchronizationManager.hasResource(target)) {
       // Using the thread's connection where possible keeps a busy pool from running out.
@@ -203,16 +207,15 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     }
   }
 
-  private String committed(Connection connection, ConnectionCallback<String> insert)
-      throws SQLException {
+  private <T> T committed(Connection connection, ConnectionCallback<T> insert) throws SQLException {
     location.check(connection);
-    String id = String.valueOf(insert.doInConnection(connection));
+    T written = Objects.requireNonNull(insert.doInConnection(connection));
     // A pool without auto-commit would roll the row back when the connection is returned.
     if (!connection.getAutoCommit()) {
       connection.commit();
     }
     outbox.wake();
-    return id;
+    return written;
   }
 
   private DataSource withoutTransactionAwareness() throws SQLException {

@@ -64,4 +64,21 @@ class OutboxTasksIT extends OutboxTestBase {
             .getMessage()
             .contains("was rejected"));
   }
+
+  @Test
+  void aHandleReportsOnlyItsOwnRejection() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    NODE.startWorker(NODE.client().worker("q").handle(LENGTH, (text, _) -> text.length()));
+    var rejected = outbox.enqueue(connection, LENGTH, "Ada", NewJob.after("missing").id("a"));
+    commitAndFlush();
+    assertTrue(
+        assertThrows(IllegalStateException.class, outbox.job(LENGTH, "a")::result)
+            .getMessage()
+            .contains("was rejected"));
+    var corrected = outbox.enqueue(connection, LENGTH, "Ada", NewJob.now().id("a"));
+    commitAndFlush();
+    assertEquals(3, corrected.result());
+    assertEquals(3, outbox.job(LENGTH, "a").result());
+    assertThrows(IllegalStateException.class, rejected::result);
+  }
 }

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -283,6 +284,29 @@ class TypedTasksIT {
             ChildProgram.TEST_CLASS_PATH,
             "Invoices")) {
       program.awaitOutput("INV-7");
+    }
+  }
+
+  @Test
+  void aHandlersOwnTimeoutEndsTheLeaseOfAHungHandler() {
+    Semaphore finish = new Semaphore(0);
+    NODE.startWorker(
+        client
+            .worker("q")
+            .stopTimeout(Duration.ofMillis(10))
+            .handle(
+                "count",
+                HandlerOptions.none().withWorkTimeout(Duration.ofSeconds(1)),
+                _ -> finish.acquireUninterruptibly()));
+    try {
+      var handle =
+          client.enqueue(COUNT, LINE, NewJob.now().retry(new RetryPolicy().maxAttempts(1)));
+      assertTrue(
+          assertThrows(JobOutcomeException.class, () -> handle.result(Duration.ofSeconds(30)))
+              .getMessage()
+              .contains("abandoned"));
+    } finally {
+      finish.release();
     }
   }
 }
