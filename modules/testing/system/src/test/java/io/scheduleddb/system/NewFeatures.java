@@ -45,7 +45,7 @@ final class NewFeatures implements AutoCloseable {
         it -> it.contains("500"));
     createRepairableJobs(node);
     if (release.hasWorkers()) {
-      HttpWorker worker = new HttpWorker(node.api(), "open", false);
+      RestWorker worker = new RestWorker(node.api(), "open", false);
       worker.create(
           "open", "run", "\"delay\":\"0s\",\"work_timeout\":\"1h\",\"heartbeat_timeout\":\"1h\"");
       String token = worker.take("run");

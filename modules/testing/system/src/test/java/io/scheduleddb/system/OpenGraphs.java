@@ -20,8 +20,8 @@ record OpenGraphs(Map<String, String> tokens) {
     if (!release.hasWorkers()) {
       return new OpenGraphs(Map.of());
     }
-    HttpWorker once = new HttpWorker(node.api(), name + "-once", false);
-    HttpWorker manual = new HttpWorker(node.api(), name + "-manual", false);
+    RestWorker once = new RestWorker(node.api(), name + "-once", false);
+    RestWorker manual = new RestWorker(node.api(), name + "-manual", false);
     once.create(once.queue() + "-root", "root", "\"delay\":\"0s\"");
     manual.create(manual.queue() + "-root", "root", "\"manual\":true");
     createDependents(once);
@@ -30,7 +30,7 @@ record OpenGraphs(Map<String, String> tokens) {
     return new OpenGraphs(Map.of(once.queue(), runHalf(once), manual.queue(), runHalf(manual)));
   }
 
-  private static void createDependents(HttpWorker worker) throws Exception {
+  private static void createDependents(RestWorker worker) throws Exception {
     String queue = worker.queue();
     String after = "\"after\":[\"" + queue + "-root\"],";
     // Releases 1.1 and 1.2 store this explicit policy differently.
@@ -43,7 +43,7 @@ record OpenGraphs(Map<String, String> tokens) {
         queue + "-join", "join", "\"after\":[\"%s-left\",\"%1$s-right\"]".formatted(queue));
   }
 
-  private static String runHalf(HttpWorker worker) throws Exception {
+  private static String runHalf(RestWorker worker) throws Exception {
     worker.complete("root", 1);
     worker.complete("left", 2);
     String token = worker.take("right");
@@ -56,11 +56,11 @@ record OpenGraphs(Map<String, String> tokens) {
   /// Asserts that the leases are still valid and that the graphs continue where they stopped.
   void finish(ServerProcess node) throws Exception {
     for (Map.Entry<String, String> open : tokens.entrySet()) {
-      finish(new HttpWorker(node.api(), open.getKey(), false), open.getValue());
+      finish(new RestWorker(node.api(), open.getKey(), false), open.getValue());
     }
   }
 
-  private static void finish(HttpWorker worker, String token) throws Exception {
+  private static void finish(RestWorker worker, String token) throws Exception {
     // An application may repeat its requests whenever it starts.
     createDependents(worker);
     assertIdle(worker);
@@ -69,13 +69,13 @@ record OpenGraphs(Map<String, String> tokens) {
     Map<String, @Nullable Object> retry = worker.complete("right", 3);
     assertEquals(2.0, retry.get("attempt"));
     assertEquals(7.0, retry.get("checkpoint"));
-    assertEquals(List.of(1.0), HttpWorker.each(retry, "after", "result"));
-    assertEquals(List.of(2.0, 3.0), HttpWorker.each(worker.complete("join", 4), "after", "result"));
+    assertEquals(List.of(1.0), RestWorker.each(retry, "after", "result"));
+    assertEquals(List.of(2.0, 3.0), RestWorker.each(worker.complete("join", 4), "after", "result"));
     worker.complete("behind", 5);
     assertIdle(worker);
   }
 
-  private static void assertIdle(HttpWorker worker) throws Exception {
+  private static void assertIdle(RestWorker worker) throws Exception {
     for (String handler : List.of("root", "left", "right", "join", "behind")) {
       worker.assertNoWork(handler);
     }

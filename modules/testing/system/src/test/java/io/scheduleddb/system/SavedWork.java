@@ -18,13 +18,13 @@ final class SavedWork {
   private static final String EXECUTION = "/executions/2026-01-01T00:00:00Z";
 
   private final ApiClient api;
-  private final HttpWorker worker;
-  private final HttpWorker resumable;
+  private final RestWorker worker;
+  private final RestWorker resumable;
 
   SavedWork(ApiClient api) {
     this.api = api;
-    worker = new HttpWorker(api, "exports", false);
-    resumable = new HttpWorker(api, "exports", true);
+    worker = new RestWorker(api, "exports", false);
+    resumable = new RestWorker(api, "exports", true);
   }
 
   /// Takes the last lease token of each file of requests, starting with `format-18.txt`.
@@ -52,8 +52,8 @@ final class SavedWork {
     assertEquals(Map.of("page", 2.0), third.get("checkpoint"));
 
     Map<String, @Nullable Object> report = worker.complete("report", 0);
-    assertEquals(List.of("completed", "leased"), HttpWorker.each(report, "after", "job_id"));
-    assertEquals(4.0, HttpWorker.each(report, "after", "result").getLast());
+    assertEquals(List.of("completed", "leased"), RestWorker.each(report, "after", "job_id"));
+    assertEquals(4.0, RestWorker.each(report, "after", "result").getLast());
   }
 
   private void assertSteps(String token) throws Exception {
@@ -63,7 +63,7 @@ final class SavedWork {
     worker.assertNoWork("stepping");
     assertEquals(
         List.of("moment", "charge"),
-        HttpWorker.each(resumable.complete("stepping", 0), "steps", "name"));
+        RestWorker.each(resumable.complete("stepping", 0), "steps", "name"));
   }
 
   private void assertSleep() throws Exception {
@@ -72,8 +72,8 @@ final class SavedWork {
       worker.post("/jobs/sleeping/retry", "{}");
     }
     Map<String, @Nullable Object> lease = resumable.complete("sleeping", 0);
-    assertEquals(List.of(true, true), HttpWorker.each(lease, "steps", "done"));
-    assertEquals(ReleasedRequests.LARGE, HttpWorker.each(lease, "steps", "result").getFirst());
+    assertEquals(List.of(true, true), RestWorker.each(lease, "steps", "done"));
+    assertEquals(ReleasedRequests.LARGE, RestWorker.each(lease, "steps", "result").getFirst());
   }
 
   private void assertChildren() throws Exception {
@@ -83,22 +83,22 @@ final class SavedWork {
       worker.complete("child-b", 2);
     }
     Map<String, @Nullable Object> lease = resumable.lease("parent");
-    assertEquals(List.of(waiting ? 2.0 : 1.0), HttpWorker.each(lease, "steps", "completed"));
+    assertEquals(List.of(waiting ? 2.0 : 1.0), RestWorker.each(lease, "steps", "completed"));
     Map<String, @Nullable Object> page =
         api.get("/leases/" + lease.get("token") + "/children?name=parts").json();
-    assertEquals(List.of("a", "b"), HttpWorker.each(page, "children", "key"));
-    assertEquals(ReleasedRequests.LARGE, HttpWorker.each(page, "children", "result").getFirst());
+    assertEquals(List.of("a", "b"), RestWorker.each(page, "children", "key"));
+    assertEquals(ReleasedRequests.LARGE, RestWorker.each(page, "children", "result").getFirst());
   }
 
   private void assertFairOrder() throws Exception {
-    HttpWorker fair = new HttpWorker(api, "exports-fair", false);
+    RestWorker fair = new RestWorker(api, "exports-fair", false);
     for (String id : List.of("fair-b1", "fair-a2", "fair-b2", "fair-a3")) {
       assertEquals(id, fair.complete("run", 0).get("job_id"));
     }
   }
 
   private void assertKeyRate() throws Exception {
-    HttpWorker limited = new HttpWorker(api, "exports-limited", false);
+    RestWorker limited = new RestWorker(api, "exports-limited", false);
     if (!isYoungerThan("limited-a2", Duration.ofDays(7))) {
       assertEquals("limited-a2", limited.complete("run", 0).get("job_id"));
     }
@@ -126,7 +126,7 @@ final class SavedWork {
   private void assertInputs() throws Exception {
     assertEquals(
         List.of(ReleasedRequests.LARGE),
-        HttpWorker.each(worker.complete("after-large", 0), "after", "result"));
+        RestWorker.each(worker.complete("after-large", 0), "after", "result"));
     String upstream = String.valueOf(worker.complete("upstream", 0).get("after"));
     assertTrue(upstream.contains("card declined"), upstream);
     worker.post("/jobs/output" + EXECUTION + "/redeliver", "{\"resume\":true}");

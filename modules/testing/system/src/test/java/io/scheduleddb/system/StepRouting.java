@@ -31,7 +31,7 @@ final class StepRouting {
       throws Exception {
     ApiClient api = node.api();
     for (String queue : clients.lateQueues()) {
-      HttpWorker worker = new HttpWorker(api, queue, true);
+      RestWorker worker = new RestWorker(api, queue, true);
       queueExecutionsWithSteps(worker);
       worker.create(queue + "-plain", "run", NOW);
       clients.startLateWorker(queue);
@@ -41,12 +41,12 @@ final class StepRouting {
           () -> api.get("/jobs/" + queue + "-plain").json().get("status"));
       for (int i = 0; i < ENDINGS.size(); i++) {
         assertEquals(
-            17.0, HttpWorker.each(worker.complete("run", 0), "steps", "result").getFirst());
+            17.0, RestWorker.each(worker.complete("run", 0), "steps", "result").getFirst());
       }
     }
   }
 
-  private static void queueExecutionsWithSteps(HttpWorker worker) throws Exception {
+  private static void queueExecutionsWithSteps(RestWorker worker) throws Exception {
     Deque<String> tokens = new ArrayDeque<>();
     for (int i = 0; i < ENDINGS.size(); i++) {
       worker.create(worker.queue() + "-" + i, "run", NOW);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Acts as a worker of one queue through the HTTP API, and asserts that each request succeeds.
 ///
 /// @param resumable whether its polls accept steps. Otherwise they are those of release 1.1
-record HttpWorker(ApiClient api, String queue, boolean resumable) {
+record RestWorker(ApiClient api, String queue, boolean resumable) {
   /// Creates a job in the queue. `fields` are JSON members, including a schedule.
   void create(String id, String handler, String fields) throws Exception {
     post(
