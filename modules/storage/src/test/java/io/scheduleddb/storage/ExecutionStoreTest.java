@@ -9,6 +9,7 @@ import static io.scheduleddb.storage.StoreSamples.once;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
@@ -129,6 +130,37 @@ final class ExecutionStoreTest extends StoreContract {
         List.of(1L),
         finished(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(ErrorType.TIMEOUT), null))));
     assertEquals(List.of(3L), finished(filter(Set.of(once(3).id()), Map.of(), ErrorFilter.ANY)));
+  }
+
+  @Test
+  void aCursorRevealsNoJobOfAnotherNamespace() {
+    Job team = StoreSamples.inTeam((1L << 40) + 1);
+    insert(once(1), team);
+    write(writer -> {
+      for (int second = 60; second < 63; second++) {
+        writer.record(1, at(second), Outcome.COMPLETED, at(second), null);
+        writer.record(team.number(), at(second), Outcome.COMPLETED, at(second), null);
+      }
+    });
+    var filter =
+        new HistoryEntry.Filter(
+            EnumSet.allOf(Outcome.class),
+            Set.of(),
+            Map.of(),
+            Set.of(),
+            null,
+            null,
+            NamespaceName.DEFAULT,
+            ErrorFilter.ANY);
+    List<Instant> found = new ArrayList<>();
+    HistoryEntry.Place after = null;
+    do {
+      HistoryEntry.Page page = store.reader().settled(filter, after, 1, Long.MAX_VALUE);
+      page.page().items().forEach(each -> found.add(each.execution().due()));
+      after = page.next();
+      assertTrue(after == null || after.job() != team.number());
+    } while (after != null);
+    assertEquals(List.of(at(62), at(61), at(60)), found);
   }
 
   private List<Long> finished(HistoryEntry.Filter filter) {

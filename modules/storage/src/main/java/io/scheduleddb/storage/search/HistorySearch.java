@@ -13,6 +13,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import io.scheduleddb.storage.table.EnumCodes;
 import io.scheduleddb.storage.table.HistoryTable;
+import io.scheduleddb.storage.table.JobNumbers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,11 +96,11 @@ public final class HistorySearch {
       List<Line> lines = lines(place);
       for (Line line : lines) {
         if (matcher.queries() >= MAX_EXAMINED) {
-          return found.page(place);
+          return found.page(cursor(place));
         }
         HistoryEntry settled = shown(line);
         if (settled != null && found.size() == limit) {
-          return found.page(place);
+          return found.page(cursor(place));
         }
         place = line.place;
         if (settled != null) {
@@ -110,7 +111,17 @@ public final class HistorySearch {
         return found.page(null);
       }
     }
-    return found.page(place);
+    return found.page(cursor(place));
+  }
+
+  /// Returns an equivalent position that doesn't reveal a job of another namespace.
+  private Place cursor(Place place) {
+    JobNumbers own = matcher.numbers();
+    if (own.has(place.job())) {
+      return place;
+    }
+    long bound = place.job() > own.last() ? own.last() + 1 : 0;
+    return new Place(place.recordedAt(), bound, Instant.EPOCH);
   }
 
   /// The results so far. Entries include their attempts until the byte budget is exhausted.
