@@ -8,15 +8,27 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Waits until a cluster is idle: nothing is due, no job is open, and every running node has
-/// applied the log up to the highest commit index that any node reports.
-///
-/// @param lastDue when the last job is due
-record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
+/// Waits until a cluster is idle: nothing is due, the number of open jobs is zero or steady, and
+/// every running node has applied the log up to the highest commit index that any node reports.
+final class QuiescenceWait {
+  /// A test can have jobs of its own that stay open.
+  private static final Duration STEADY = Duration.ofSeconds(10);
+
+  private final ServerCluster cluster;
+  private final Instant lastDue;
+  private List<Long> openJobs = List.of();
+  private Instant changedAt = Instant.now();
+
+  /// @param lastDue when the last job is due
+  QuiescenceWait(ServerCluster cluster, Instant lastDue) {
+    this.cluster = cluster;
+    this.lastDue = lastDue;
+  }
 
   /// Blocks until the cluster is idle or `timeout` has elapsed. The checkers report any jobs that
   /// are still open. Throws an exception if a node doesn't catch up.
@@ -25,10 +37,7 @@ record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
     Await.within(timeout.plusSeconds(1))
         .until(
             "all nodes are idle",
-            () ->
-                Instant.now().isAfter(end)
-                    || Instant.now().isAfter(lastDue)
-                        && cluster.running().stream().allMatch(this::idle),
+            () -> Instant.now().isAfter(end) || Instant.now().isAfter(lastDue) && isIdle(),
             cluster::describe);
     long committed = -1;
     for (ServerProcess node : cluster.running()) {
@@ -51,16 +60,27 @@ record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
     return true;
   }
 
-  private boolean idle(ServerProcess node) {
-    try {
-      Map<String, @Nullable Object> jobs = Json.child(node.api().get("/health").json(), "jobs");
-      return List.of("pending", "in_progress").stream()
-          .allMatch(status -> jobs.get(status) instanceof Number count && count.intValue() == 0);
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
+  private boolean isIdle() throws InterruptedException {
+    List<Long> counts = new ArrayList<>();
+    for (ServerProcess node : cluster.running()) {
+      Map<String, @Nullable Object> jobs;
+      try {
+        jobs = Json.child(node.api().get("/health").json(), "jobs");
+      } catch (IOException e) {
+        return false;
+      }
+      for (String status : List.of("pending", "in_progress")) {
+        if (!(jobs.get(status) instanceof Number count)) {
+          return false;
+        }
+        counts.add(count.longValue());
+      }
     }
+    if (!counts.equals(openJobs)) {
+      openJobs = counts;
+      changedAt = Instant.now();
+    }
+    return counts.stream().allMatch(count -> count == 0)
+        || Instant.now().isAfter(changedAt.plus(STEADY));
   }
 }
