@@ -64,6 +64,9 @@ class JavaWorkerFaultsTest {
   }
 
   private String respond(Request request) {
+    if (request.line().startsWith("GET /namespaces/team/jobs/")) {
+      return ScriptedNode.response(request.line().contains("forbidden") ? 403 : 500, "{}");
+    }
     JsonObject body = JsonObject.parse(request.body());
     if (request.line().startsWith("POST /namespaces/team/queues/q/leases ")) {
       boolean answersAtOnce = isClosing && pollResponses.isEmpty();
@@ -112,6 +115,25 @@ class JavaWorkerFaultsTest {
     assertEquals(lost, polls.take());
     assertFalse(lost.value("request_id").equals(polls.take().value("request_id")));
     assertEquals(next("complete"), next("complete"));
+  }
+
+  @Test
+  void anOutageDoesNotMakeAFailureFinalAtTheHandlersLimit() throws Exception {
+    worker =
+        builder()
+            .handle(
+                "h",
+                HandlerOptions.none().withMaxAttempts(2),
+                _ -> {
+                  throw new JobFailedException("sold out");
+                })
+            .start();
+    for (String id : List.of("forbidden", "outage")) {
+      pollResponses.add(leases(id).replace("\"attempt\":1", "\"attempt\":2"));
+      JsonObject failure = next("fail");
+      assertEquals(
+          id.equals("forbidden"), Boolean.TRUE.equals(failure.value("final")), failure::toString);
+    }
   }
 
   @Test

@@ -50,4 +50,21 @@ class SharedSlotsTest {
     assertEquals(0, lease(slots.new Group(4, false).newClaim()));
     assertEquals(1, other.admit(1, 1));
   }
+
+  @Test
+  void aLaneDoesNotHoldItsSlotLongerForReleasingDifferentExecutions() throws Exception {
+    assertEquals(3, lease(jobs) + lease(jobs));
+    assertEquals(0, lease(other));
+    // If each release doubled the time, the lane would hold its slot beyond this test's timeout.
+    for (int i = 0; i < 7; i++) {
+      other.released("job@" + i);
+    }
+    jobs.handlerLeft();
+    slots.freeSlot();
+    assertEquals(1, other.take());
+    while (other.admit(1, 0) == 0) {
+      Thread.sleep(50);
+    }
+    assertEquals(WAIT, other.maxWait(WAIT));
+  }
 }

@@ -34,6 +34,8 @@ class WorkIT {
             trap 'echo checkpoint stopped >&3; exit' TERM
             echo 'progress 1/4 started' >&3
             sleep 600 & wait
+        environment:
+          run: 'echo "checkpoint [$SCHEDULED_CHECKPOINT], proxy [${SCHEDULED_DB_PROXY+set}], locale [$LC_ALL]"; exit 3'
         failing:
           run: 'echo "Grüße $SCHEDULED_CHECKPOINT: disk full"; echo checkpoint größer >&3; exit 3'
       """;
@@ -64,7 +66,8 @@ class WorkIT {
   /// Starts a worker whose first node is down, in a locale that has only ASCII.
   private void startWorker(String queue) throws IOException {
     String command =
-        "LC_ALL=C exec scheduled-db work --config commands.yaml --shutdown-timeout 0s --name host-1"
+        "LC_ALL=C SCHEDULED_DB_PROXY= SCHEDULED_CHECKPOINT=other"
+            + " exec scheduled-db work --config commands.yaml --shutdown-timeout 0s --name host-1"
             + " --queue %s --server 127.0.0.1:%d --failover %s"
                 .formatted(queue, NodePlace.freePort(), node.url());
     worker =
@@ -152,5 +155,12 @@ class WorkIT {
             + " --set retry.max_attempts=2 --set retry.initial_backoff=10ms");
     awaitResponse("/jobs/failing", "\"status\":\"failed\"");
     assertShows("jobs history failing", "exit code 3: Grüße größer: disk full");
+  }
+
+  @Test
+  void aCommandDoesNotInheritTheWorkersOwnVariables() throws Exception {
+    startWorker("environment");
+    run("scheduled-db jobs create environment --in 0s --queue environment --handler environment");
+    awaitResponse("/jobs/environment/executions", "checkpoint [], proxy [], locale [C]");
   }
 }
