@@ -226,8 +226,11 @@ class UpgradeIT {
     return new ServerCluster(new ServerCluster.Options(image, folder, all), network, 3);
   }
 
+  /// Uses a moderate rate, because up to six programs add their load. On two saturated CPUs, an
+  /// emptied node can't replay the whole log within `WAIT_TIMEOUT`.
   private static Trial trial(ServerCluster cluster) {
-    return new Trial(cluster, Clusters.load().withoutAvoiding()).start();
+    return new Trial(cluster, Trial.Options.standard(20, System.nanoTime()).withoutAvoiding())
+        .start();
   }
 
   private static void stop(ServerCluster cluster) throws Exception {
