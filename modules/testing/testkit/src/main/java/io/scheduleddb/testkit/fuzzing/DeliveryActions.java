@@ -1,15 +1,20 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 
 /// Simulates users who request "retry now" or cancel single executions, and operators who pause all
 /// deliveries.
@@ -53,9 +58,33 @@ final class DeliveryActions {
   private void retry(List<JobHistory> candidates) {
     if (!candidates.isEmpty()) {
       JobHistory history = candidates.get(cluster.random().nextInt(candidates.size()));
-      users.request(
-          services -> services.deliveries().retryNow(history.id(), null, Precondition.none()));
+      SimulatedNode leader = cluster.leader();
+      List<Instant> only =
+          leader == null || !leader.isRunning()
+              ? List.of()
+              : selectRetries(leader.reader(), history.id(), cluster.random());
+      users.request(services -> retryNow(services, history.id(), only));
     }
+  }
+
+  /// Selects one of a job's retries at times, if it has several. An empty list stands for all.
+  static List<Instant> selectRetries(JobStore.Reader store, JobId id, Random random) {
+    Job job = store.job(id);
+    List<SlotEntry> retries =
+        job == null
+            ? List.of()
+            : store.entries(job.number()).stream().filter(entry -> !entry.isFirst()).toList();
+    return retries.size() < 2 || random.nextBoolean()
+        ? List.of()
+        : List.of(retries.get(random.nextInt(retries.size())).due());
+  }
+
+  static Object retryNow(Services services, JobId id, List<Instant> only) {
+    if (only.isEmpty()) {
+      return services.deliveries().retryNow(id, null, Precondition.none());
+    }
+    services.deliveries().retryExecutions(id, only, Precondition.none());
+    return only;
   }
 
   private void cancelExecution() {

@@ -113,7 +113,10 @@ final class LeaseUsers {
       case 14 -> ask(services -> services.queues().pause(queue, null));
       case 15, 16, 17 -> resumeDeliveries();
       case 18 -> ask(services -> services.deliveries().pause(null));
-      case 19 -> ask(services -> services.deliveries().retryNow(id, null, ANY));
+      case 19 -> {
+        List<Instant> only = DeliveryActions.selectRetries(recorder.store(), id, random);
+        ask(services -> DeliveryActions.retryNow(services, id, only));
+      }
       case 20 -> {
         ask(services -> services.jobs().cancel(id, null, ANY));
         cluster.after(

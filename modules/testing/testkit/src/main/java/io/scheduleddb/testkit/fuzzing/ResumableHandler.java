@@ -67,7 +67,9 @@ final class ResumableHandler {
     } else if (name == null) {
       report(new LeaseReport.Complete("1"));
     } else if (name.startsWith("step")) {
-      report(new LeaseReport.SaveStep(name, Integer.toString(random.nextInt())));
+      report(
+          new LeaseReport.SaveStep(
+              name, Integer.toString(random.nextInt()), random.nextInt(4) == 0));
       proceed();
     } else if (step != null && step.isDone()) {
       if (step.group().counts().isComplete() || random.nextBoolean()) {
@@ -93,9 +95,7 @@ final class ResumableHandler {
   /// Creates children in several requests, so that some end before the group is sealed.
   private void fanOut(String group) {
     if (random.nextInt(3) == 0) {
-      report(
-          new LeaseReport.AwaitChildren(
-              group, random.nextInt(3) == 0 ? millis(6_000) : Duration.ofDays(1)));
+      report(new LeaseReport.AwaitChildren(group, random.nextInt(3) == 0 ? millis(6_000) : null));
       return;
     }
     SequencedMap<String, JobDraft> drafts = new TreeMap<>(Map.of("k" + random.nextInt(3), child()));

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,9 +36,14 @@ public final class AttemptHistory {
     }
   }
 
-  /// Ends the backoff of all pending retries at `now`.
-  void retryNow(Instant now) {
-    retries.replaceAll((_, at) -> at.isAfter(now) ? now : at);
+  /// Ends the backoff of the selected retries at `now`.
+  void retryNow(ManualRunCommand.RetryJob retry, Instant now) {
+    retries.replaceAll((due, at) -> isSelected(retry, due) && at.isAfter(now) ? now : at);
+  }
+
+  /// Returns whether a "retry now" request applies to the execution at `due`.
+  public static boolean isSelected(ManualRunCommand.RetryJob retry, Instant due) {
+    return retry.only().isEmpty() || retry.only().contains(due);
   }
 
   /// Reopens a finished execution for redelivery.

@@ -184,9 +184,9 @@ public final class JobHistory {
         && logged.reply() instanceof Reply.Done) {
       cancelledExecutions.add(cancel.due());
     }
-    if (logged.command() instanceof ManualRunCommand.RetryJob) {
+    if (logged.command() instanceof ManualRunCommand.RetryJob retry) {
       if (logged.reply() instanceof Reply.Changed) {
-        attempts.retryNow(logged.time());
+        attempts.retryNow(retry, logged.time());
       }
     } else if (logged.reply() instanceof Reply.Changed(Job job)) {
       Instant next = job.nextDue() == null ? Instant.MAX : job.nextDue();

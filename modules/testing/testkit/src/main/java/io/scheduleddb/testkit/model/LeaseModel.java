@@ -89,9 +89,10 @@ public final class LeaseModel {
         if (job.status() == JobStatus.PAUSED) {
           everPaused.add(job.number());
         }
-        if (command instanceof ManualRunCommand.RetryJob) {
+        if (command instanceof ManualRunCommand.RetryJob retry) {
           latest.values().stream()
               .filter(lease -> lease.id.job() == job.number())
+              .filter(lease -> AttemptHistory.isSelected(retry, lease.id.due()))
               .forEach(lease -> lease.notAgainBefore = Instant.MIN);
         }
       }

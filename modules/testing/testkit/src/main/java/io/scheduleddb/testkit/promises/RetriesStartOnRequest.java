@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.AttemptHistory;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class RetriesStartOnRequest extends Promise {
       waiting.replaceAll((execution, failure) ->
           execution.job == changed.job().number()
                   && failure.requestedAt == null
+                  && AttemptHistory.isSelected(retry, execution.due)
                   && !retry.inFlight().contains(execution.due)
               ? new Failure(failure.attempt, logged.time())
               : failure);

@@ -2,9 +2,13 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.ChildCounts;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +19,12 @@ final class SeenSteps {
   final Instant due;
   final Map<String, String> values = new TreeMap<>();
   final Map<String, Map<String, JobId>> groups = new TreeMap<>();
+
+  /// The names of the steps whose value describes a failure.
+  final Set<String> failures = new HashSet<>();
+
+  /// When the latest child of each group is due.
+  final Map<String, Instant> latestChildren = new TreeMap<>();
 
   /// The deadline of each wait that has begun.
   final Map<String, Instant> deadlines = new TreeMap<>();
@@ -41,6 +51,15 @@ final class SeenSteps {
   SeenSteps(long job, Instant due) {
     this.job = job;
     this.due = due;
+  }
+
+  /// Returns the deadline of a wait for children that begins at `now`.
+  Instant deadline(LeaseReport.AwaitChildren wait, Instant now) {
+    if (wait.timeout() != null) {
+      return now.plus(wait.timeout());
+    }
+    Instant latest = latestChildren.getOrDefault(wait.name(), now);
+    return (latest.isAfter(now) ? latest : now).plus(Duration.ofDays(1));
   }
 
   boolean hasSteps() {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,6 +73,11 @@ public final class StepRecorder extends Promise {
     SeenSteps seen = seen(current.job(), current.due());
     check(seen.values.equals(list.values()), "a lease lacks the acknowledged steps", lease, list);
     for (StoredStep step : list.steps()) {
+      check(
+          (step.kind() == StoredStep.Kind.FAILURE) == seen.failures.contains(step.name()),
+          "a step's failure and result were confused",
+          lease,
+          step);
       if (step.kind() == StoredStep.Kind.CHILDREN && step.isDone()) {
         ChildCounts counts = step.group().counts();
         check(
@@ -121,7 +127,8 @@ public final class StepRecorder extends Promise {
           seen(expire.lease().job(), expire.lease().due()).lease = null;
       case JobCommand.CreateChildren create when reply instanceof Reply.ChildrenCreated created ->
           created(create, created);
-      case ManualRunCommand.RetryJob _ when reply instanceof Reply.Changed(Job job) ->
+      case ManualRunCommand.RetryJob retry
+          when !retry.keepsSleeps() && reply instanceof Reply.Changed(Job job) ->
           waits.retried(job.number());
       case ManualRunCommand.RedeliverExecution redeliver
           when reply instanceof Reply.Placed placed ->
@@ -149,11 +156,14 @@ public final class StepRecorder extends Promise {
 
   private void reported(LeaseCommand.Report report, ReportResult result, Instant now) {
     if (result instanceof ReportResult.StepSaved saved
-        && report.action() instanceof LeaseReport.SaveStep(var name, var value, _)) {
+        && report.action() instanceof LeaseReport.SaveStep(var name, var value, var isFailure)) {
       check(
           saved.applied() == (holder(report.lease()).values.putIfAbsent(name, value) == null),
           "the first value of a step didn't win",
           report);
+      if (saved.applied() && isFailure) {
+        holder(report.lease()).failures.add(name);
+      }
     } else if (result instanceof ReportResult.Accepted accepted) {
       SeenSteps seen = seen(report.lease().job(), report.lease().due());
       if (report.action() instanceof LeaseReport.Suspend wait && accepted.outcome() == null) {
@@ -178,6 +188,12 @@ public final class StepRecorder extends Promise {
           known != null || !seen.deadlines.containsKey(create.group()),
           "a sealed group grew",
           create);
+      if (known == null) {
+        seen.latestChildren.merge(
+            create.group(),
+            create.jobs().get(i).firstDue(),
+            BinaryOperator.maxBy(Instant::compareTo));
+      }
     }
   }
 

@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,12 +61,12 @@ final class WaitsEndOnTime extends Promise {
                   null,
                   false);
           // Handlers await a group again only if a redelivery has reopened it.
-          case LeaseReport.AwaitChildren(var name, var timeout) ->
+          case LeaseReport.AwaitChildren group ->
               new SeenSteps.Wait(
                   seen,
                   lease,
-                  seen.deadlines.compute(name, (_, _) -> now.plus(Objects.requireNonNull(timeout))),
-                  name,
+                  seen.deadlines.compute(group.name(), (_, _) -> seen.deadline(group, now)),
+                  group.name(),
                   false);
         });
   }
@@ -105,6 +104,11 @@ final class WaitsEndOnTime extends Promise {
               && (wait.isSnooze() || ticket == null || !ticket.stage().hasKey()),
           "a suspended execution holds capacity",
           wait);
+      check(
+          lease.timing().expiresAt().equals(wait.until()),
+          "a wait has the wrong deadline",
+          wait,
+          lease);
       check(
           !haveEnded || store.dependencies().firstSignal() != null,
           "a parent waits although its children have ended",
