@@ -175,10 +175,10 @@ export class HandlerPass {
   }
 
   /** Records a wait. If another is pending, this one starts in a later pass. */
-  suspend(fields: Partial<Report>): JobSuspension {
+  suspend(fields: Partial<Report>, kind?: Wait): JobSuspension {
     if (!this.#suspension) {
       this.#suspension = fields;
-      this.#suspendedBy = fields.children ? 'children' : fields.name ? 'sleep' : 'snooze';
+      this.#suspendedBy = kind ?? (fields.children ? 'children' : fields.name ? 'sleep' : 'snooze');
     }
     return new JobSuspension();
   }

@@ -43,6 +43,12 @@ export async function awaitJob(
     const end = ({ recorded_at }: Execution) => (recorded_at ? Date.parse(recorded_at) : Number.MAX_SAFE_INTEGER);
     return executions.sort((one, other) => end(other) - end(one))[0]?.scheduled_at;
   };
+  /** A cancelled job's attempt can still complete, and isn't in the history while it runs. */
+  const stillOpen = async () => {
+    const request = { ...options, query: { job: id, status: 'open' } };
+    const { executions } = await transport.send<{ executions: Execution[] }>('GET', '/executions', request);
+    return executions[0]?.scheduled_at;
+  };
   for (let misses = 0; ; ) {
     const job = await transport.send<Job>('GET', path`/jobs/${id}`, options);
     if (job.type !== 'one_time') {
@@ -56,8 +62,9 @@ export async function awaitJob(
       );
     }
     const hasEnded = FINAL_STATUSES.includes(job.status);
+    const stopping = job.status === 'cancelled' ? await stillOpen() : undefined;
     // A trigger of a finished job adds an execution, so an outcome counts only once the job has ended.
-    const execution = await read(hasEnded ? await latest() : (job.timestamp ?? job.next_due));
+    const execution = await read(hasEnded ? (stopping ?? (await latest())) : (job.timestamp ?? job.next_due));
     if (hasEnded && execution?.outcome) {
       return execution;
     }

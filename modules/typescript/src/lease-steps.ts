@@ -17,6 +17,7 @@ import type { TaskChild } from './task-options.js';
 import { ValidationError } from './validation.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
+const FULL_NAMESPACE_DELAY = '30s';
 const MAX_CHILDREN = 100_000;
 const ISO_DATE = /^\d{4}-\d\d-\d\d/;
 
@@ -121,8 +122,8 @@ export class LeaseSteps {
     return this.pass.settle(thrown).finally(() => this.#showSuspension());
   }
 
-  #suspend(fields: Partial<Api.LeaseReport>): Error {
-    const suspension = this.pass.suspend(fields);
+  #suspend(fields: Partial<Api.LeaseReport>, kind?: 'children'): Error {
+    const suspension = this.pass.suspend(fields, kind);
     this.#showSuspension();
     return suspension;
   }
@@ -143,7 +144,10 @@ export class LeaseSteps {
             ? this.pass.reject(`the group "${name}" was rejected: ${error.message}`)
             : error;
         });
-        await this.#requests.addChildren(name, children);
+        if (!(await this.#requests.addChildren(name, children))) {
+          // The children that exist may need this worker's slot.
+          throw this.#suspend({ delay: FULL_NAMESPACE_DELAY }, 'children');
+        }
       }
       throw this.#suspend({ children: name, timeout: timeout?.toString() });
     });

@@ -1,4 +1,4 @@
-import { ApiError } from './errors.js';
+import { ApiError, QuotaError } from './errors.js';
 import type { HandlerPass } from './handler-pass.js';
 import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult } from './lease-reporter.js';
 import type { LeasedJob } from './leased-job.js';
@@ -57,8 +57,11 @@ export class StepRequests {
     }
   }
 
-  /** Adds children in chunks, which shrink if they exceed a quota or the size of a request. */
-  async addChildren(group: string, children: EncodedChild[]): Promise<void> {
+  /**
+   * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns false if the namespace
+   * is full, which waiting alone doesn't change.
+   */
+  async addChildren(group: string, children: EncodedChild[]): Promise<boolean> {
     for (let from = 0, limit = MAX_CHUNK_JOBS; from < children.length; ) {
       this.#pass.throwIfFailed();
       const chunk = chunkOf(children.slice(from, from + limit));
@@ -73,8 +76,12 @@ export class StepRequests {
         if (!(error instanceof ApiError && error.status === 413 && chunk.length > 1)) {
           await this.#pauseAfter(`the group "${group}" (from the key "${chunk[0]?.key}" on)`, error);
         }
+        if (chunk.length === 1 && error instanceof QuotaError && /max_(jobs|bytes) of/.test(error.message)) {
+          return false;
+        }
       }
     }
+    return true;
   }
 
   async children(name: string, cursor: string | undefined): Promise<Page<Api.Child>> {
@@ -110,8 +117,8 @@ export class StepRequests {
   }
 
   #showObstacle(subject: string, error: unknown): void {
-    if (error instanceof ApiError && error.message !== this.#lastObstacle) {
-      this.#lastObstacle = error.message;
+    if (error instanceof ApiError && withoutNumbers(error.message) !== this.#lastObstacle) {
+      this.#lastObstacle = withoutNumbers(error.message);
       this.#host.job.log(`Retrying ${subject}: ${error.message}`);
       this.#host.onError(error);
     }
@@ -123,6 +130,11 @@ export class StepRequests {
     }
     return isPermanent(error) ? this.#pass.reject(`${subject} was rejected: ${error.message}`) : error;
   }
+}
+
+/** A quota's message includes the current usage, which each log line increases. */
+function withoutNumbers(message: string): string {
+  return message.replace(/\d+/g, '');
 }
 
 function chunkOf(children: EncodedChild[]): EncodedChild[] {

@@ -312,6 +312,22 @@ describe('resumable jobs', () => {
     assert.match(String(attempts[0]?.log), /Retrying the step "big".*max_bytes/);
   });
 
+  it('a parent in a full namespace leaves its slot to its children', async (t) => {
+    const limit = (max_jobs: number) => node().client.request('PUT', '/namespaces/full', { body: { max_jobs } });
+    await limit(2);
+    const db = new ScheduledDb({ url: node().url, namespace: 'full' });
+    const children = ['a', 'b'].map((key) => ({ key, handler: 'child' }));
+    let runs = 0;
+    const run: Handler = async (job) => (await job.children('all', children)).completed;
+    const worker = db.work('q', { run, child: () => runs++ }, { ...QUIET, concurrency: 1 });
+    t.after(() => worker.stop());
+    await db.jobs.create({ id: 'a', delay: '0s', queue: 'q', handler: 'run' });
+    await until('a child runs', () => runs, Boolean);
+    await limit(3);
+    await node().advance('1m');
+    assert.equal((await db.executions.get({ job_id: 'a', scheduled_at: START })).result, 2);
+  });
+
   it('a large group survives a lost response and a size limit, and resumes after a redelivery', async (t) => {
     const lose = firstOnly('lose', ({ url }) => url.endsWith('/children'));
     const { url } = await proxy(t, node().url, (request) =>

@@ -209,6 +209,16 @@ describe('tasks', () => {
     await assert.rejects(waiting.result(), /ended as cancelled: obsolete/);
   });
 
+  it('wait for an attempt that outlasts its cancellation', async () => {
+    let finish: ((result: number) => void) | undefined;
+    await node().work([double.handler(() => new Promise((resolve) => (finish = resolve)))]);
+    const job = await db().enqueue(double, 1);
+    await until('the handler runs', () => finish, Boolean);
+    await job.cancel();
+    await assert.rejects(job.result({ timeoutMs: 1000 }), WaitTimeoutError).finally(() => finish?.(2));
+    assert.equal(await job.result(), 2);
+  });
+
   it('distinguish the other reasons for a missing result', async () => {
     const job = await db().enqueue(double, 1, { work_timeout: '1s', retry: { max_attempts: 1 } });
     const dependent = await db().enqueue(double, 1, { after: [job] });

@@ -22,6 +22,7 @@ final class LeaseSteps {
   private static final int MAX_VALUE_BYTES = 256 << 10;
   private static final int MAX_TOTAL_VALUE_BYTES = 1 << 20;
   private static final int MAX_CHILDREN = 100_000;
+  private static final String FULL_NAMESPACE_DELAY = "30s";
 
   private final HandlerPass pass;
   private final StepRequests requests;
@@ -190,8 +191,11 @@ final class LeaseSteps {
       if (stored != null && stored.isDone()) {
         return new ChildGroup(stored, () -> Page.stream(cursor -> requests.children(name, cursor)));
       }
-      if (stored == null || !stored.json().bool("sealed").orElse(false)) {
-        requests.addChildren(name, definitions(name, jobs));
+      boolean isSealed = stored != null && stored.json().bool("sealed").orElse(false);
+      if (!isSealed && !requests.addChildren(name, definitions(name, jobs))) {
+        // The children that exist may need this worker's slot.
+        throw pass.suspend(
+            Wait.CHILDREN, LeaseReport.suspend(state.token()).with("delay", FULL_NAMESPACE_DELAY));
       }
       throw pass.suspend(
           Wait.CHILDREN,

@@ -53,8 +53,11 @@ final class StepRequests {
     }
   }
 
-  /** Adds children in chunks, which shrink if they exceed a quota or the size of a request. */
-  void addChildren(String group, List<Map<String, @Nullable Object>> jobs)
+  /**
+   * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns
+   * false if the namespace is full, which waiting alone doesn't change.
+   */
+  boolean addChildren(String group, List<Map<String, @Nullable Object>> jobs)
       throws InterruptedException {
     int limit = MAX_CHUNK_JOBS;
     for (int from = 0; from < jobs.size(); ) {
@@ -76,8 +79,15 @@ final class StepRequests {
                   .formatted(group, jobs.get(from).get("key")),
               e);
         }
+        if (chunk.size() == 1
+            && e instanceof ApiException refusal
+            && refusal.status() == 429
+            && refusal.detail().matches("max_(jobs|bytes) of .*")) {
+          return false;
+        }
       }
     }
+    return true;
   }
 
   private static List<?> chunk(List<?> jobs) {
@@ -140,12 +150,17 @@ final class StepRequests {
       throw JobFailedException.permanent(subject + " was rejected: " + e.getMessage());
     } else if (e.status() < 500 && e.status() != 429) {
       throw e;
-    } else if (!e.detail().equals(lastObstacle)) {
-      lastObstacle = e.detail();
+    } else if (!withoutNumbers(e.detail()).equals(lastObstacle)) {
+      lastObstacle = withoutNumbers(e.detail());
       String message = "Retrying " + subject + ": " + e.detail();
       state.log(message);
       BackgroundLog.log(Level.WARNING, message);
     }
+  }
+
+  /** A quota's message includes the current usage, which each log line increases. */
+  private static String withoutNumbers(String message) {
+    return message.replaceAll("\\d+", "");
   }
 
   void requireRunning() throws InterruptedException {

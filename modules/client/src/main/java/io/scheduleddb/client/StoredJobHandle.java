@@ -66,15 +66,19 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     for (long pauseMs = 1; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
       long polledAt = System.nanoTime();
       try {
-        Job job = read(deadline);
+        Job first = read(deadline);
+        // A cancelled job's attempt can still complete, even between these requests.
+        boolean isCancelled = first.status() == JobStatus.CANCELLED;
+        Optional<Instant> stopping = isCancelled ? stillOpen(deadline) : Optional.empty();
+        Job job = isCancelled ? read(deadline) : first;
         Outcome status = FINISHED.get(job.status());
-        if (status != null) {
+        if (status != null && stopping.isEmpty()) {
           Execution last = latest(deadline).flatMap(due -> execution(due, deadline)).orElse(null);
           lastOutcome = () -> resultOf(job, status, last);
           return resultOf(job, status, last);
         }
         lastOutcome = null;
-        Optional<Instant> current = job.nextDue().or(() -> latest(deadline));
+        Optional<Instant> current = stopping.or(job::nextDue).or(() -> latest(deadline));
         if (deadline.leftMs() == 0) {
           Optional<Execution> open = current.flatMap(due -> execution(due, deadline));
           throw new ResultTimeoutException(id, timeout, state(job, open) + lastError(open));
@@ -157,6 +161,18 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     return Requests.await(jobs.async().executions(id, null, limit)).items().stream()
         .max(Comparator.comparing(each -> each.recordedAt().orElse(Instant.MAX)))
         .map(Execution::scheduledAt);
+  }
+
+  /** Returns the time of an open execution. The history lacks one that is in its first attempt. */
+  private Optional<Instant> stillOpen(ResultDeadline deadline) {
+    ApiRequest request =
+        ApiRequest.get("/executions")
+            .parameter("job", id)
+            .parameter("status", "open")
+            .timeLimit(deadline.forRequest());
+    return Requests.await(requests.send(request, ApiResponse::json)).objects("executions").stream()
+        .findFirst()
+        .map(json -> new Execution(json, id).scheduledAt());
   }
 
   /** Waits for an execution to end. An overdue poll is abandoned, and the next read tells why. */

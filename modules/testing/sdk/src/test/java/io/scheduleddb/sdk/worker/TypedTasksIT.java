@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -308,5 +309,52 @@ class TypedTasksIT {
     } finally {
       finish.release();
     }
+  }
+
+  @Test
+  void aHandleWaitsForAnAttemptThatOutlastsItsCancellation() {
+    CompletableFuture<Boolean> started = new CompletableFuture<>();
+    CompletableFuture<Integer> result = new CompletableFuture<>();
+    start((_, _) -> {
+      started.complete(true);
+      return result.join();
+    });
+    var handle = client.enqueue(COUNT, LINE);
+    started.join();
+    handle.cancel();
+    try {
+      assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ofMillis(50)));
+    } finally {
+      result.complete(3);
+    }
+    assertEquals(3, handle.result());
+  }
+
+  @Test
+  void aParentInAFullNamespaceLeavesItsSlotToItsChildren() {
+    client.send(ApiRequest.put("/namespaces/small").field("max_jobs", 2));
+    ScheduledDbClient small = ScheduledDbClient.builder(NODE.url()).namespace("small").build();
+    CompletableFuture<Boolean> childRan = new CompletableFuture<>();
+    NODE.startWorker(
+        small
+            .worker("q")
+            .concurrency(1)
+            .handle("child", _ -> childRan.complete(true))
+            .handle(
+                COUNT,
+                (_, job) ->
+                    job.children(
+                            "all",
+                            Map.of(
+                                "a",
+                                NewJob.now().handler("child"),
+                                "b",
+                                NewJob.now().handler("child")))
+                        .completed()));
+    var handle = small.enqueue(COUNT, LINE);
+    childRan.orTimeout(30, TimeUnit.SECONDS).join();
+    client.send(ApiRequest.put("/namespaces/small").field("max_jobs", 3));
+    NODE.advance(Duration.ofMinutes(1));
+    assertEquals(2, handle.result());
   }
 }
