@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -60,12 +61,13 @@ public final class DraftReview {
     }
   }
 
-  /// Warns if a replaced one-time job will run more than once.
+  /// Warns if a replaced one-time job will run more than once, unless it asks to queue its runs.
   void replaced(Reply.Stored stored, JobService jobs) {
     Job job = stored.job();
     boolean runsAgain = job.nextDue() != null || !job.spec().schedule().hasInstants();
+    boolean queuesRuns = job.spec().policies().overlap() == Policies.Overlap.QUEUE;
     Instant earlier =
-        stored.created() || job.spec().schedule().recurring() || !runsAgain
+        stored.created() || queuesRuns || job.spec().schedule().recurring() || !runsAgain
             ? null
             : jobs.earlierExecution(job);
     if (earlier != null) {
