@@ -117,7 +117,8 @@ export function StepsPanel({ execution, steps }) {
       {
         label: 'Duration',
         class: 'number',
-        cell: step =>
+        // A failure is stored only when the next wait begins, so its duration is unknown.
+        cell: step => step.kind !== 'failure' &&
           elapsed(Math.max(0, (step.ended_at ? Date.parse(step.ended_at) : now) - Date.parse(step.started_at))),
       },
     ], step => step.name)}<//>`;

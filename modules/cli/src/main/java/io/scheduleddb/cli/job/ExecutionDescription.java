@@ -90,7 +90,15 @@ record ExecutionDescription(Terminal terminal) {
     }
   }
 
+  /// A failure is stored only when the next wait begins, so its duration is unknown.
+  private static boolean isFailure(JsonObject step) {
+    return JsonFields.text(step, "kind").equals("failure");
+  }
+
   private String duration(JsonObject step) {
+    if (isFailure(step)) {
+      return "";
+    }
     Instant start = JsonFields.instant(step, "started_at");
     Instant end = JsonFields.instant(step, "ended_at");
     return start == null || end == null
@@ -99,6 +107,9 @@ record ExecutionDescription(Terminal terminal) {
   }
 
   private String state(JsonObject step) {
+    if (isFailure(step)) {
+      return "failed";
+    }
     if (!step.containsKey("total")) {
       return JsonFields.isTrue(step, "done") ? "done" : "until " + time(step, "until");
     }
