@@ -64,6 +64,7 @@ class PolicyPatchTest {
     assertEquals(List.of(), patch("{'delay':'1m'}"));
     server.advanceHours(1);
     assertHas("is still open", patch("{'delay':'0s'}").getFirst());
+    assertEquals(List.of(), patch("{'delay':'1m','overlap_policy':'queue'}"));
   }
 
   @Test
