@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -21,11 +22,12 @@ import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -105,17 +107,7 @@ final class RelativeTimesHistory {
   }
 
   private void check() {
-    Set<String> seen = new HashSet<>();
-    List<RequestsAreDebounced.Request> logged =
-        cluster.committed().stream()
-            .flatMap(entry -> entry.commands().stream())
-            .map(Command::unwrapped)
-            .flatMap(
-                each -> each instanceof JobCommand.ReplaceJob put ? Stream.of(put) : Stream.empty())
-            .filter(put -> put.id().equals(DEBOUNCED))
-            .map(this::asRequest)
-            .filter(request -> seen.add(request.payload()))
-            .toList();
+    List<RequestsAreDebounced.Request> logged = readLog();
     debouncing.checkDelivered(logged);
     debouncing.checkRetriesIgnored(
         logged, Objects.requireNonNull(cluster.leader()).reader().job(DEBOUNCED));
@@ -130,6 +122,31 @@ final class RelativeTimesHistory {
             fixedDelays.checkGaps(job, fixedDelay, job.id().equals(FIXED.getFirst()), store);
           }
         });
+  }
+
+  /// Returns the requests in log order, and records the attempts that couldn't connect.
+  private List<RequestsAreDebounced.Request> readLog() {
+    Job job = Objects.requireNonNull(cluster.leader()).reader().job(DEBOUNCED);
+    SequencedMap<String, JobCommand.ReplaceJob> puts = new LinkedHashMap<>();
+    for (Command command :
+        cluster.committed().stream().flatMap(entry -> entry.commands().stream()).toList()) {
+      switch (command.unwrapped()) {
+        case JobCommand.ReplaceJob put when put.id().equals(DEBOUNCED) ->
+            puts.putIfAbsent(asRequest(put).payload(), put);
+        case ExecutionCommand.RecordAttempt record
+            when job != null
+                && record.entry().job() == job.number()
+                && record.attempt().result().httpStatus() == 0 -> {
+          Instant due = record.entry().due();
+          puts.reversed().entrySet().stream()
+              .filter(put -> !put.getValue().inFlight().contains(due))
+              .findFirst()
+              .ifPresent(put -> debouncing.attempted(put.getKey(), due));
+        }
+        default -> {}
+      }
+    }
+    return puts.values().stream().map(this::asRequest).toList();
   }
 
   private RequestsAreDebounced.Request asRequest(JobCommand.ReplaceJob put) {

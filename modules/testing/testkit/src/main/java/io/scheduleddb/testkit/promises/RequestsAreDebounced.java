@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Every request to a debounced job is followed by a call, within the request's `max_delay`. While
@@ -26,9 +28,18 @@ public final class RequestsAreDebounced extends Promise {
 
   private final List<CallSender.Delivery> calls = new ArrayList<>();
 
+  /// The earliest execution that tried to send each payload, whether or not it could connect.
+  private final Map<String, Instant> attempted = new HashMap<>();
+
+  /// Records an attempt. It was on time even if it failed, and a request supersedes its retry.
+  public void attempted(String payload, Instant due) {
+    attempted.merge(payload, due, BinaryOperator.minBy(Instant::compareTo));
+  }
+
   /// Records a call that reaches its receiver.
   public void arrived(CallSender.Delivery call) {
     calls.add(call);
+    attempted(Objects.requireNonNull(call.target().payload()), call.due());
   }
 
   /// Checks the guarantees that hold under any faults.
@@ -39,12 +50,14 @@ public final class RequestsAreDebounced extends Promise {
       Request request = requests.get(i);
       List<String> current = requests.stream().skip(i).map(Request::payload).toList();
       Instant first =
-          calls.stream()
-              .filter(call -> current.contains(call.target().payload()))
-              .map(CallSender.Delivery::due)
+          current.stream()
+              .flatMap(payload -> Stream.ofNullable(attempted.get(payload)))
               .min(Comparator.naturalOrder())
               .orElse(null);
-      check(first != null, "no call followed a request", request);
+      check(
+          calls.stream().anyMatch(call -> current.contains(call.target().payload())),
+          "no call followed a request",
+          request);
       Duration max = request.maxDelay();
       check(
           first == null || max == null || first.isBefore(request.at().plus(max).plus(TOLERANCE)),
