@@ -317,6 +317,8 @@ class TypedTasksIT {
     CompletableFuture<Integer> result = new CompletableFuture<>();
     start((_, _) -> {
       started.complete(true);
+      // Consumes the stop signal, because a return with the interrupt flag set isn't a success.
+      assertThrows(InterruptedException.class, new CompletableFuture<>()::get);
       return result.join();
     });
     var handle = client.enqueue(COUNT, LINE);
