@@ -17,7 +17,9 @@ import type { TaskChild } from './task-options.js';
 import { ValidationError } from './validation.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
-const FULL_NAMESPACE_DELAY = '30s';
+const MIN_SNOOZE_MS = 30_000;
+/** Each pass sends the group again, so a large one snoozes longer in a full namespace. */
+const SNOOZE_MS_PER_CHILD = 10;
 const MAX_CHILDREN = 100_000;
 const ISO_DATE = /^\d{4}-\d\d-\d\d/;
 
@@ -146,7 +148,8 @@ export class LeaseSteps {
         });
         if (!(await this.#requests.addChildren(name, children))) {
           // The children that exist may need this worker's slot.
-          throw this.#suspend({ delay: FULL_NAMESPACE_DELAY }, 'children');
+          const delay = `${Math.max(MIN_SNOOZE_MS, children.length * SNOOZE_MS_PER_CHILD)}ms`;
+          throw this.#suspend({ delay }, 'children');
         }
       }
       throw this.#suspend({ children: name, timeout: timeout?.toString() });

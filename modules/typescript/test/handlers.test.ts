@@ -312,6 +312,23 @@ describe('resumable jobs', () => {
     assert.match(String(attempts[0]?.log), /Retrying the step "big".*max_bytes/);
   });
 
+  it('a lack of space is reported once, although the usage changes', async (t) => {
+    let refusals = 0;
+    const { url } = await proxy(t, node().url, (request) =>
+      request.url.endsWith('/children') && refusals < 3
+        ? { status: 507, detail: `the store uses ${refusals++} bytes` }
+        : undefined,
+    );
+    const errors: unknown[] = [];
+    const run: Handler = async (job) => void (await job.children('all', [{ key: 'a', handler: 'child' }]));
+    const worker = new ScheduledDb(url).work('q', { run }, { onError: (error) => errors.push(error) });
+    t.after(() => worker.stop());
+    await create('a');
+    await until('the request is repeated', () => refusals === 3, Boolean);
+    await worker.stop();
+    assert.equal(errors.length, 1);
+  });
+
   it('a parent in a full namespace leaves its slot to its children', async (t) => {
     const limit = (max_jobs: number) => node().client.request('PUT', '/namespaces/full', { body: { max_jobs } });
     await limit(2);
@@ -326,6 +343,18 @@ describe('resumable jobs', () => {
     await limit(3);
     await node().advance('1m');
     assert.equal((await db.executions.get({ job_id: 'a', scheduled_at: START })).result, 2);
+  });
+
+  it('a parent with a large group snoozes longer in a full namespace', async (t) => {
+    await node().client.request('PUT', '/namespaces/tiny', { body: { max_jobs: 1 } });
+    const db = new ScheduledDb({ url: node().url, namespace: 'tiny' });
+    const children = Array.from({ length: 6000 }, (_, key) => ({ key, handler: 'child' }));
+    const worker = db.work('q', { run: (job) => job.children('all', children) }, QUIET);
+    t.after(() => worker.stop());
+    await db.jobs.create({ id: 'a', delay: '0s', queue: 'q', handler: 'run' });
+    const resumesAt = async () => (await db.executions.get({ job_id: 'a', scheduled_at: START })).resumes_at;
+    const time = await until('the parent snoozes', resumesAt, Boolean);
+    assert.equal(Date.parse(String(time)) - new Date(START).getTime(), 60_000);
   });
 
   it('a large group survives a lost response and a size limit, and resumes after a redelivery', async (t) => {

@@ -22,7 +22,10 @@ final class LeaseSteps {
   private static final int MAX_VALUE_BYTES = 256 << 10;
   private static final int MAX_TOTAL_VALUE_BYTES = 1 << 20;
   private static final int MAX_CHILDREN = 100_000;
-  private static final String FULL_NAMESPACE_DELAY = "30s";
+  private static final long MIN_SNOOZE_MS = 30_000;
+
+  /** Each pass sends the group again, so a large one snoozes longer in a full namespace. */
+  private static final long SNOOZE_MS_PER_CHILD = 10;
 
   private final HandlerPass pass;
   private final StepRequests requests;
@@ -194,8 +197,8 @@ final class LeaseSteps {
       boolean isSealed = stored != null && stored.json().bool("sealed").orElse(false);
       if (!isSealed && !requests.addChildren(name, definitions(name, jobs))) {
         // The children that exist may need this worker's slot.
-        throw pass.suspend(
-            Wait.CHILDREN, LeaseReport.suspend(state.token()).with("delay", FULL_NAMESPACE_DELAY));
+        String delay = Math.max(MIN_SNOOZE_MS, jobs.size() * SNOOZE_MS_PER_CHILD) + "ms";
+        throw pass.suspend(Wait.CHILDREN, LeaseReport.suspend(state.token()).with("delay", delay));
       }
       throw pass.suspend(
           Wait.CHILDREN,
