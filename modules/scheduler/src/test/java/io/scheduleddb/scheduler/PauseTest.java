@@ -297,6 +297,24 @@ class PauseTest {
   }
 
   @Test
+  void aPauseSkipsAnOverdueExecutionOfTheReplacedSchedule() {
+    every(Bounds.NONE);
+    simulation.sleep(Duration.ofSeconds(9));
+    simulation.apply(
+        new JobCommand.ReplaceJob(
+            JobSamples.every("r", Duration.ofSeconds(60), in(0)),
+            simulation.now(),
+            List.of(),
+            List.of(),
+            List.of()));
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    advance(20);
+    assertEquals(List.of(), simulation.arrivals("r"));
+    assertEquals(List.of(in(10)), dues());
+    assertEquals(List.of(Outcome.SKIPPED), simulation.outcomes("r"));
+  }
+
+  @Test
   void aJobReplacedRightAfterResumingUsesTheNewSchedule() {
     every(Bounds.NONE);
     pause(null, null);

@@ -216,6 +216,11 @@ public final class JobHistory {
     return streak.atLeast() >= count || !streak.isExact() || expires;
   }
 
+  /// Returns whether the job has ever been paused.
+  public boolean wasPaused() {
+    return !pauses.isEmpty();
+  }
+
   /// Returns whether a request to cancel only this execution was accepted.
   public boolean wasCancelled(Instant due) {
     return cancelledExecutions.contains(due);

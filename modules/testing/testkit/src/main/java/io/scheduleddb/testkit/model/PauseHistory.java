@@ -22,6 +22,10 @@ final class PauseHistory {
     return pauses.stream().anyMatch(pause -> pause.covers(due));
   }
 
+  boolean isEmpty() {
+    return pauses.isEmpty();
+  }
+
   private boolean isPaused() {
     return !pauses.isEmpty() && pauses.getLast().until == null;
   }

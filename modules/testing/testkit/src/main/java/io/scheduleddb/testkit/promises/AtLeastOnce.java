@@ -60,9 +60,13 @@ final class AtLeastOnce extends Promise {
     };
   }
 
-  /// A call that was given up before its request was sent waits again, and a pause then skips it.
+  /// A pause skips the waiting executions that the schedule has moved past. Without a queue, those
+  /// are a call that was given up before its request was sent, and an overdue execution of a
+  /// replaced schedule.
   private static boolean wasPausedWhileWaiting(Execution execution, JobHistory history) {
-    return history.calls().hasStarted(execution.due())
+    Instant due = execution.due();
+    return history.wasPaused()
+        && (history.calls().hasStarted(due) || !due.isAfter(history.phases().getLast().from()))
         && "the job was paused while it waited".equals(execution.reason());
   }
 
