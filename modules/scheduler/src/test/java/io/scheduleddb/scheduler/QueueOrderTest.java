@@ -2,9 +2,11 @@ package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
@@ -227,6 +229,34 @@ class QueueOrderTest {
         simulation.store().reader().queues().load("work").oldest().isAfter(began.plusMillis(1)));
     assertEquals(key + "-4", workers.take().job().value());
     assertEquals("other", keys(1));
+  }
+
+  /// The earlier job is due, but the dispatcher hasn't queued it yet, as after a failover.
+  @ParameterizedTest
+  @CsvSource({
+    "true, 4, 1, READY",
+    "true, 6, 1, KEY",
+    "true, 7, 1, KEY",
+    "false, 4, 1, KEY",
+    "true, 4, 40, KEY"
+  })
+  void aStrictPriorityWaitsForNoLowerOneThatIsNotQueuedYet(
+      boolean isStrict, int earlierPriority, int earlierJobs, QueueTicket.Stage stage) {
+    set(new Queue.Order(true, isStrict), 0, null);
+    QueuePlacement placement = new QueuePlacement("work", earlierPriority, "a");
+    for (int i = 0; i < earlierJobs; i++) {
+      simulation.apply(
+          LeaseFixture.with(
+              LeaseFixture.worker("run"),
+              placement,
+              JobSamples.once("earlier-" + i, simulation.now().plusSeconds(1))));
+    }
+    simulation.sleep(Duration.ofSeconds(2));
+    simulation.apply(job("a", 6));
+
+    assertNotNull(simulation.store().reader().queues().first("work", "a", stage));
+    workers.advance(1);
+    assertEquals(earlierJobs + 1, workers.poll(50).size());
   }
 
   @Test

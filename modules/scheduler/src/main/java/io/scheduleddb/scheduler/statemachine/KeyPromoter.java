@@ -198,17 +198,23 @@ final class KeyPromoter {
   /// Returns whether another job has an execution with the same key that was due earlier and isn't
   /// queued yet. That happens after an outage, when on-time entries are processed first. An
   /// execution that waits for an earlier one of its own job is ignored, to avoid a deadlock.
+  ///
+  /// A strict priority overtakes lower ones, unless they are so many that they may hide an equal
+  /// one. That wait is short, because the dispatcher queues a backlog without pacing it.
   private boolean hasEarlierExecution(QueueTicket ticket, String key) {
-    for (QueueTicket other :
-        queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED)) {
-      if (!other.since().isBefore(ticket.since())) {
-        return false;
-      }
-      if (other.job() != ticket.job() && isOldestDue(other)) {
-        return true;
-      }
-    }
-    return false;
+    List<QueueTicket> ahead =
+        queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED);
+    boolean seesAllEarlier =
+        ahead.size() < MAX_EARLIER_CHECKED || !ahead.getLast().since().isBefore(ticket.since());
+    return ahead.stream()
+        .takeWhile(other -> other.since().isBefore(ticket.since()))
+        .filter(other -> !(seesAllEarlier && overtakes(ticket, other)))
+        .anyMatch(other -> other.job() != ticket.job() && isOldestDue(other));
+  }
+
+  private boolean overtakes(QueueTicket ticket, QueueTicket other) {
+    return queue.order().strictPriority()
+        && ticket.placement().priority() > other.placement().priority();
   }
 
   private boolean isOldestDue(QueueTicket ticket) {
