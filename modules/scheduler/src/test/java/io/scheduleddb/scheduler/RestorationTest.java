@@ -21,9 +21,7 @@ import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,13 +69,7 @@ class RestorationTest {
   }
 
   private Simulation restored(Instant now) {
-    try (SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(backup()),
-            (what, cause) -> {
-              throw new AssertionError(what, cause);
-            },
-            Telemetry.Store.NONE)) {
+    try (SqliteJobStore store = TestStores.open(backup())) {
       new BackupRestorer(
               Simulation.options(
                   "node-1", new Simulation.Limits(Duration.ofSeconds(10), 1024, 128)),

@@ -14,7 +14,6 @@ import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedLog;
 import java.nio.file.Path;
@@ -44,13 +43,7 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
 
   @BeforeEach
   void open() {
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("a.db")),
-            (what, cause) -> {
-              throw new AssertionError(what, cause);
-            },
-            Telemetry.Store.NONE);
+    store = TestStores.open(directory.resolve("a.db"));
     scheduler =
         new Scheduler(
             Simulation.options("node-1", LIMITS), store, this, () -> now, new Random(1), null);

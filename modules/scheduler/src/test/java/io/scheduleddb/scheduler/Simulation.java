@@ -24,7 +24,6 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
@@ -153,13 +152,7 @@ final class Simulation implements AutoCloseable {
     first = held.index() + 1;
     term = held.term();
     now = beginning;
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.resolve("scheduled.db")),
-            (what, cause) -> {
-              throw new AssertionError(what, cause);
-            },
-            Telemetry.Store.NONE);
+    store = TestStores.open(directory.resolve("scheduled.db"));
     random = new Random(seed);
     callSender =
         new SimulatedCallSender(

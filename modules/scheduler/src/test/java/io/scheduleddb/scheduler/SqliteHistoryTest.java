@@ -1,9 +1,6 @@
 package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.fuzzing.HistoryKind;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -37,11 +34,6 @@ class SqliteHistoryTest {
   }
 
   private JobStore store(String node) {
-    return SqliteJobStore.open(
-        StorageOptions.of(directory.resolve(node + ".db")),
-        (what, cause) -> {
-          throw new AssertionError(what, cause);
-        },
-        Telemetry.Store.NONE);
+    return TestStores.open(directory.resolve(node + ".db"));
   }
 }

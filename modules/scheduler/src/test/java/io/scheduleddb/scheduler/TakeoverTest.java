@@ -27,9 +27,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -81,12 +78,7 @@ class TakeoverTest {
   }
 
   private JobStore store(String node) {
-    return SqliteJobStore.open(
-        StorageOptions.of(directory.resolve(node + ".db")),
-        (what, cause) -> {
-          throw new AssertionError(what, cause);
-        },
-        Telemetry.Store.NONE);
+    return TestStores.open(directory.resolve(node + ".db"));
   }
 
   private SimulatedCallSender.@Nullable Response receive(
