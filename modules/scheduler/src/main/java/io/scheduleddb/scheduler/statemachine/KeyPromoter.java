@@ -199,8 +199,8 @@ final class KeyPromoter {
   /// queued yet. That happens after an outage, when on-time entries are processed first. An
   /// execution that waits for an earlier one of its own job is ignored, to avoid a deadlock.
   ///
-  /// A strict priority overtakes lower ones, unless they are so many that they may hide an equal
-  /// one. That wait is short, because the dispatcher queues a backlog without pacing it.
+  /// A strict priority overtakes fewer than [#MAX_EARLIER_CHECKED] lower ones. More may hide an
+  /// equal one, so it waits for them. The dispatcher queues such a backlog without pacing it.
   private boolean hasEarlierExecution(QueueTicket ticket, String key) {
     List<QueueTicket> ahead =
         queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED);
