@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -30,6 +31,11 @@ public final class StorageIsSteady extends Promise {
 
   private static final int MAX_LARGE_KEYS = 4;
 
+  /// The shortest age at which the log may show a purge. The clock that selects a success can be
+  /// ahead, and after a failover, the clock that stamps the command can be behind.
+  private static final Duration MIN_LOGGED_AGE =
+      KEEP.minusMillis(2L * SimulationSettings.CLOCK_OFF_MS);
+
   private final Map<String, JobCommand.CreateJob> creates = new LinkedHashMap<>();
   private final Set<JobId> changedByUsers = new HashSet<>();
   private final Set<String> largeKeys = new HashSet<>();
@@ -45,7 +51,10 @@ public final class StorageIsSteady extends Promise {
               create);
       case HistoryCommand.PurgeSuccesses(var executions) ->
           executions.forEach(each ->
-              check(!each.at().plus(KEEP).isAfter(now), "a success was purged too early", each));
+              check(
+                  !each.at().plus(MIN_LOGGED_AGE).isAfter(now),
+                  "a success was purged too early",
+                  each));
       case JobCommand.UseKey(var key) when reply instanceof Reply.Done -> {
         largeKeys.add(key.fingerprint());
         check(largeKeys.size() <= MAX_LARGE_KEYS, "a namespace exceeded its allowance", largeKeys);
