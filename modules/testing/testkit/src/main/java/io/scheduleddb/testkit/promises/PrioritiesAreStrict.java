@@ -19,7 +19,7 @@ final class PrioritiesAreStrict extends OrderPromise {
       boolean isUnlimited =
           waiting.placement().jobKey() == null
               || (queue.keyConcurrency() == 0 && queue.keyRate() == null && waiting.work() != null);
-      if (waiting.isPromoted() || isUnlimited) {
+      if (waiting.isPromoted() || (isUnlimited && !followsUnqueued(waiting, step))) {
         for (Start start : step.starts()) {
           check(
               start.placement().priority() >= waiting.placement().priority(),
@@ -29,5 +29,18 @@ final class PrioritiesAreStrict extends OrderPromise {
         }
       }
     }
+  }
+
+  /// Returns whether a ticket keeps the order of its key by waiting for an earlier execution that
+  /// isn't queued yet, and that its priority doesn't overtake.
+  private static boolean followsUnqueued(QueueTicket waiting, Step step) {
+    String key = waiting.placement().jobKey();
+    return key != null
+        && step.tickets().stream()
+            .anyMatch(other ->
+                other.stage() == QueueTicket.Stage.AHEAD
+                    && key.equals(other.placement().jobKey())
+                    && other.since().isBefore(waiting.since())
+                    && other.placement().priority() >= waiting.placement().priority());
   }
 }
