@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Priority 3 starts while priority 5 waits with the key `k`, and another execution isn't queued.
+/// Priority 3 starts while priority 5 waits with the key `k`, beside another execution.
 class PrioritiesAreStrictTest {
   private static final Instant DUE = Instant.parse("2026-06-01T12:00:00Z");
   private static final Instant EARLIER = DUE.minusSeconds(1);
@@ -47,12 +47,22 @@ class PrioritiesAreStrictTest {
         BrokenPromiseException.class, () -> startBesideUnqueued(5, "k", DUE.plusSeconds(1)));
   }
 
+  @Test
+  void rejectsWaitingForAnExecutionThatHasStarted() {
+    QueueTicket leased = ticket(2, 5, "k", EARLIER, Stage.LEASED);
+
+    assertThrows(BrokenPromiseException.class, () -> startBeside(leased));
+  }
+
   private static void startBesideUnqueued(int priority, String key, Instant due) {
+    startBeside(ticket(2, priority, key, due, Stage.AHEAD));
+  }
+
+  private static void startBeside(QueueTicket other) {
     QueueTicket waiting = ticket(1, 5, "k", DUE, Stage.KEY);
-    QueueTicket unqueued = ticket(2, priority, key, due, Stage.AHEAD);
     OrderPromise.Start start = new OrderPromise.Start(3, new QueuePlacement("q", 3, null), DUE);
     OrderPromise.Step step =
-        new OrderPromise.Step(QUEUE, List.of(start), List.of(waiting), List.of(waiting, unqueued));
+        new OrderPromise.Step(QUEUE, List.of(start), List.of(waiting), List.of(waiting, other));
     try (MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files())) {
       new PrioritiesAreStrict().stepped(step, new LeaseModel(), store.reader());
     }
