@@ -2,6 +2,7 @@ package io.scheduleddb.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.scheduleddb.testkit.checker.Fault;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
@@ -15,7 +16,9 @@ import io.scheduleddb.testkit.trial.Trial;
 import io.scheduleddb.testkit.trial.TrialReport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 
@@ -119,11 +122,20 @@ final class Clusters {
     cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
   }
 
-  /// Transfers leadership to a node and waits until all nodes agree.
+  /// Transfers leadership to a node and waits until all nodes agree. On a busy machine, the node
+  /// can miss its heartbeats and lose the next election, so only a strict run has a single attempt.
   static void lead(ServerCluster cluster, ServerProcess node) throws Exception {
-    Response response = new Operator(node.api()).lead(node.node());
-    assertEquals(200, response.status(), response.body());
-    assertEquals(node, cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes()));
+    List<String> failures = new ArrayList<>();
+    while (failures.size() < (isStrict() ? 1 : 3)) {
+      Response response = new Operator(node.api()).lead(node.node());
+      assertTrue(response.status() == 200 || response.status() == 503, response::toString);
+      ServerProcess leader = cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
+      if (response.status() == 200 && leader == node) {
+        return;
+      }
+      failures.add(leader.node() + " leads after " + response);
+    }
+    fail("expected " + node.node() + " to lead: " + failures + "\n" + cluster.describe());
   }
 
   /// Creates a job through a node.
