@@ -14,6 +14,7 @@ import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.testkit.store.MemoryJobStore;
+import io.scheduleddb.testkit.store.StoreTemplate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class InProcessScheduler implements AutoCloseable {
   public static final Instant NOW = Instant.parse("2026-01-02T03:04:05.006Z");
 
+  private static final StoreTemplate<SqliteJobStore> STORES =
+      new StoreTemplate<>(InProcessScheduler::openStore);
   private static final SchedulerOptions OPTIONS =
       new SchedulerOptions(
           "n1",
@@ -74,13 +77,7 @@ public final class InProcessScheduler implements AutoCloseable {
   }
 
   InProcessScheduler(Telemetry.Deliveries telemetry) {
-    store =
-        SqliteJobStore.open(
-            new StorageOptions(directory.resolve("scheduled.db"), 2, 2_048, 1_024, 4_096),
-            (what, cause) -> {
-              throw new IllegalStateException(what, cause);
-            },
-            Telemetry.Store.NONE);
+    store = STORES.open(directory.resolve("scheduled.db"));
     scheduler =
         new SteppedScheduler(
             new SteppedScheduler.Parts(
@@ -95,6 +92,15 @@ public final class InProcessScheduler implements AutoCloseable {
             this::wake);
     running = true;
     settle();
+  }
+
+  private static SqliteJobStore openStore(Path file) {
+    return SqliteJobStore.open(
+        new StorageOptions(file, 2, 2_048, 1_024, 4_096),
+        (what, cause) -> {
+          throw new IllegalStateException(what, cause);
+        },
+        Telemetry.Store.NONE);
   }
 
   private static Path temporaryDirectory() {
