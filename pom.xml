@@ -102,6 +102,8 @@
     <test.opens/>
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <!-- Most nodes that tests start do little work, so they also compile later. Load tests set their own options. -->
+    <test.node.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.node.jvm>
     <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->
     <test.logging>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</test.logging>
     <!-- JUnit tag expressions that select the unit tests and the tests of the image (*IT). Empty selects all. -->

@@ -100,7 +100,7 @@
               <!-- These tests spend much of their time waiting for elections and membership changes. -->
               <forkCount>2</forkCount>
               <environmentVariables>
-                <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
+                <SCHEDULED_DB_JVM_OPTIONS>${test.node.jvm}</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
                 <scheduled-db.image>${image.directory}</scheduled-db.image>

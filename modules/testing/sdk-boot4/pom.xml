@@ -144,7 +144,7 @@
               <!-- These tests use nothing that differs between the releases of Spring Boot. -->
               <excludedGroups>one-boot-release</excludedGroups>
               <environmentVariables>
-                <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
+                <SCHEDULED_DB_JVM_OPTIONS>${test.node.jvm}</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
                 <cron.expressions>150</cron.expressions>

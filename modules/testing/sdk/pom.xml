@@ -148,7 +148,7 @@
             </goals>
             <configuration>
               <environmentVariables>
-                <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
+                <SCHEDULED_DB_JVM_OPTIONS>${test.node.jvm}</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
                 <scheduled-db.image>${image.directory}</scheduled-db.image>

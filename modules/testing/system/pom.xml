@@ -151,8 +151,7 @@
               <!-- These tests spend most of their time waiting for elections and slow receivers. -->
               <forkCount>2</forkCount>
               <environmentVariables>
-                <!-- Most nodes exit too soon to benefit from the C2 compiler. Load tests set their own options. -->
-                <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
+                <SCHEDULED_DB_JVM_OPTIONS>${test.node.jvm}</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
                 <scheduled-db.image>${scheduled-db.image}</scheduled-db.image>

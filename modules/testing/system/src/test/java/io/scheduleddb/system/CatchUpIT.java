@@ -50,7 +50,7 @@ class CatchUpIT {
   @Test
   void aLaggingNodeAndANewNodeCatchUpFromASnapshot() throws Exception {
     Duration timeout = WAIT_TIMEOUT.multipliedBy(5);
-    try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       createSmallJobs(leader, Clusters.soak("jobs", BATCH));
       ServerProcess away = cluster.others(leader).getFirst();

@@ -30,10 +30,18 @@ final class Clusters {
   /// The fields of a job that is due in an hour, and so doesn't change during a test.
   static final String LATER = "\"delay\":\"1h\",\"webhook_url\":\"http://127.0.0.1:9/\"";
 
-  /// The JVM options of a cluster's nodes. They run for less than a minute, so they use only the C1
-  /// compiler, and use it early, which saves a fifth of their CPU time under load.
-  static final String JVM_OPTIONS =
+  /// The JVM options of nodes that serve only a few requests. Compiling early would cost them more
+  /// than it saves.
+  private static final String JVM_OPTIONS =
+      "-Xmx96m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3";
+
+  /// The JVM options of nodes under continuous load. They run for less than a minute, so they use
+  /// only the C1 compiler, and use it early, which saves a fifth of their CPU time.
+  static final String LOAD_JVM_OPTIONS =
       "-Xmx96m -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.15";
+
+  private static final Map<String, String> LOAD =
+      Map.of("SCHEDULED_DB_JVM_OPTIONS", LOAD_JVM_OPTIONS);
 
   /// The clients' request rate. A regular run shares the CPUs between two clusters, and at the rate
   /// of a soak run a restarted node takes several times as long to catch up.
@@ -46,10 +54,15 @@ final class Clusters {
     return new ServerCluster(options(folder, Map.of()), Network.loopback(), size);
   }
 
-  /// Creates a cluster in network namespaces without starting it. If namespaces are unavailable,
-  /// the test is skipped, except in a run that requires its measurements.
+  /// Like [#loopback], for a test that keeps the cluster under load.
+  static ServerCluster forLoad(Path folder, int size) {
+    return new ServerCluster(options(folder, LOAD), Network.loopback(), size);
+  }
+
+  /// Like [#forLoad], in network namespaces. If namespaces are unavailable, the test is skipped,
+  /// except in a run that requires its measurements.
   static ServerCluster inNamespaces(Path folder, int size) {
-    return inNamespaces(folder, size, Map.of());
+    return inNamespaces(folder, size, LOAD);
   }
 
   /// Creates a cluster in network namespaces, with these settings on all nodes.

@@ -40,7 +40,7 @@ class FanOutIT {
 
   @Test
   void theParentCountsEachChildOnce() throws Exception {
-    try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       ServerProcess leader = cluster.form(Clusters.WAIT_TIMEOUT);
       startWorker(cluster);
       Instant due = Instant.now().plusSeconds(5).truncatedTo(ChronoUnit.SECONDS);

@@ -34,7 +34,7 @@ class LeaderLossIT {
   @Test
   void keepsItsGuaranteesWhenTheLeaderIsKilled() throws Exception {
     int kills = Clusters.soak("kills", 1);
-    try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       cluster.nodes().forEach(node -> node.set("LOG_FORMAT", "json"));
       cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {

@@ -29,7 +29,7 @@ class MembersIT {
 
   @Test
   void growsAndShrinksUnderLoadWhileALeaderDies() throws Exception {
-    try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int i = 0; i < 2; i++) {

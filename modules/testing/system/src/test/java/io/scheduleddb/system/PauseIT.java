@@ -22,7 +22,7 @@ class PauseIT {
   @Test
   void aResumedLeaderServesNoStaleReadsAndStartsNoCalls() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("pause.seconds", 6));
-    try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int round = 0; round < Clusters.soak("pauses", 1); round++) {

@@ -40,7 +40,7 @@ final class RelocatableCluster implements AutoCloseable {
             "CLUSTER_TOKEN",
             ServerCluster.TOKEN,
             "SCHEDULED_DB_JVM_OPTIONS",
-            Clusters.JVM_OPTIONS + " " + names.option());
+            Clusters.LOAD_JVM_OPTIONS + " " + names.option());
     cluster = Clusters.inNamespaces(folder, size, settings);
     network = (NamespaceNetwork) cluster.network();
     for (ServerProcess node : cluster.nodes()) {

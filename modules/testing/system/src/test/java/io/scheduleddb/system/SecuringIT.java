@@ -3,7 +3,6 @@ package io.scheduleddb.system;
 import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.trial.Trial;
@@ -22,9 +21,8 @@ class SecuringIT {
   @Test
   void losesNoJobAndRejectsNoClientUntilKeysAreRequired() throws Exception {
     Path key = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator\n");
-    try (ServerCluster cluster =
-        new ServerCluster(
-            Clusters.options(folder, Map.of("CLUSTER_TOKEN", "")), Network.loopback(), 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
+      cluster.nodes().forEach(node -> node.set("CLUSTER_TOKEN", ""));
       cluster.form(WAIT_TIMEOUT);
       try (Trial trial = new Trial(cluster, Clusters.load().withoutAvoiding()).start()) {
         Map<String, String> open =

@@ -222,7 +222,7 @@ class UpgradeIT {
   /// Creates three nodes that reuse the data and ports of this test's previous nodes.
   private ServerCluster cluster(Path image, Map<String, String> settings) {
     Map<String, String> all = new HashMap<>(settings);
-    all.put("SCHEDULED_DB_JVM_OPTIONS", Clusters.JVM_OPTIONS);
+    all.put("SCHEDULED_DB_JVM_OPTIONS", Clusters.LOAD_JVM_OPTIONS);
     return new ServerCluster(new ServerCluster.Options(image, folder, all), network, 3);
   }
 

@@ -29,7 +29,7 @@ class WorkerPoolIT {
 
   @Test
   void drainsItsQueueWhileWorkersAndTheLeaderAreKilled() throws Exception {
-    try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
+    try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       int rounds = Clusters.soak("pool.rounds", 1);
       int expired = 0;
