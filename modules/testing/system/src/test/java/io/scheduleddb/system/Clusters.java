@@ -16,9 +16,7 @@ import io.scheduleddb.testkit.trial.Trial;
 import io.scheduleddb.testkit.trial.TrialReport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 
@@ -138,17 +136,15 @@ final class Clusters {
   /// Transfers leadership to a node and waits until all nodes agree. On a busy machine, the node
   /// can miss its heartbeats and lose the next election, so only a strict run has a single attempt.
   static void lead(ServerCluster cluster, ServerProcess node) throws Exception {
-    List<String> failures = new ArrayList<>();
-    while (failures.size() < (isStrict() ? 1 : 3)) {
+    int attempts = isStrict() ? 1 : 3;
+    for (int attempt = 0; attempt < attempts; attempt++) {
       Response response = new Operator(node.api()).lead(node.node());
-      assertTrue(response.status() == 200 || response.status() == 503, response::toString);
-      ServerProcess leader = cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
-      if (response.status() == 200 && leader == node) {
+      assertEquals(200, response.status(), response.body());
+      if (cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes()) == node) {
         return;
       }
-      failures.add(leader.node() + " leads after " + response);
     }
-    fail("expected " + node.node() + " to lead: " + failures + "\n" + cluster.describe());
+    fail(node.node() + " lost leadership after every transfer:\n" + cluster.describe());
   }
 
   /// Creates a job through a node.
