@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Priority 3 starts while priority 5 waits with the key `k`, beside another execution.
+/// Priority 3 starts while priority 5 waits with the key `k`. Each case adds one more execution.
 class PrioritiesAreStrictTest {
   private static final Instant DUE = Instant.parse("2026-06-01T12:00:00Z");
   private static final Instant EARLIER = DUE.minusSeconds(1);
@@ -35,30 +35,29 @@ class PrioritiesAreStrictTest {
 
   @Test
   void allowsWaitingForAnEarlierEqualOrHigherPriorityOfTheKey() {
-    assertDoesNotThrow(() -> startBesideUnqueued(5, "k", EARLIER));
-    assertDoesNotThrow(() -> startBesideUnqueued(6, "k", EARLIER));
+    assertDoesNotThrow(() -> startWithUnqueued(5, "k", EARLIER));
+    assertDoesNotThrow(() -> startWithUnqueued(6, "k", EARLIER));
   }
 
   @Test
   void rejectsWaitingForALowerPriorityAnotherKeyOrALaterExecution() {
-    assertThrows(BrokenPromiseException.class, () -> startBesideUnqueued(4, "k", EARLIER));
-    assertThrows(BrokenPromiseException.class, () -> startBesideUnqueued(5, "other", EARLIER));
-    assertThrows(
-        BrokenPromiseException.class, () -> startBesideUnqueued(5, "k", DUE.plusSeconds(1)));
+    assertThrows(BrokenPromiseException.class, () -> startWithUnqueued(4, "k", EARLIER));
+    assertThrows(BrokenPromiseException.class, () -> startWithUnqueued(5, "other", EARLIER));
+    assertThrows(BrokenPromiseException.class, () -> startWithUnqueued(5, "k", DUE.plusSeconds(1)));
   }
 
   @Test
   void rejectsWaitingForAnExecutionThatHasStarted() {
     QueueTicket leased = ticket(2, 5, "k", EARLIER, Stage.LEASED);
 
-    assertThrows(BrokenPromiseException.class, () -> startBeside(leased));
+    assertThrows(BrokenPromiseException.class, () -> startWith(leased));
   }
 
-  private static void startBesideUnqueued(int priority, String key, Instant due) {
-    startBeside(ticket(2, priority, key, due, Stage.AHEAD));
+  private static void startWithUnqueued(int priority, String key, Instant due) {
+    startWith(ticket(2, priority, key, due, Stage.AHEAD));
   }
 
-  private static void startBeside(QueueTicket other) {
+  private static void startWith(QueueTicket other) {
     QueueTicket waiting = ticket(1, 5, "k", DUE, Stage.KEY);
     OrderPromise.Start start = new OrderPromise.Start(3, new QueuePlacement("q", 3, null), DUE);
     OrderPromise.Step step =
