@@ -21,8 +21,8 @@
     <module>jlink/jgroups</module>
     <module>jlink/opentelemetry</module>
     <module>modules/api</module>
-    <module>modules/client</module>
-    <module>modules/junit</module>
+    <module>modules/sdks/client</module>
+    <module>modules/sdks/junit</module>
     <module>modules/schedule</module>
     <module>modules/scheduler</module>
     <module>modules/storage</module>
@@ -619,8 +619,8 @@
         </property>
       </activation>
       <modules>
-        <module>modules/outbox</module>
-        <module>modules/spring</module>
+        <module>modules/sdks/outbox</module>
+        <module>modules/sdks/spring</module>
         <module>modules/testing/public-api</module>
         <module>modules/testing/sdk</module>
         <module>modules/testing/sdk-boot4</module>

@@ -95,7 +95,7 @@ export function npmTests() {
   it('installs the same package from a git URL', async () => {
     // A new repository, so that uncommitted changes are tested too.
     const repository = directory('git');
-    for (const file of ['.gitignore', 'LICENSE', 'package.json', 'package-lock.json', 'modules/typescript']) {
+    for (const file of ['.gitignore', 'LICENSE', 'package.json', 'package-lock.json', 'modules/sdks/typescript']) {
       cpSync(`${ROOT}/${file}`, `${repository}/${file}`, {
         recursive: true,
         filter: (path) => !path.endsWith('/target'),
@@ -116,7 +116,7 @@ export function npmTests() {
       return { name, version, main, types, typesVersions, exports, files };
     };
     assert.deepEqual(
-      contents(`${user}/node_modules/scheduled-db`, 'modules/typescript/'),
+      contents(`${user}/node_modules/scheduled-db`, 'modules/sdks/typescript/'),
       contents(`${project}/node_modules/scheduled-db`, ''),
     );
   });

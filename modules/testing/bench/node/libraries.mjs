@@ -14,7 +14,7 @@ import { Queue, Worker } from 'bullmq';
  * @returns {Promise<Library>}
  */
 export async function sdk(url) {
-  const { ScheduledDb } = await import('../../../typescript/target/package/index.js');
+  const { ScheduledDb } = await import('../../../sdks/typescript/target/package/index.js');
   const db = new ScheduledDb({ url, apiKey: '', namespace: 'default', timeoutMs: 60_000 });
   return {
     enqueue: (payload, dueAt) =>

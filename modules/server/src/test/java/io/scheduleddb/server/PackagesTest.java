@@ -152,12 +152,13 @@ class PackagesTest {
     Map<String, Set<Path>> files =
         Stream.of(
                 sources(Path.of("..")),
+                sources(Path.of("../sdks")),
                 sources(Path.of("../testing")),
                 sources(Path.of("../../jlink")))
             .flatMap(List::stream)
             .filter(each -> each.toString().matches(".*/src/(main|test)/java/.*\\.java"))
             .filter(each -> !each.toString().endsWith("-info.java"))
-            .filter(each -> !each.startsWith("../client/src/main"))
+            .filter(each -> !each.startsWith("../sdks/client/src/main"))
             .collect(
                 groupingBy(
                     each -> each.getFileName().toString(),

@@ -78,7 +78,7 @@ final class WorkerProcess implements AutoCloseable {
     String script =
         """
         . "$(dirname "$0")/lib/project.sh" && install_node_packages &&
-        node_modules/.bin/tsc --noCheck --project modules/typescript/tsconfig.package.json --outDir "$1"
+        node_modules/.bin/tsc --noCheck --project modules/sdks/typescript/tsconfig.package.json --outDir "$1"
         """;
     Process compiler =
         new ProcessBuilder("sh", "-c", script, "scripts/test", folder.toString())

@@ -228,7 +228,7 @@ class OutboxIT extends OutboxTestBase {
   void theManualShowsTheShippedTableDefinitions() throws Exception {
     String page = Files.readString(Path.of("../../../docs/sdks/outbox.md"));
     for (String file : List.of("postgresql.sql", "mysql.sql")) {
-      Path ddl = Path.of("../../outbox/src/main/resources/io/scheduleddb/outbox", file);
+      Path ddl = Path.of("../../sdks/outbox/src/main/resources/io/scheduleddb/outbox", file);
       assertTrue(page.contains(Files.readString(ddl)), file);
     }
   }

@@ -28,4 +28,4 @@ for (const entry of ['index', 'testing']) {
   writeFileSync(`${OUTPUT}/${entry}.d.mts`, `export * from './${entry}.js';\n`);
   writeFileSync(`${OUTPUT}/esm/${entry}.d.ts`, `export * from '../${entry}.js';\n`);
 }
-copyFileSync('../../LICENSE', `${OUTPUT}/LICENSE`);
+copyFileSync('../../../LICENSE', `${OUTPUT}/LICENSE`);

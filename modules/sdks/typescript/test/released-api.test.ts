@@ -14,7 +14,7 @@ function currentApi(): string[] {
   const output = `${PACKAGE}target/declarations`;
   rmSync(output, { recursive: true, force: true });
   const options = ['--project', 'tsconfig.package.json', '--emitDeclarationOnly', '--removeComments'];
-  execFileSync(`${PACKAGE}../../node_modules/.bin/tsc`, [...options, '--outDir', output], { cwd: PACKAGE });
+  execFileSync(`${PACKAGE}../../../node_modules/.bin/tsc`, [...options, '--outDir', output], { cwd: PACKAGE });
   const { name, exports } = JSON.parse(readFileSync(`${PACKAGE}package.json`, 'utf8'));
   const entries = Object.keys(exports).map((path) => [name + path.slice(1), basename(exports[path].default, '.js')]);
   const files = readdirSync(output).map((file) => [basename(file, '.d.ts'), readFileSync(`${output}/${file}`, 'utf8')]);

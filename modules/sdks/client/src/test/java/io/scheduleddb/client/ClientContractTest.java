@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the fields that the client sets with the server's OpenAPI file. */
 class ClientContractTest {
-  private static final Path CONTRACT = Path.of("../web/src/main/resources/META-INF/openapi.yaml");
+  private static final Path CONTRACT = Path.of("../../web/src/main/resources/META-INF/openapi.yaml");
   private static final Pattern SCHEMA = Pattern.compile("(?ms)^    JobRequest:$(.*?)^    \\w");
   private static final Pattern FIELD = Pattern.compile("(?m)^        (\\w+):");
 

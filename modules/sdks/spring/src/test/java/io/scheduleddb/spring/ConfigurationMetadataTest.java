@@ -38,7 +38,7 @@ class ConfigurationMetadataTest {
       described.put(name, Objects.toString(property.value("defaultValue"), ""));
     }
     assertEquals(defaults, described);
-    String page = Files.readString(Path.of("../../docs/sdks/spring.md"));
+    String page = Files.readString(Path.of("../../../docs/sdks/spring.md"));
     defaults.forEach((name, value) ->
         assertTrue(
             page.contains("| `" + name + "` | " + (value.isEmpty() ? " |" : "`" + value + "`")),

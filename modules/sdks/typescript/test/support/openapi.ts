@@ -44,7 +44,7 @@ export interface Operation {
 }
 
 const file: { paths: Record<string, Record<string, Operation>>; components: { schemas: Record<string, Schema> } } =
-  parse(readFileSync(`${PACKAGE}../web/src/main/resources/META-INF/openapi.yaml`, 'utf8'));
+  parse(readFileSync(`${PACKAGE}../../web/src/main/resources/META-INF/openapi.yaml`, 'utf8'));
 
 export const schemas = file.components.schemas;
 

@@ -3,5 +3,5 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { PACKAGE } from './openapi.js';
 import { renderAllSchemaTypes } from './schema-types.js';
 
-mkdirSync(`${PACKAGE}../web/target`, { recursive: true });
-writeFileSync(`${PACKAGE}../web/target/api-types.d.ts`, renderAllSchemaTypes());
+mkdirSync(`${PACKAGE}../../web/target`, { recursive: true });
+writeFileSync(`${PACKAGE}../../web/target/api-types.d.ts`, renderAllSchemaTypes());

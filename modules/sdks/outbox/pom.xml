@@ -6,7 +6,7 @@
     <groupId>io.scheduleddb</groupId>
     <artifactId>scheduled-db</artifactId>
     <version>1.2.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>outbox</artifactId>
   <name>Scheduled-DB :: outbox</name>

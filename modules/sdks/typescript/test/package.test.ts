@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { TestNode } from '../src/testing.js';
 import { PACKAGE } from './support/openapi.js';
 
-const read = (name: string) => readFileSync(`${PACKAGE}../../docs/${name}.md`, 'utf8');
+const read = (name: string) => readFileSync(`${PACKAGE}../../../docs/${name}.md`, 'utf8');
 const page = read('sdks/typescript');
 const blocks = (language: string, text = page) =>
   [...text.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map((match) => match[1] as string);
@@ -33,8 +33,8 @@ describe('the package', () => {
     assert.ok(page.includes(archive), archive);
     await run('npm', 'install', '--offline', '--no-audit', `./${archive}`);
     assert.deepEqual(readdirSync(join(project, 'node_modules')), ['.package-lock.json', 'scheduled-db']);
-    symlinkSync(`${PACKAGE}../../node_modules/@opentelemetry`, join(project, 'node_modules/@opentelemetry'));
-    symlinkSync(`${PACKAGE}../../node_modules/zod`, join(project, 'node_modules/zod'));
+    symlinkSync(`${PACKAGE}../../../node_modules/@opentelemetry`, join(project, 'node_modules/@opentelemetry'));
+    symlinkSync(`${PACKAGE}../../../node_modules/zod`, join(project, 'node_modules/zod'));
   });
   after(() => rmSync(project, { recursive: true }));
 
@@ -87,17 +87,17 @@ describe('the package', () => {
   });
 
   it('runs the fan-out example', async () => {
-    cpSync(`${PACKAGE}../../examples/fan-out`, project, { recursive: true });
+    cpSync(`${PACKAGE}../../../examples/fan-out`, project, { recursive: true });
     assert.match(await run('node', '--test-reporter=tap', 'billing.test.mjs'), /^# pass 1$/m);
   });
 
   it('has types with which the examples compile in strict mode', async () => {
-    symlinkSync(`${PACKAGE}../../node_modules/@types`, join(project, 'node_modules/@types'));
+    symlinkSync(`${PACKAGE}../../../node_modules/@types`, join(project, 'node_modules/@types'));
     blocks('ts', page + read('../README') + read('sdks/observing-handlers') + read('guides/resumable-jobs')).forEach(
       (code, index) => write(`example-${index}.ts`, code),
     );
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
     write('tsconfig.json', JSON.stringify({ compilerOptions }));
-    await run(`${PACKAGE}../../node_modules/.bin/tsc`);
+    await run(`${PACKAGE}../../../node_modules/.bin/tsc`);
   });
 });
