@@ -41,7 +41,8 @@ final class Train {
         "-XX:-AOTRecordTraining -XX:AOTCacheOutput="
             + written
             + " -m io.scheduleddb.server/io.scheduleddb.server.AotTraining";
-    Map<String, String> settings = Map.of("SLOT_GAP", "1s");
+    // The limit exceeds every disk, because training stores little and needs no headroom.
+    Map<String, String> settings = Map.of("SLOT_GAP", "1s", "QUEUE_STORAGE_LIMIT", "1000000TB");
     try (ServerCluster cluster =
         new ServerCluster(
             new ServerCluster.Options(image, folder, settings), Network.loopback(), 1)) {

@@ -17,6 +17,7 @@ groups:
         expr: |
           scheduled_db_disk_used_ratio > 0.9 * scheduled_db_disk_limit_ratio
           and scheduled_db_disk_limit_ratio > 0
+          unless scheduled_db_disk_limit_usage_ratio <= 0.9
         for: 10m
         labels:
           severity: warning
@@ -43,6 +44,10 @@ groups:
         expr: |
           (0.95 - scheduled_db_disk_used_ratio) / (deriv(scheduled_db_disk_used_ratio[1h]) > 0) < 6 * 3600
           and scheduled_db_disk_used_ratio > 0.5
+          unless (
+            scheduled_db_disk_limit_usage_ratio <= 0.9
+            and predict_linear(scheduled_db_disk_used_ratio[1h], 6 * 3600) < scheduled_db_disk_limit_ratio
+          )
         for: 15m
         labels:
           severity: critical

@@ -27,6 +27,38 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="ScheduledDbDiskNearLimit"}', value: 1}
+  - name: other programs fill most of a large disk, but plenty of space is free
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.96+0.000001x200'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.999x200'}
+      - {series: 'scheduled_db_disk_limit_usage_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.01x200'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples: []
+  - name: other programs leave too little space on a large disk
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.9987x15'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.999x15'}
+      - {series: 'scheduled_db_disk_limit_usage_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.93x15'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDiskNearLimit"}', value: 1}
+  - name: other programs will fill a large disk in three hours
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.8+0.001x50'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.999x50'}
+      - {series: 'scheduled_db_disk_limit_usage_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.01x50'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDiskFullSoon"}', value: 1}
   - name: a node that doesn't serve yet has no limit
     interval: 1m
     input_series:

@@ -379,7 +379,12 @@ final class Node implements AutoCloseable {
     JobStore.Size size = store.reader().size();
     DiskCapacity.Look now = disk.look();
     return new NodeServices.Storage(
-        size.total(), size.log(), now.used(), now.limit(), now.shortage() != null);
+        size.total(),
+        size.log(),
+        now.used(),
+        now.limit(),
+        now.limitUsage(),
+        now.shortage() != null);
   }
 
   int httpPort() {

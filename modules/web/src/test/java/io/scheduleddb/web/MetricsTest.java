@@ -136,6 +136,7 @@ final class MetricsTest {
             Map.entry("scheduled_db_storage_wal_bytes", 1024.0),
             Map.entry("scheduled_db_disk_used_ratio", 0.25),
             Map.entry("scheduled_db_disk_limit_ratio", 0.8),
+            Map.entry("scheduled_db_disk_limit_usage_ratio", 0.3125),
             Map.entry("scheduled_db_storage_full", 0.0)));
   }
 

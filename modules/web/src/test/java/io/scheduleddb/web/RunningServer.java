@@ -54,7 +54,7 @@ public final class RunningServer implements AutoCloseable {
   public static final String TOKEN = "a token for tests";
 
   public static final NodeServices.Storage STORAGE =
-      new NodeServices.Storage(4096, 1024, 0.25, 0.8, false);
+      new NodeServices.Storage(4096, 1024, 0.25, 0.8, 0.3125, false);
 
   public final StubCluster cluster = new StubCluster();
 

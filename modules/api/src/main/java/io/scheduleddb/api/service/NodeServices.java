@@ -45,7 +45,14 @@ public record NodeServices(
   /// @param walBytes the size of the write-ahead log
   /// @param diskUsed the fraction of the disk in use, 0 to 1
   /// @param diskLimit the fraction at which new jobs are rejected, 0 to 1
+  /// @param limitUsage the used fraction of that limit, without the files of other programs that
+  ///   the default limit disregards
   /// @param full whether that limit has been reached
   public record Storage(
-      long bytes, long walBytes, double diskUsed, double diskLimit, boolean full) {}
+      long bytes,
+      long walBytes,
+      double diskUsed,
+      double diskLimit,
+      double limitUsage,
+      boolean full) {}
 }

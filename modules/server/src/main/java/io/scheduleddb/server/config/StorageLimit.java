@@ -6,10 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /// The usage of the `DATA_DIR` disk at which new jobs are refused, as a percentage or a size.
 ///
+/// A configured limit applies to the whole disk. The default also requires a shortage of free
+/// space, because a fifth of a large shared disk is far more than a small store needs.
+///
 /// @param percent 1 to 99, or 0 if the limit is a size
 /// @param bytes the size, or 0 if the limit is a percentage
-public record StorageLimit(int percent, long bytes) {
-  static final StorageLimit DEFAULT = new StorageLimit(80, 0);
+/// @param isDefault whether the limit is reached only if free space is short too
+public record StorageLimit(int percent, long bytes, boolean isDefault) {
+  public static final StorageLimit DEFAULT = new StorageLimit(80, 0, true);
+
+  /// The free space that the default limit requires in addition to a copy of the store. It holds
+  /// the logs and the writes that are always accepted.
+  private static final long HEADROOM_BYTES = 1L << 30;
 
   /// The allowed values, for error messages.
   static final String SHAPE =
@@ -19,11 +27,11 @@ public record StorageLimit(int percent, long bytes) {
   private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(MB|GB|TB)");
 
   /// Returns the parsed limit, or null if `text` is invalid.
-  static @Nullable StorageLimit parse(String text) {
+  public static @Nullable StorageLimit parse(String text) {
     Matcher percent = PERCENT.matcher(text);
     if (percent.matches()) {
       int part = Integer.parseInt(percent.group(1));
-      return part == 0 ? null : new StorageLimit(part, 0);
+      return part == 0 ? null : new StorageLimit(part, 0, false);
     }
     Matcher size = SIZE.matcher(text);
     if (!size.matches()) {
@@ -37,31 +45,53 @@ public record StorageLimit(int percent, long bytes) {
         };
     long number = Long.parseLong(size.group(1));
     boolean fits = number > 0 && number <= Long.MAX_VALUE >> shift;
-    return fits ? new StorageLimit(0, number << shift) : null;
+    return fits ? new StorageLimit(0, number << shift, false) : null;
   }
 
-  /// Returns the limit as a fraction, 0 to 1, of a disk of `total` bytes. A limit larger than the
-  /// disk is never reached.
-  public double part(long total) {
-    if (percent > 0) {
-      return percent / 100.0;
-    }
-    return total <= 0 ? 0 : Math.min(1, (double) bytes / total);
-  }
-
-  /// Returns a message for the client if the limit is reached, otherwise null.
+  /// Applies the limit to a disk. All arguments are in bytes.
   ///
-  /// @param used the used space in bytes
-  /// @param total the size of the disk in bytes
-  public @Nullable String exceeded(long used, long total) {
-    if (percent > 0) {
-      long part = total <= 0 ? 0 : used * 100 / total;
-      return part < percent
-          ? null
-          : "limit: %d %% of the disk, current: %d %%".formatted(percent, part);
+  /// @param total the size of the disk, which must be positive
+  /// @param used the space that the node and other programs use
+  /// @param copy the space that a copy of the store would take
+  public Usage usage(long total, long used, long copy) {
+    if (percent == 0) {
+      long limit = Math.min(bytes, total);
+      String excess =
+          used < bytes
+              ? null
+              : "limit: %d MB on the disk, current: %d MB".formatted(bytes >> 20, used >> 20);
+      return new Usage(limit, limit, used, excess);
     }
-    return used < bytes
-        ? null
-        : "limit: %d MB on the disk, current: %d MB".formatted(bytes >> 20, used >> 20);
+    long free = total - used;
+    long needed = copy + HEADROOM_BYTES;
+    // The smallest disk on which the percentage leaves the needed space free. Other programs' files
+    // count only as far as they would fit on such a disk.
+    long sufficient = isDefault ? Math.min(total, needed * 100 / (100 - percent)) : total;
+    long counted = Math.clamp(free + copy, sufficient, total);
+    String excess = null;
+    if ((counted - free) * 100 / counted >= percent) {
+      excess = "limit: %d %% of the disk, current: %d %%".formatted(percent, used * 100 / total);
+      if (sufficient < total) {
+        excess +=
+            ", and only %d MB of the required %d MB are free".formatted(free >> 20, needed >> 20);
+      }
+    }
+    double part = percent / 100.0;
+    return new Usage(
+        total - sufficient + sufficient * part, counted * part, counted - free, excess);
+  }
+
+  /// How much of the limit a disk has used.
+  ///
+  /// @param limitBytes the usage of the whole disk at which new jobs are refused
+  /// @param countedLimitBytes the same without the files of other programs that don't count
+  /// @param countedBytes the current usage without those files
+  /// @param excess a message for the client if the limit is reached
+  public record Usage(
+      double limitBytes, double countedLimitBytes, long countedBytes, @Nullable String excess) {
+    /// Returns the used fraction of the limit, which is 1 or more if the limit is reached.
+    public double fraction() {
+      return countedBytes / countedLimitBytes;
+    }
   }
 }

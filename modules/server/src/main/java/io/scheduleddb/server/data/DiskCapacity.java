@@ -22,7 +22,7 @@ public final class DiskCapacity implements Capacity {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   /// Disk pressure, which triggers early purging, begins and ends at these fractions of the limit.
-  /// With the default limit, it begins when the disk is 70% full and ends below 68%.
+  /// With a limit of 80%, it begins when the disk is 70% full and ends below 68%.
   private static final double PRESSURE_BEGINS = 0.875;
 
   private static final double PRESSURE_ENDS = 0.85;
@@ -46,24 +46,37 @@ public final class DiskCapacity implements Capacity {
 
   private final Supplier<Footprint> footprint;
   private final Supplier<StoreContents> contents;
-  private final FileStore disk;
+  private final Disk disk;
   private final StorageLimit limit;
   private final InstantSource clock;
-  private volatile Look latest = new Look(Instant.EPOCH, 0, 0, null, false, Long.MAX_VALUE);
+  private volatile Look latest = Look.unknown(Instant.EPOCH, null, Long.MAX_VALUE);
+
+  /// Measures a file system.
+  interface Disk {
+    Space measure() throws IOException;
+  }
+
+  record Space(long totalBytes, long freeBytes) {}
 
   /// A measurement.
   ///
   /// @param used the fraction of the disk in use, 0 to 1
   /// @param limit the fraction at which new jobs are refused
+  /// @param limitUsage see [StorageLimit.Usage#fraction]
   /// @param shortage see [Capacity#shortage]
   /// @param pressure see [Capacity#isUnderPressure]
   public record Look(
       Instant at,
       double used,
       double limit,
+      double limitUsage,
       @Nullable String shortage,
       boolean pressure,
-      long limitBytes) {}
+      long limitBytes) {
+    private static Look unknown(Instant at, @Nullable String shortage, long limitBytes) {
+      return new Look(at, 0, 0, 0, shortage, false, limitBytes);
+    }
+  }
 
   /// How the data directory uses the disk.
   ///
@@ -83,15 +96,29 @@ public final class DiskCapacity implements Capacity {
       InstantSource clock,
       Supplier<Footprint> footprint,
       Supplier<StoreContents> contents) {
-    this.contents = contents;
+    this(diskOf(directory), limit, clock, footprint, contents);
+  }
+
+  DiskCapacity(
+      Disk disk,
+      StorageLimit limit,
+      InstantSource clock,
+      Supplier<Footprint> footprint,
+      Supplier<StoreContents> contents) {
+    this.disk = disk;
+    this.limit = limit;
+    this.clock = clock;
     this.footprint = footprint;
+    this.contents = contents;
+  }
+
+  private static Disk diskOf(Path directory) {
     try {
-      this.disk = Files.getFileStore(directory);
+      FileStore store = Files.getFileStore(directory);
+      return () -> new Space(store.getTotalSpace(), store.getUsableSpace());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the disk usage of " + directory, e);
     }
-    this.limit = limit;
-    this.clock = clock;
   }
 
   @Override
@@ -123,43 +150,50 @@ public final class DiskCapacity implements Capacity {
 
   private Look lookAt(Instant now) {
     try {
-      return assess(now, disk.getTotalSpace(), disk.getUsableSpace());
+      Space space = disk.measure();
+      // Some network file systems report no size.
+      return space.totalBytes <= 0
+          ? Look.unknown(now, null, Long.MAX_VALUE)
+          : assess(now, space.totalBytes, space.freeBytes);
     } catch (IOException e) {
-      return new Look(
-          now, 0, 0, "cannot read disk usage: " + e.getMessage(), false, latest.limitBytes);
+      return Look.unknown(now, "cannot read disk usage: " + e.getMessage(), latest.limitBytes);
     }
   }
 
   private Look assess(Instant now, long total, long free) {
     Footprint own = footprint.get();
     long used = Math.max(0, total - free - own.reusableBytes);
-    String shortage = limit.exceeded(used, total);
-    double limitBytes = limit.part(total) * total;
+    // A copy in progress already takes the space that is kept for it.
+    StorageLimit.Usage usage =
+        limit.usage(total, used, Math.max(0, own.storeBytes - own.temporaryBytes));
+    String shortage = usage.excess();
     long kept =
         shortage == null
             ? MIN_FREE_BYTES
-            : Math.clamp((long) (total - limitBytes) / 4, MIN_KEPT_BYTES, MAX_KEPT_BYTES);
-    if (total > 0 && free < kept) {
+            : Math.clamp((long) (total - usage.limitBytes()) / 4, MIN_KEPT_BYTES, MAX_KEPT_BYTES);
+    if (free < kept) {
       shortage =
           (shortage == null ? "" : shortage + "; ") + FULL + ": " + (free >> 10) + " KB are free";
     }
     // The contents are requested before the limit, so that the first refusal can name them.
-    if (shortage != null || used >= limitBytes * PRESSURE_BEGINS) {
+    if (shortage != null || usage.fraction() >= PRESSURE_BEGINS) {
       StoreContents known = contents.get();
       shortage =
           shortage == null ? null : shortage + ". " + SpaceAdvice.of(used, own.storeBytes, known);
     }
-    double threshold = limitBytes * (latest.pressure ? PRESSURE_ENDS : PRESSURE_BEGINS);
+    StorageLimit.Usage lasting =
+        limit.usage(total, Math.max(0, used - own.temporaryBytes), own.storeBytes);
     boolean pressure =
-        total > 0
-            && used - own.temporaryBytes >= threshold
-            && (own.storeBytes >= limitBytes * SIGNIFICANT_STORE || free < SCARCE_BYTES);
+        lasting.fraction() >= (latest.pressure ? PRESSURE_ENDS : PRESSURE_BEGINS)
+            && (own.storeBytes >= lasting.countedLimitBytes() * SIGNIFICANT_STORE
+                || free < SCARCE_BYTES);
     return new Look(
         now,
-        total <= 0 ? 0 : (double) used / total,
-        limit.part(total),
+        (double) used / total,
+        usage.limitBytes() / total,
+        usage.fraction(),
         shortage,
         pressure,
-        total <= 0 ? Long.MAX_VALUE : (long) limitBytes);
+        (long) usage.limitBytes());
   }
 }

@@ -115,7 +115,7 @@ final class DevInstance implements AutoCloseable {
 
   private NodeServices.Storage storage() {
     JobStore.Size size = store.reader().size();
-    return new NodeServices.Storage(size.total(), size.log(), 0, 1, false);
+    return new NodeServices.Storage(size.total(), size.log(), 0, 1, 0, false);
   }
 
   /// Stops the scheduler, but leaves the store open for the requests that are still reading it.

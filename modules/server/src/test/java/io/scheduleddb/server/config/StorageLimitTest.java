@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StorageLimitTest {
   @Test
   void isAPartOfTheDiskOrASize() {
-    assertEquals(new StorageLimit(1, 0), StorageLimit.parse("1%"));
-    assertEquals(new StorageLimit(99, 0), StorageLimit.parse("99 %"));
-    assertEquals(new StorageLimit(0, 3L << 20), StorageLimit.parse("3MB"));
-    assertEquals(new StorageLimit(0, 20L << 30), StorageLimit.parse("20 GB"));
-    assertEquals(new StorageLimit(0, 8_388_607L << 40), StorageLimit.parse("8388607TB"));
+    assertEquals(new StorageLimit(1, 0, false), StorageLimit.parse("1%"));
+    assertEquals(new StorageLimit(99, 0, false), StorageLimit.parse("99 %"));
+    assertEquals(new StorageLimit(0, 3L << 20, false), StorageLimit.parse("3MB"));
+    assertEquals(new StorageLimit(0, 20L << 30, false), StorageLimit.parse("20 GB"));
+    assertEquals(new StorageLimit(0, 8_388_607L << 40, false), StorageLimit.parse("8388607TB"));
   }
 
   /// The last values overflow a `long` byte count.
@@ -42,19 +42,23 @@ class StorageLimitTest {
 
   @Test
   void isExceededOnceItIsReached() {
-    StorageLimit part = new StorageLimit(80, 0);
-    assertNull(part.exceeded(7_999, 10_000));
-    assertEquals("limit: 80 % of the disk, current: 80 %", part.exceeded(8_000, 10_000));
-    StorageLimit size = new StorageLimit(0, 2 << 20);
-    assertNull(size.exceeded((2 << 20) - 1, 10 << 20));
-    assertEquals("limit: 2 MB on the disk, current: 3 MB", size.exceeded(3 << 20, 10 << 20));
+    StorageLimit part = new StorageLimit(80, 0, false);
+    assertNull(part.usage(10_000, 7_999, 0).excess());
+    assertEquals("limit: 80 % of the disk, current: 80 %", part.usage(10_000, 8_000, 0).excess());
+    StorageLimit size = new StorageLimit(0, 2 << 20, false);
+    assertNull(size.usage(10 << 20, (2 << 20) - 1, 0).excess());
+    assertEquals(
+        "limit: 2 MB on the disk, current: 3 MB", size.usage(10 << 20, 3 << 20, 0).excess());
   }
 
   @Test
-  void isAPartOfTheDiskAlsoWhenGivenAsASize() {
-    assertEquals(0.8, new StorageLimit(80, 0).part(10_000));
-    assertEquals(0.25, new StorageLimit(0, 1 << 20).part(4 << 20));
-    assertEquals(1, new StorageLimit(0, 8 << 20).part(4 << 20), "never reached");
+  void isAtMostTheSizeOfTheDisk() {
+    assertEquals(8_000, new StorageLimit(80, 0, false).usage(10_000, 0, 0).limitBytes());
+    assertEquals(1 << 20, new StorageLimit(0, 1 << 20, false).usage(4 << 20, 0, 0).limitBytes());
+    assertEquals(
+        4 << 20,
+        new StorageLimit(0, 8 << 20, false).usage(4 << 20, 0, 0).limitBytes(),
+        "never reached");
   }
 
   @Test

@@ -8,95 +8,172 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.server.config.StorageLimit;
 import io.scheduleddb.server.data.DiskCapacity.Footprint;
+import io.scheduleddb.server.data.DiskCapacity.Look;
+import io.scheduleddb.server.data.DiskCapacity.Space;
 import io.scheduleddb.storage.StoreContents;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskCapacityTest {
-  @Test
-  void isShortOnceTheLimitIsReached(@TempDir Path directory) {
-    InstantSource clock = InstantSource.system();
-    assertNotNull(
-        new DiskCapacity(
-                directory,
-                new StorageLimit(0, 1),
-                clock,
-                () -> Footprint.NONE,
-                () -> StoreContents.UNKNOWN)
-            .shortage());
-    assertNull(
-        new DiskCapacity(
-                directory,
-                new StorageLimit(0, Long.MAX_VALUE),
-                clock,
-                () -> Footprint.NONE,
-                () -> StoreContents.UNKNOWN)
-            .shortage());
+  private static final long MB = 1 << 20;
+  private static final long GB = 1 << 30;
+  private static final StorageLimit EIGHTY_PERCENT = StorageLimit.parse("80%");
+
+  private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+  private Space space;
+  private Footprint footprint;
+  private StoreContents contents = StoreContents.UNKNOWN;
+
+  @ParameterizedTest
+  @CsvSource({
+    // The disk, its free space and the store in MB; whether it is under pressure, and full.
+    "20480, 3481, 0, false, false",
+    "51200, 5120, 0, false, false",
+    "1048576, 153600, 0, false, false",
+    "1048576, 153600, 61440, false, false",
+    "1048576, 4700, 2048, false, false",
+    "1048576, 4500, 2048, true, false",
+    "1048576, 3000, 2048, true, true",
+    "1048576, 1100, 1, false, false",
+    "1048576, 1000, 1, false, true",
+    "1048576, 200, 1, true, true",
+    "102400, 30000, 72000, true, false",
+    "102400, 20000, 82000, true, true",
+    "102400, 40000, 62000, false, false",
+    "1024, 310, 600, false, false",
+    "1024, 300, 600, true, false",
+    "1024, 204, 700, true, true",
+  })
+  void theDefaultLimitNeedsBothAFullDiskAndLittleFreeSpace(
+      long total, long free, long store, boolean pressure, boolean full) {
+    Look look = look(StorageLimit.DEFAULT, total * MB, free * MB, new Footprint(store * MB, 0, 0));
+    assertEquals(pressure, look.pressure());
+    assertEquals(full, look.shortage() != null, look.shortage());
   }
 
   @Test
-  void measuresDiskUsage(@TempDir Path directory) throws IOException {
-    DiskCapacity.Look look =
-        new DiskCapacity(
-                directory,
-                new StorageLimit(80, 0),
-                InstantSource.system(),
-                () -> Footprint.NONE,
-                () -> StoreContents.UNKNOWN)
-            .look();
-    FileStore disk = Files.getFileStore(directory);
-    double used = 1 - (double) disk.getUsableSpace() / disk.getTotalSpace();
-    assertEquals(used, look.used(), 0.05);
+  void anExplicitLimitAppliesHoweverMuchSpaceIsFree() {
+    Look look = look(EIGHTY_PERCENT, 1000 * GB, 150 * GB, Footprint.NONE);
+    assertTrue(look.shortage().startsWith("limit: 80 % of the disk, current: 85 %. "));
     assertEquals(0.8, look.limit());
-  }
-
-  /// Returns a view of the real disk whose limit is what is in use now, times `factor`.
-  private static DiskCapacity limited(Path directory, double factor, Footprint footprint)
-      throws IOException {
-    StorageLimit limit = new StorageLimit(0, (long) (used(directory) * factor));
-    return new DiskCapacity(
-        directory, limit, InstantSource.system(), () -> footprint, () -> StoreContents.UNKNOWN);
-  }
-
-  private static long used(Path directory) throws IOException {
-    FileStore disk = Files.getFileStore(directory);
-    return disk.getTotalSpace() - disk.getUsableSpace();
+    assertNotNull(look(StorageLimit.parse("20GB"), 1000 * GB, 980 * GB, Footprint.NONE).shortage());
+    assertNull(look(StorageLimit.parse("21GB"), 1000 * GB, 980 * GB, Footprint.NONE).shortage());
   }
 
   @Test
-  void freePagesOfTheStoreCountAsFreeSpace(@TempDir Path directory) throws IOException {
-    assertNotNull(limited(directory, 0.8, Footprint.NONE).shortage());
-    assertNull(limited(directory, 0.8, new Footprint(0, used(directory) / 2, 0)).shortage());
+  void onSmallVolumesTheDefaultIsEightyPercent() {
+    Random random = new Random(1);
+    for (int i = 0; i < 1_000; i++) {
+      long total = random.nextLong(64 * MB, 5 * GB);
+      long free = random.nextLong(total);
+      long used = total - free;
+      var own =
+          new Footprint(
+              random.nextLong(used), random.nextLong(used) / 4, random.nextLong(used) / 4);
+      assertEquals(
+          look(EIGHTY_PERCENT, total, free, own), look(StorageLimit.DEFAULT, total, free, own));
+    }
   }
 
   @Test
-  void onlyLastingDataOfASignificantStoreCausesPressure(@TempDir Path directory)
-      throws IOException {
-    long half = used(directory) / 2;
-    assertTrue(limited(directory, 1, new Footprint(half, 0, 0)).isUnderPressure());
-    assertFalse(limited(directory, 1, new Footprint(half, 0, half)).isUnderPressure());
-    assertFalse(limited(directory, 1, new Footprint(1_000, 0, 0)).isUnderPressure());
+  void theMetricsAgreeWithTheRefusals() {
+    Random random = new Random(2);
+    for (int i = 0; i < 1_000; i++) {
+      long total = GB << random.nextInt(14);
+      long free = 8 * MB + (random.nextLong(total / 2) >> random.nextInt(12));
+      long store = random.nextLong(total - free) >> random.nextInt(20);
+      Look look = look(StorageLimit.DEFAULT, total, free, new Footprint(store, 0, 0));
+      assertEquals(look.shortage() != null, look.used() >= look.limit(), look.toString());
+      assertEquals(look.shortage() != null, look.limitUsage() >= 1, look.toString());
+    }
   }
 
   @Test
-  void aShortageNamesWhatTakesTheSpaceAndHowToFreeIt(@TempDir Path directory) {
-    StoreContents contents = new StoreContents(0, 1, 30 << 20, 40 << 20, 2);
+  void aRefusalOnALargeDiskStatesTheFreeSpaceThatIsRequired() {
     String shortage =
-        new DiskCapacity(
-                directory,
-                new StorageLimit(0, 1),
-                InstantSource.system(),
-                () -> Footprint.NONE,
-                () -> contents)
-            .shortage();
+        look(StorageLimit.DEFAULT, 100 * GB, 900 * MB, new Footprint(6 * MB, 0, 0)).shortage();
+    assertTrue(
+        shortage.contains("99 %, and only 900 MB of the required 1030 MB are free"), shortage);
+  }
+
+  @Test
+  void aBackupMayUseTheSpaceThatIsKeptForACopy() {
+    Look look = look(StorageLimit.DEFAULT, 1000 * GB, 7 * GB, new Footprint(10 * GB, 0, 10 * GB));
+    assertNull(look.shortage());
+    assertFalse(look.pressure());
+  }
+
+  @Test
+  void pressureEndsOnlyWithSomeMoreFreeSpaceThanItBeganWith() {
+    DiskCapacity capacity = capacity(StorageLimit.DEFAULT);
+    footprint = new Footprint(9 * GB, 0, 0);
+    assertFalse(isUnderPressure(capacity, 15_500 * MB));
+    assertTrue(isUnderPressure(capacity, 15_000 * MB));
+    assertTrue(isUnderPressure(capacity, 16_000 * MB));
+    assertFalse(isUnderPressure(capacity, 16_500 * MB));
+  }
+
+  @Test
+  void freePagesOfTheStoreCountAsFreeSpace() {
+    assertNotNull(look(StorageLimit.DEFAULT, GB, 150 * MB, Footprint.NONE).shortage());
+    assertNull(look(StorageLimit.DEFAULT, GB, 150 * MB, new Footprint(0, 100 * MB, 0)).shortage());
+  }
+
+  @Test
+  void onlyLastingDataOfASignificantStoreCausesPressure() {
+    assertTrue(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 0)).pressure());
+    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 4 * GB)).pressure());
+    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(1_000, 0, 0)).pressure());
+  }
+
+  @Test
+  void aFileSystemThatReportsNoSizeHasRoom() {
+    assertNull(look(StorageLimit.DEFAULT, 0, 0, Footprint.NONE).shortage());
+  }
+
+  @Test
+  void aShortageNamesWhatTakesTheSpaceAndHowToFreeIt() {
+    contents = new StoreContents(0, 1, 30 << 20, 40 << 20, 2);
+    String shortage = look(StorageLimit.DEFAULT, GB, 100 * MB, Footprint.NONE).shortage();
     assertTrue(
         shortage.matches(
             "limit: .*idempotency keys, 40 MB .*audit records, 30 MB .shorten AUDIT_RETENTION.*"),
         shortage);
+  }
+
+  @Test
+  void measuresTheDiskOfTheDirectory(@TempDir Path directory) throws IOException {
+    var capacity =
+        new DiskCapacity(
+            directory,
+            EIGHTY_PERCENT,
+            InstantSource.system(),
+            () -> Footprint.NONE,
+            () -> contents);
+    assertEquals(Files.getFileStore(directory).getTotalSpace() * 0.8, capacity.limitBytes(), GB);
+  }
+
+  private boolean isUnderPressure(DiskCapacity capacity, long free) {
+    now = now.plusSeconds(1);
+    space = new Space(1000 * GB, free);
+    return capacity.isUnderPressure();
+  }
+
+  private Look look(StorageLimit limit, long total, long free, Footprint own) {
+    space = new Space(total, free);
+    footprint = own;
+    return capacity(limit).look();
+  }
+
+  private DiskCapacity capacity(StorageLimit limit) {
+    return new DiskCapacity(() -> space, limit, () -> now, () -> footprint, () -> contents);
   }
 }

@@ -30,8 +30,7 @@ final class MonitoredCluster implements AutoCloseable {
   private final Receiver receiver = new Receiver();
 
   MonitoredCluster(Path folder) throws Exception {
-    // The test must pass however full the machine's disk is.
-    Map<String, String> settings = Map.of("QUEUE_STORAGE_LIMIT", "99%", "SLOT_GAP", "1s");
+    Map<String, String> settings = Map.of("SLOT_GAP", "1s");
     cluster = new ServerCluster(Clusters.options(folder, settings), Network.loopback(), 3);
     try {
       // Form the cluster before scraping it, because it rejects requests until then.

@@ -155,6 +155,10 @@ public final class Gauges {
         "Fraction of the disk in use at which new jobs are rejected",
         n -> n.storage().diskLimit());
     add(
+        "scheduled_db_disk_limit_usage_ratio",
+        "Fraction of the storage limit in use; new jobs are rejected at 1",
+        n -> n.storage().limitUsage());
+    add(
         "scheduled_db_storage_full",
         "1 if new jobs are rejected because this node's disk is full",
         n -> n.storage().full() ? 1 : 0);
