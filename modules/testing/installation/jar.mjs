@@ -31,8 +31,8 @@ export function jarTests() {
     await awaitText(`${node.url}/`, /<html/);
     assert.deepEqual(await node.stop(), [0, null]);
 
-    for (const file of ['scripts/run', 'scripts/lib/project.sh', 'pom.xml', 'jlink/README.md', 'modules/README.md']) {
-      cpSync(`${ROOT}/${file}`, `${home}/${file}`);
+    for (const file of ['scripts', 'pom.xml', 'jlink/README.md', 'modules/README.md']) {
+      cpSync(`${ROOT}/${file}`, `${home}/${file}`, { recursive: true });
     }
     cpSync(JAR, `${home}/target/scheduled-db.jar`);
     writeFileSync(`${home}/uname`, '#!/bin/sh\necho Darwin\n', { mode: 0o755 });
