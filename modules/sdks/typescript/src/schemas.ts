@@ -498,8 +498,19 @@ export interface Problem {
    * `/problems/lease-ended`, `/problems/dependency-cycle`
    */
   type: '/problems/invalid-request' | '/problems/unauthorized' | '/problems/forbidden' | '/problems/not-found' | '/problems/method-not-allowed' | '/problems/conflict' | '/problems/precondition-failed' | '/problems/too-large' | '/problems/unsupported-media-type' | '/problems/key-reused' | '/problems/limited' | '/problems/internal' | '/problems/unavailable' | '/problems/not-upgraded' | '/problems/capacity' | '/problems/lease-not-found' | '/problems/lease-ended' | '/problems/dependency-cycle' | (string & {});
+  /**
+   * Identifies the problem for programs. Nodes before 1.3 omit it. The specific codes are `api_keys_disabled`,
+   * `scope_missing`, `namespace_not_allowed`, `host_not_allowed`, `job_not_found`, `namespace_not_found`, `job_exists`,
+   * `job_finished`, `job_purged`, `job_deleted`, `unique_key_held`, `too_many_open_executions`, `max_jobs_reached`,
+   * `max_bytes_reached`, `create_rate_reached`. Any other problem has the general code of its type, until a later
+   * release gives it a specific one: `invalid_request`, `unauthorized`, `forbidden`, `not_found`, `method_not_allowed`,
+   * `conflict`, `precondition_failed`, `too_large`, `unsupported_media_type`, `key_reused`, `limited`, `internal`,
+   * `unavailable`, `not_upgraded`, `capacity`, `lease_not_found`, `lease_ended`, `dependency_cycle`
+   */
+  code?: 'api_keys_disabled' | 'scope_missing' | 'namespace_not_allowed' | 'host_not_allowed' | 'job_not_found' | 'namespace_not_found' | 'job_exists' | 'job_finished' | 'job_purged' | 'job_deleted' | 'unique_key_held' | 'too_many_open_executions' | 'max_jobs_reached' | 'max_bytes_reached' | 'create_rate_reached' | 'invalid_request' | 'unauthorized' | 'forbidden' | 'not_found' | 'method_not_allowed' | 'conflict' | 'precondition_failed' | 'too_large' | 'unsupported_media_type' | 'key_reused' | 'limited' | 'internal' | 'unavailable' | 'not_upgraded' | 'capacity' | 'lease_not_found' | 'lease_ended' | 'dependency_cycle' | (string & {});
   title: string;
   status: number;
+  /** An explanation for people. Its wording can change in any release */
   detail: string;
   instance?: string;
   /** For `/problems/lease-ended`, the outcome of the execution if it has one */

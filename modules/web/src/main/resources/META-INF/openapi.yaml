@@ -5225,9 +5225,26 @@ components:
             `/problems/unsupported-media-type`, `/problems/key-reused`, `/problems/limited`, `/problems/internal`, `/problems/unavailable`,
             `/problems/not-upgraded`, `/problems/capacity`, `/problems/lease-not-found`, `/problems/lease-ended`,
             `/problems/dependency-cycle`
+        code:
+          type: string
+          x-extensible-enum: [api_keys_disabled, scope_missing, namespace_not_allowed, host_not_allowed, job_not_found,
+                              namespace_not_found, job_exists, job_finished, job_purged, job_deleted, unique_key_held,
+                              too_many_open_executions, max_jobs_reached, max_bytes_reached, create_rate_reached,
+                              invalid_request, unauthorized, forbidden, not_found, method_not_allowed, conflict,
+                              precondition_failed, too_large, unsupported_media_type, key_reused, limited, internal,
+                              unavailable, not_upgraded, capacity, lease_not_found, lease_ended, dependency_cycle]
+          description: |
+            Identifies the problem for programs. Nodes before 1.3 omit it. The specific codes are `api_keys_disabled`,
+            `scope_missing`, `namespace_not_allowed`, `host_not_allowed`, `job_not_found`, `namespace_not_found`,
+            `job_exists`, `job_finished`, `job_purged`, `job_deleted`, `unique_key_held`, `too_many_open_executions`,
+            `max_jobs_reached`, `max_bytes_reached`, `create_rate_reached`. Any other problem has the general code of
+            its type, until a later release gives it a specific one: `invalid_request`, `unauthorized`, `forbidden`,
+            `not_found`, `method_not_allowed`, `conflict`, `precondition_failed`, `too_large`, `unsupported_media_type`,
+            `key_reused`, `limited`, `internal`, `unavailable`, `not_upgraded`, `capacity`, `lease_not_found`,
+            `lease_ended`, `dependency_cycle`
         title: {type: string}
         status: {type: integer, format: int32}
-        detail: {type: string}
+        detail: {type: string, description: An explanation for people. Its wording can change in any release}
         instance: {type: string}
         outcome: {type: string, description: 'For `/problems/lease-ended`, the outcome of the execution if it has one'}
         errors:
@@ -5235,6 +5252,7 @@ components:
           items: {$ref: '#/components/schemas/ProblemError'}
       example:
         type: /problems/invalid-request
+        code: invalid_request
         title: The request is not valid
         status: 400
         detail: /webhook_url is required for a job in a queue

@@ -7,9 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The reason why a request was rejected, as RFC 9457 problem details.
 ///
+/// @param code null if programs need no more than the `kind` to handle the problem
 /// @param retryAfter how long to wait before retrying; null if unknown or if retrying won't help
 public record Problem(
-    Kind kind, String detail, List<FieldError> errors, @Nullable Duration retryAfter) {
+    Kind kind,
+    @Nullable Code code,
+    String detail,
+    List<FieldError> errors,
+    @Nullable Duration retryAfter) {
 
   /// An invalid field. `pointer` is a JSON Pointer (RFC 6901) into the request body, or `?name` for
   /// a query parameter.
@@ -63,22 +68,71 @@ public record Problem(
     }
   }
 
+  /// The problems that programs must tell apart from others of the same [Kind]. Their names are
+  /// public API, and `docs/reference/http.md` defines them.
+  public enum Code {
+    API_KEYS_DISABLED(Kind.UNAUTHORIZED),
+    SCOPE_MISSING(Kind.FORBIDDEN),
+    NAMESPACE_NOT_ALLOWED(Kind.FORBIDDEN),
+    HOST_NOT_ALLOWED(Kind.FORBIDDEN),
+    JOB_NOT_FOUND(Kind.NOT_FOUND),
+    NAMESPACE_NOT_FOUND(Kind.NOT_FOUND),
+    JOB_EXISTS(Kind.CONFLICT),
+    JOB_FINISHED(Kind.CONFLICT),
+    JOB_PURGED(Kind.CONFLICT),
+    JOB_DELETED(Kind.CONFLICT),
+    UNIQUE_KEY_HELD(Kind.CONFLICT),
+    TOO_MANY_OPEN_EXECUTIONS(Kind.CONFLICT),
+    MAX_JOBS_REACHED(Kind.LIMITED),
+    MAX_BYTES_REACHED(Kind.LIMITED),
+    CREATE_RATE_REACHED(Kind.LIMITED);
+
+    private final Kind kind;
+
+    Code(Kind kind) {
+      this.kind = kind;
+    }
+  }
+
   public Problem {
+    Invariant.check(code == null || code.kind == kind, "problem code of another kind", kind);
     errors = List.copyOf(errors);
   }
 
   public Problem(Kind kind, String detail, List<FieldError> errors) {
-    this(kind, detail, errors, null);
+    this(kind, null, detail, errors, null);
   }
 
   /// Creates a problem for an exceeded limit, which `detail` names.
   public static Problem limited(String detail, Duration retryAfter) {
-    return new Problem(Kind.LIMITED, detail, List.of(), retryAfter);
+    return new Problem(Kind.LIMITED, null, detail, List.of(), retryAfter);
+  }
+
+  /// Creates a problem for an exceeded quota of a namespace.
+  public static Problem limited(Code quota, String detail, Duration retryAfter) {
+    return new Problem(Kind.LIMITED, quota, detail, List.of(), retryAfter);
+  }
+
+  /// Creates the problem for a job that doesn't exist. A job that the caller may not see must get
+  /// the same one.
+  public static Problem jobNotFound(String id) {
+    return of(Code.JOB_NOT_FOUND, "there is no job \"" + id + "\"");
+  }
+
+  /// Creates the problem for a namespace that doesn't exist. A namespace that the caller may not
+  /// see must get the same one.
+  public static Problem namespaceNotFound(NamespaceName name) {
+    return of(Code.NAMESPACE_NOT_FOUND, "there is no namespace \"" + name + "\"");
   }
 
   /// Creates a problem that is not specific to one field.
   public static Problem of(Kind kind, String detail) {
     return new Problem(kind, detail, List.of());
+  }
+
+  /// Creates a problem that has its own code.
+  public static Problem of(Code code, String detail) {
+    return new Problem(code.kind, code, detail, List.of(), null);
   }
 
   /// Returns a copy for a request whose body is a list. Each pointer is prefixed with `/index`, the
@@ -96,7 +150,18 @@ public record Problem(
                 .map(error -> new FieldError(at + error.pointer(), error.detail()))
                 .toList();
     String prefixed = at + (detail.startsWith("/") ? "" : ": ") + detail;
-    return new Problem(kind, prefixed, inside, retryAfter);
+    return reworded(prefixed, inside);
+  }
+
+  /// Returns the same problem with another description.
+  public Problem reworded(String newDetail, List<FieldError> newErrors) {
+    return new Problem(kind, code, newDetail, newErrors, retryAfter);
+  }
+
+  /// Returns the `code` in the API, such as `job_not_found`. A problem without a [Code] is named
+  /// after its kind, so that clients can recognize an older server by the absence of the field.
+  public String codeText() {
+    return (code == null ? kind.name() : code.name()).toLowerCase(Locale.ROOT);
   }
 
   /// Creates a problem for one field of the request. An empty pointer refers to the whole body.

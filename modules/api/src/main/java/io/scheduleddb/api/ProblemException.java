@@ -17,6 +17,10 @@ public final class ProblemException extends RuntimeException {
     this(Problem.of(kind, detail));
   }
 
+  public ProblemException(Problem.Code code, String detail) {
+    this(Problem.of(code, detail));
+  }
+
   public Problem problem() {
     return problem;
   }

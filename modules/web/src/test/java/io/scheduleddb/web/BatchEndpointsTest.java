@@ -75,6 +75,7 @@ final class BatchEndpointsTest {
         "{\"results\":["
             + stored(0, 201, "a")
             + ",{\"index\":1,\"status\":400,\"problem\":{\"type\":\"/problems/invalid-request\","
+            + "\"code\":\"invalid_request\","
             + "\"title\":\"The request is not valid\",\"status\":400,\"detail\":\"/1/webhook_url is"
             + " required for a job in a queue, unless it has a handler\","
             + "\"errors\":[{\"pointer\":\"/1/webhook_url\","

@@ -1,5 +1,7 @@
 package io.scheduleddb.web;
 
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.service.TestClock;
@@ -10,6 +12,7 @@ import io.scheduleddb.scheduler.SteppedScheduler;
 import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
@@ -150,6 +153,18 @@ public final class InProcessScheduler implements AutoCloseable {
   /// Advances the clock, and makes every call that becomes due.
   public void advance(Duration duration) {
     scheduler.move(new TestClock.Move(null, duration, false, 10_000)).join();
+  }
+
+  /// Stores queued executions of a job directly, because running its schedule takes much longer.
+  void addQueuedExecutions(long job, int count) {
+    SlotEntry.Cause cause = new SlotEntry.Cause(SlotEntry.Origin.TRIGGERED, null, 0, null);
+    Slots slots = new Slots(OPTIONS.slotGap().toMillis());
+    store.write(writer -> {
+      for (int i = 1; i <= count; i++) {
+        writer.put(slots.entry(Untimed.QUEUED.encoded(), job, NOW.minusMillis(i), 1, cause));
+      }
+      return true;
+    });
   }
 
   /// Sets how long the calls to URLs that start with `url` take.

@@ -68,7 +68,8 @@ final class JobEndpointsTest {
     var other = server.create(ONCE.replace("http://h/x", "http://h/y"));
     assertEquals(409, other.statusCode());
     assertEquals(
-        "{\"type\":\"/problems/conflict\",\"title\":\"The request conflicts with the state of the"
+        "{\"type\":\"/problems/conflict\",\"code\":\"job_exists\","
+            + "\"title\":\"The request conflicts with the state of the"
             + " resource\",\"status\":409,\"detail\":\"job \\\"a\\\" already exists with different content; replace it, or use another ID\","
             + "\"instance\":\"/jobs\"}",
         other.body());

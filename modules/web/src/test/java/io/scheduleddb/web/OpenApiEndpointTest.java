@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -115,6 +116,14 @@ final class OpenApiEndpointTest {
   void namesEveryKindOfProblem() {
     List<String> types = Arrays.stream(Problem.Kind.values()).map(Problem.Kind::type).toList();
     assertEquals(types, known("Problem", "type"));
+  }
+
+  @Test
+  void namesEveryProblemCode() {
+    Stream<Problem> specific = Arrays.stream(Problem.Code.values()).map(c -> Problem.of(c, ""));
+    Stream<Problem> general = Arrays.stream(Problem.Kind.values()).map(k -> Problem.of(k, ""));
+    assertEquals(
+        Stream.concat(specific, general).map(Problem::codeText).toList(), known("Problem", "code"));
   }
 
   @Test

@@ -234,7 +234,8 @@ final class ProtocolTest {
     assertEquals(503, refused.statusCode());
     assertEquals("1", refused.headers().firstValue("Retry-After").orElse(""));
     assertEquals(
-        "{\"type\":\"/problems/unavailable\",\"title\":\"The server is temporarily unavailable\","
+        "{\"type\":\"/problems/unavailable\",\"code\":\"unavailable\","
+            + "\"title\":\"The server is temporarily unavailable\","
             + "\"status\":503,\"detail\":\"there is no leader\",\"instance\":\"/jobs/a\"}",
         refused.body());
   }

@@ -59,7 +59,7 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader, boole
   }
 
   static ProblemException noJob(String name) {
-    return new ProblemException(Problem.Kind.NOT_FOUND, "there is no job \"" + name + "\"");
+    return new ProblemException(Problem.jobNotFound(name));
   }
 
   <R extends Reply, C extends Command & ClientCommand<R>> R submit(C command) {

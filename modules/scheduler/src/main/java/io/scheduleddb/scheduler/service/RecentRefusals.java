@@ -50,7 +50,7 @@ final class RecentRefusals {
         && known.problem().kind() == Problem.Kind.LIMITED
         && known.problem().retryAfter() != null
         // Don't cache a `max_bytes` refusal, because a smaller job may still fit.
-        && !known.problem().detail().startsWith("max_bytes")) {
+        && known.problem().code() != Problem.Code.MAX_BYTES_REACHED) {
       Duration wait = known.problem().retryAfter();
       Duration age = wait.compareTo(MAX_AGE) < 0 ? wait : MAX_AGE;
       refusals.put(namespace, new Refusal(known.problem(), clock.instant().plus(age)));

@@ -12,7 +12,6 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.scheduler.statemachine.NamespaceLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
     commandClient.catchUp(consistency);
     Namespace namespace = found(name);
     if (namespace == null) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, NamespaceLimits.missing(name));
+      throw new ProblemException(Problem.namespaceNotFound(name));
     }
     return shown(namespace);
   }
@@ -99,7 +98,7 @@ public record ReplicatedNamespaceService(CommandClient commandClient) implements
     if (found(name) == null) {
       commandClient.catchUp(Consistency.LEADER);
       if (found(name) == null) {
-        throw new ProblemException(Problem.Kind.NOT_FOUND, NamespaceLimits.missing(name));
+        throw new ProblemException(Problem.namespaceNotFound(name));
       }
     }
   }

@@ -122,7 +122,7 @@ public final class EarlyPurgeTransitions {
     return through == null
         ? null
         : Refusals.refused(
-            Problem.Kind.CONFLICT,
+            Problem.Code.JOB_PURGED,
             ("job \"%s\" completed at %s and was purged early; to run it again,"
                     + " delete it first or use another id")
                 .formatted(id, through));

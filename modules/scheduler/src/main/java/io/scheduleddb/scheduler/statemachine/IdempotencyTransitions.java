@@ -41,8 +41,8 @@ final class IdempotencyTransitions {
     }
     Job job = context.writer().job(use.job());
     return job == null
-        ? refused(
-            Problem.Kind.CONFLICT,
+        ? Refusals.refused(
+            Problem.Code.JOB_DELETED,
             "the job of the request with this Idempotency-Key was deleted, or has completed and was purged")
         : again.apply(job, use);
   }
@@ -94,12 +94,9 @@ final class IdempotencyTransitions {
 
   private static Reply.Refused reused(String key) {
     String own = IdempotencyKey.local(key);
-    return refused(
-        Problem.Kind.KEY_REUSED,
-        "Idempotency-Key \"" + own + "\" was already used for a different request");
-  }
-
-  private static Reply.Refused refused(Problem.Kind kind, String detail) {
-    return new Reply.Refused(Problem.of(kind, detail));
+    return new Reply.Refused(
+        Problem.of(
+            Problem.Kind.KEY_REUSED,
+            "Idempotency-Key \"" + own + "\" was already used for a different request"));
   }
 }

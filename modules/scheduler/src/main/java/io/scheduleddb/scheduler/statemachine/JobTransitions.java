@@ -57,7 +57,7 @@ final class JobTransitions {
     }
     if (CancellationTransitions.isOver(job, context)) {
       return Refusals.refused(
-          Problem.Kind.CONFLICT,
+          Problem.Code.JOB_FINISHED,
           "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
     DependencyTransitions.cancelling(job, reason, context);

@@ -33,7 +33,7 @@ public final class NamespaceLimits {
       NamespaceName name, int more, ApplyContext context) {
     Namespace namespace = context.writer().namespaces().namespace(name);
     if (!exists(name, context)) {
-      return refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
+      return refused(Problem.namespaceNotFound(name));
     }
     if (namespace == null) {
       return null;
@@ -46,6 +46,7 @@ public final class NamespaceLimits {
     if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
       return refused(
           Problem.limited(
+              Problem.Code.MAX_JOBS_REACHED,
               "max_jobs of namespace \"%s\" is %d, and it has %d"
                   .formatted(name, quota.maxJobs(), jobs),
               RETRY_AFTER));
@@ -65,6 +66,7 @@ public final class NamespaceLimits {
     if (wait > 0) {
       return refused(
           Problem.limited(
+              Problem.Code.CREATE_RATE_REACHED,
               "create_rate of namespace \"%s\" is %d in %s"
                   .formatted(name, rate.starts(), rate.period()),
               Duration.ofNanos(wait * MICROS)));
@@ -75,10 +77,6 @@ public final class NamespaceLimits {
 
   private static Reply.Refused refused(Problem problem) {
     return new Reply.Refused(problem);
-  }
-
-  public static String missing(NamespaceName name) {
-    return "there is no namespace \"" + name + "\"";
   }
 
   static boolean hasOverflowJob(NamespaceName name, ApplyContext context) {

@@ -69,7 +69,7 @@ public final class NamespaceTransitions {
     NamespaceStore.Writer namespaces = context.writer().namespaces();
     Namespace before = namespaces.namespace(delete.name());
     if (before == null) {
-      return Refusals.refused(Problem.Kind.NOT_FOUND, NamespaceLimits.missing(delete.name()));
+      return new Reply.Refused(Problem.namespaceNotFound(delete.name()));
     }
     long jobs = namespaces.jobs(delete.name());
     if (jobs > 0 && !delete.whole()) {

@@ -110,7 +110,7 @@ final class NewJobs {
         ? Reply.Stored.found(
             job, create.idOrigin() == IdOrigin.LIBRARY ? Reply.Match.OWN_RETRY : Reply.Match.ID)
         : Refusals.refused(
-            Problem.Kind.CONFLICT,
+            Problem.Code.JOB_EXISTS,
             "job \""
                 + job.id()
                 + "\" already exists with different content; replace it, or use another ID");

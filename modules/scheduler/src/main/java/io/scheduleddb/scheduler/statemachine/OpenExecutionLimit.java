@@ -28,7 +28,7 @@ final class OpenExecutionLimit {
 
   static Reply refusal(Job job) {
     return Refusals.refused(
-        Problem.Kind.CONFLICT,
+        Problem.Code.TOO_MANY_OPEN_EXECUTIONS,
         "job \"%s\" has reached the limit of %d open executions; retry when some have ended"
             .formatted(job.id(), OverlapRules.MAX_OPEN));
   }

@@ -34,7 +34,7 @@ final class PauseTransitions {
     }
     if (job.status() == JobStatus.CANCELLED || CancellationTransitions.isOver(job, context)) {
       return Refusals.refused(
-          Problem.Kind.CONFLICT, "job \"" + job.id() + "\" has already finished");
+          Problem.Code.JOB_FINISHED, "job \"" + job.id() + "\" has already finished");
     }
     boolean wasRunning = job.status() != JobStatus.PAUSED;
 

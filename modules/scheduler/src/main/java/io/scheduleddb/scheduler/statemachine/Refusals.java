@@ -9,7 +9,11 @@ final class Refusals {
   private Refusals() {}
 
   static Reply notFound(JobId id) {
-    return refused(Problem.Kind.NOT_FOUND, "there is no job \"" + id + "\"");
+    return new Reply.Refused(Problem.jobNotFound(id.value()));
+  }
+
+  static Reply refused(Problem.Code code, String detail) {
+    return new Reply.Refused(Problem.of(code, detail));
   }
 
   static Reply refused(Problem.Kind kind, String detail) {

@@ -99,7 +99,7 @@ final class StorageQuotas {
                 name,
                 RequestRecords.allowance(name, context),
                 context.writer().recordUsage().bytes(name));
-    return new Reply.Refused(Problem.limited(detail, RETRY_AFTER));
+    return new Reply.Refused(Problem.limited(Problem.Code.MAX_BYTES_REACHED, detail, RETRY_AFTER));
   }
 
   /// Returns whether a command is a create that stores nothing.
@@ -130,7 +130,7 @@ final class StorageQuotas {
       StoringCommand command,
       ApplyContext context) {
     if (!NamespaceLimits.exists(name, context)) {
-      return new Reply.Refused(Problem.of(Problem.Kind.NOT_FOUND, NamespaceLimits.missing(name)));
+      return new Reply.Refused(Problem.namespaceNotFound(name));
     }
     if (!context.has(LogFeature.STORAGE_QUOTAS)) {
       return null;
@@ -192,7 +192,7 @@ final class StorageQuotas {
     String detail =
         "max_bytes of namespace \"%s\" is %d; it uses %d bytes, and this request needs %d more"
             .formatted(name, limit, used, bytes);
-    return new Reply.Refused(Problem.limited(detail, RETRY_AFTER));
+    return new Reply.Refused(Problem.limited(Problem.Code.MAX_BYTES_REACHED, detail, RETRY_AFTER));
   }
 
   private static long maxBytes(NamespaceName name, ApplyContext context) {

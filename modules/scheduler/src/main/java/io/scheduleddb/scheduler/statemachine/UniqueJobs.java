@@ -89,7 +89,7 @@ public final class UniqueJobs {
     return holder == null || holder.id().equals(spec.id())
         ? null
         : Problem.of(
-            Problem.Kind.CONFLICT,
+            Problem.Code.UNIQUE_KEY_HELD,
             Uniqueness.CONFLICT
                 + "job \""
                 + holder.id()

@@ -41,6 +41,13 @@ class RecentRefusalsTest {
   }
 
   @Test
+  void aRefusalForSizeIsNotCached() {
+    Problem full = Problem.limited(Problem.Code.MAX_BYTES_REACHED, "full", Duration.ofMinutes(1));
+    refusals.note(BILLING, new ProblemException(full));
+    assertDoesNotThrow(() -> refusals.check(BILLING));
+  }
+
+  @Test
   void otherRefusalsAreNotCached() {
     refusals.note(BILLING, new ProblemException(Problem.of(Problem.Kind.CONFLICT, "exists")));
     assertDoesNotThrow(() -> refusals.check(BILLING));

@@ -132,10 +132,10 @@ public final class AccessControl {
     }
     AccessRights known = sent == null ? null : authenticator.rights(sent);
     if (known != null) {
-      String rejectionReason = known.rejectionReason(needed, namespace);
+      Problem rejectionReason = known.rejectionReason(needed, namespace);
       if (rejectionReason != null) {
         audit.forbidden(known, request, action, subject);
-        throw new ProblemException(Problem.Kind.FORBIDDEN, rejectionReason);
+        throw new ProblemException(rejectionReason);
       }
       return known;
     }
@@ -143,7 +143,7 @@ public final class AccessControl {
     // ignored unless a key is required.
     if (needsKey || (sent != null && authenticator.isOurs(sent))) {
       refuse(sent, request, action);
-      throw new ProblemException(Problem.Kind.UNAUTHORIZED, unauthorizedDetail(needed, sent));
+      throw new ProblemException(unauthorized(needed, sent));
     }
     keyless.count(ClientAddress.of(request));
     return AccessRights.ANYONE;
@@ -179,20 +179,25 @@ public final class AccessControl {
     };
   }
 
-  private String unauthorizedDetail(Permission needed, @Nullable String sent) {
+  private Problem unauthorized(Permission needed, @Nullable String sent) {
     if (isClusterPermission(needed) && clusterToken != null) {
-      return sent == null
-          ? "this request requires the cluster token: Authorization: Bearer <CLUSTER_TOKEN>"
-          : "invalid cluster token: it doesn't match this node's CLUSTER_TOKEN";
+      return Problem.of(
+          Problem.Kind.UNAUTHORIZED,
+          sent == null
+              ? "this request requires the cluster token: Authorization: Bearer <CLUSTER_TOKEN>"
+              : "invalid cluster token: it doesn't match this node's CLUSTER_TOKEN");
     }
     boolean keysAreDisabled = mode == AccessMode.OFF && authenticator.adminKeys().get().isEmpty();
     if (keysAreDisabled && (sent == null || authenticator.identityProvider() == null)) {
-      // The CLI omits its own advice if the detail names ADMIN_KEY_FILE.
-      return "this request requires an API key, but API keys are disabled: set ADMIN_KEY_FILE on the nodes first";
+      return Problem.of(
+          Problem.Code.API_KEYS_DISABLED,
+          "this request requires an API key, but API keys are disabled: set ADMIN_KEY_FILE on the nodes first");
     }
-    return sent != null
-        ? authenticator.rejectionReason(sent)
-        : "this request requires an API key: Authorization: Bearer sdb_…";
+    return Problem.of(
+        Problem.Kind.UNAUTHORIZED,
+        sent != null
+            ? authenticator.rejectionReason(sent)
+            : "this request requires an API key: Authorization: Bearer sdb_…");
   }
 
   private static @Nullable String sent(ServerRequest request) {

@@ -46,9 +46,9 @@ public record AccessRights(
 
   /// Throws a [ProblemException] if the caller lacks the permission.
   public void require(Permission needed) {
-    String rejectionReason = rejectionReason(needed);
+    Problem rejectionReason = rejectionReason(needed);
     if (rejectionReason != null) {
-      throw new ProblemException(Problem.Kind.FORBIDDEN, rejectionReason);
+      throw new ProblemException(rejectionReason);
     }
   }
 
@@ -99,17 +99,18 @@ public record AccessRights(
   }
 
   /// Returns why the caller lacks the permission in `namespace`, or null if they have it.
-  @Nullable String rejectionReason(Permission needed, @Nullable NamespaceName namespace) {
+  @Nullable Problem rejectionReason(Permission needed, @Nullable NamespaceName namespace) {
     // Cluster-wide permissions belong to no namespace and are checked below.
     boolean anywhere =
         needed == Permission.NONE || needed == Permission.NAMESPACES || needed.concernsAll();
     if (!anywhere && !mayEnter(namespace)) {
-      return refusal(
+      String which =
           namespace == null
-              ? "it has no access to some namespaces"
-              : "it has no access to namespace \"" + namespace + "\"" + namespaceHint());
+              ? "some namespaces"
+              : "namespace \"" + namespace + "\"" + namespaceHint();
+      return Problem.of(Problem.Code.NAMESPACE_NOT_ALLOWED, detail("it has no access to " + which));
     }
-    String rejectionReason = rejectionReason(needed);
+    Problem rejectionReason = rejectionReason(needed);
     return rejectionReason == null && needed == Permission.KEYS && !mayManageKeys(namespace)
         ? refusal("it is restricted, so it could manage keys with more access than its own")
         : rejectionReason;
@@ -154,10 +155,10 @@ public record AccessRights(
   }
 
   /// Returns why the caller lacks the permission, or null if they have it.
-  @Nullable String rejectionReason(Permission needed) {
+  @Nullable Problem rejectionReason(Permission needed) {
     Scope scope = needed.scope();
     if (scope != null && !scopes.contains(scope) && !scopes.contains(Scope.ADMIN)) {
-      return refusal("it needs the scope " + scope.text());
+      return Problem.of(Problem.Code.SCOPE_MISSING, detail("it needs the scope " + scope.text()));
     }
     if (needed.concernsAll() && binding.isOfSomeNamespaces()) {
       return refusal("it is restricted to some namespaces, but this request applies to all");
@@ -167,7 +168,11 @@ public record AccessRights(
         : null;
   }
 
-  private String refusal(String why) {
+  private Problem refusal(String why) {
+    return Problem.of(Problem.Kind.FORBIDDEN, detail(why));
+  }
+
+  private String detail(String why) {
     if (noRoleReason != null) {
       return "the user \"" + name + "\" has no role: " + noRoleReason;
     }

@@ -43,7 +43,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   Job job(JobId id, Consistency consistency) {
     Job job = all.job(id, consistency);
     if (!binding.covers(job.spec())) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no job \"" + id + "\"");
+      throw new ProblemException(Problem.jobNotFound(id.value()));
     }
     return shown(job);
   }
@@ -225,14 +225,14 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     try {
       return change.get();
     } catch (ProblemException refusal) {
-      throw binding.isBound() && refusal.problem().detail().startsWith(Uniqueness.CONFLICT)
+      throw binding.isBound() && refusal.problem().code() == Problem.Code.UNIQUE_KEY_HELD
           ? hiddenHolder()
           : refusal;
     }
   }
 
   private static ProblemException hiddenHolder() {
-    return new ProblemException(Problem.Kind.CONFLICT, Uniqueness.CONFLICT + "another job");
+    return new ProblemException(Problem.Code.UNIQUE_KEY_HELD, Uniqueness.CONFLICT + "another job");
   }
 
   static ProblemException forbidden(String why) {

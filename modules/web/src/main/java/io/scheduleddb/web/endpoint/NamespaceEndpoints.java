@@ -63,7 +63,7 @@ public final class NamespaceEndpoints {
   public static ApiResponse get(ApiRequest exchange) {
     NamespaceName name = name(exchange);
     if (!exchange.rights().mayEnter(name)) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no namespace \"" + name + "\"");
+      throw new ProblemException(Problem.namespaceNotFound(name));
     }
     JsonBuffer out = new JsonBuffer();
     write(

@@ -49,7 +49,7 @@ public record BrowserGuard(@Nullable Set<String> hosts, Set<String> origins, boo
     String host = value(headers, HeaderNames.HOST);
     if (!isAllowedHost(host)) {
       throw new ProblemException(
-          Problem.Kind.FORBIDDEN,
+          Problem.Code.HOST_NOT_ALLOWED,
           "this node doesn't serve the host \"%s\": use localhost or an IP address, or add the name to HTTP_ALLOWED_HOSTS"
               .formatted(shown(host)));
     }

@@ -86,6 +86,7 @@ public final class ProblemWriter {
   private static void write(
       int status, Problem problem, JsonBuffer out, String path, Consumer<JsonBuffer> extension) {
     out.open('{').name("type").text(problem.kind().type());
+    out.name("code").text(problem.codeText());
     out.name("title").text(problem.kind().title());
     out.name("status").number(status);
     out.name("detail").text(problem.detail());

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ProblemWriter;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -84,11 +85,11 @@ public final class BatchResponse {
   private Problem abbreviated(Problem problem) {
     if (out.length() > ABBREVIATE_AFTER_BYTES) {
       String detail = problem.detail();
-      return Problem.of(
-          problem.kind(), detail.substring(0, Math.min(detail.length(), ABBREVIATED_LENGTH)));
+      return problem.reworded(
+          detail.substring(0, Math.min(detail.length(), ABBREVIATED_LENGTH)), List.of());
     }
     int errorCount = Math.min(problem.errors().size(), MAX_ERRORS_PER_JOB);
-    return new Problem(problem.kind(), problem.detail(), problem.errors().subList(0, errorCount));
+    return problem.reworded(problem.detail(), problem.errors().subList(0, errorCount));
   }
 
   private void begin(int index, int status) {

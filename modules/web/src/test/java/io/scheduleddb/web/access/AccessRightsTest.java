@@ -3,6 +3,7 @@ package io.scheduleddb.web.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.Scope;
 import java.util.EnumSet;
@@ -34,7 +35,7 @@ class AccessRightsTest {
     TreeSet<String> counts = new TreeSet<>(namespaces.isEmpty() ? List.of() : List.of(namespaces));
     KeyBinding binding = new KeyBinding(new TreeSet<>(), bound, counts);
     AccessRights rights = new AccessRights("ada", null, EnumSet.of(Scope.ADMIN), binding);
-    String rejectionReason = rights.rejectionReason(Permission.KEYS, new NamespaceName(where));
+    Problem rejectionReason = rights.rejectionReason(Permission.KEYS, new NamespaceName(where));
     assertEquals(
         verdict, rejectionReason == null ? "may" : "may not", String.valueOf(rejectionReason));
   }

@@ -62,7 +62,7 @@ final class QuotasHold extends Promise {
           stored(List.of(create), time);
       case JobCommand.CreateJob _
           when reply instanceof Reply.Refused(Problem problem)
-              && problem.detail().startsWith("max_jobs") ->
+              && problem.code() == Problem.Code.MAX_JOBS_REACHED ->
           check(jobs.size() >= quota.maxJobs(), "refused below max_jobs", jobs.size(), quota);
       case NotificationCommand.SendNotifications send
           when reply instanceof Reply.Done
