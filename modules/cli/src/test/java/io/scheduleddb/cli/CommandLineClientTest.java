@@ -204,6 +204,13 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void noKeyIsSuggestedWhileTheServerHasApiKeysDisabled() {
+    responses.put("GET /debug/cluster", "401 {\"code\":\"api_keys_disabled\",\"detail\":\"off\"}");
+    assertEquals(1, run("cluster", "status"));
+    assertEquals("scheduled-db: off\n", err());
+  }
+
+  @Test
+  void noKeyIsSuggestedWhileAnOlderServerHasApiKeysDisabled() {
     String detail = "API keys are disabled: set ADMIN_KEY_FILE on the nodes first";
     responses.put("GET /debug/cluster", "401 {\"detail\":\"" + detail + "\"}");
     assertEquals(1, run("cluster", "status"));
@@ -249,6 +256,15 @@ class CommandLineClientTest extends CommandLineTest {
     assertEquals(0, run("cluster", "status"), this::err);
     assertTrue(out().contains("n1     leader   0"), this::out);
     assertEquals("1 job; the leader is n1\n", err());
+  }
+
+  @Test
+  void aServerWithoutDryRunsOnlyHasItsJobsCounted() {
+    responses.put(
+        "POST /jobs/bulk?dry_run=true",
+        "400 {\"detail\":\"invalid\",\"errors\":[{\"pointer\":\"?dry_run\"}]}");
+    assertEquals(0, run("jobs", "pause", "a", "b", "--dry-run"), this::err);
+    assertEquals("2 jobs would be paused\n", out());
   }
 
   @Test

@@ -43,9 +43,17 @@ public final class RefusedException extends RuntimeException {
     if (detail.isEmpty()) {
       detail = "the server responded with status " + response.status() + " and no explanation";
     }
-    // A server with API keys disabled names the setting that enables them. No credentials can help.
-    boolean helps = !advice.isEmpty() && !detail.contains("ADMIN_KEY_FILE");
+    boolean helps = !advice.isEmpty() && !hasKeysDisabled(problem);
     return new RefusedException(response.status(), helps ? detail + ". " + advice : detail, errors);
+  }
+
+  /// Returns whether no credentials can help. Servers before 1.3 send no code, but name the setting
+  /// that enables API keys.
+  private static boolean hasKeysDisabled(JsonObject problem) {
+    String code = JsonFields.text(problem, "code");
+    return code.isEmpty()
+        ? JsonFields.text(problem, "detail").contains("ADMIN_KEY_FILE")
+        : code.equals("api_keys_disabled");
   }
 
   private static JsonObject problem(byte[] body) {
@@ -74,6 +82,11 @@ public final class RefusedException extends RuntimeException {
   /// Returns whether another client modified the resource first.
   public boolean isChanged() {
     return status == CHANGED;
+  }
+
+  /// Returns whether the server rejected the field or query parameter at `pointer`.
+  public boolean concerns(String pointer) {
+    return errors.stream().anyMatch(error -> error.pointer().equals(pointer));
   }
 
   /// Describes the rejection of a resource from a file, with one line for each invalid field.

@@ -150,7 +150,7 @@ public final class JobChangeCommands {
       bulk(change, ids, invocation);
     } catch (RefusedException e) {
       // Release 1.0 has no dry run for bulk actions, so the CLI can only count the matching jobs.
-      if (!e.detail().contains("dry_run")) {
+      if (!e.concerns("?dry_run")) {
         throw e;
       }
       long count = ids.isEmpty() ? matching(invocation).size() : ids.size();
