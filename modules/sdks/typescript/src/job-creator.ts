@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks';
 import { inspect } from 'node:util';
 import { Batcher, MAX_CHARACTERS, MAX_ITEMS } from './batcher.js';
 import { CreateOrder, keyOf, keysOf } from './create-order.js';
-import { ApiError, UnavailableError } from './errors.js';
+import { ApiError, rejects, UnavailableError } from './errors.js';
 import { nextJobId } from './job-ids.js';
 import { hasSchedule, type JobInput, withTextDelay } from './job-input.js';
 import { encode } from './json.js';
@@ -190,7 +190,7 @@ export class JobCreator {
       if (!(error instanceof ApiError)) {
         throw error;
       }
-      if (error.status === 403 || (error.status === 400 && error.message.includes('separate'))) {
+      if (error.status === 403 || rejects(error, '?separate')) {
         this.#refusedAt = performance.now();
       }
       return creates;

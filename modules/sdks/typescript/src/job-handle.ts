@@ -141,9 +141,8 @@ export class JobHandle<Result = unknown> {
   }
 }
 
-/** Tells a missing job from a missing namespace, which has the same problem type. */
 function isMissing(error: unknown): error is NotFoundError {
-  return error instanceof NotFoundError && error.message.startsWith('there is no job ');
+  return error instanceof NotFoundError && error.code === 'job_not_found';
 }
 
 function isOutage(error: unknown): boolean {

@@ -8,6 +8,7 @@ import { guardResult } from './results.js';
 import type * as Api from './schemas.js';
 import { pause, type Transport, type TransportRequest } from './transport.js';
 
+const NAMESPACE_FULL = ['max_jobs_reached', 'max_bytes_reached'];
 const MAX_CHUNK_JOBS = 500;
 const MAX_CHUNK_BYTES = 512 << 10;
 const CHUNK_DIVISOR = 4;
@@ -76,7 +77,7 @@ export class StepRequests {
         if (!(error instanceof ApiError && error.status === 413 && chunk.length > 1)) {
           await this.#pauseAfter(`the group "${group}" (from the key "${chunk[0]?.key}" on)`, error);
         }
-        if (chunk.length === 1 && error instanceof QuotaError && /max_(jobs|bytes) of/.test(error.message)) {
+        if (chunk.length === 1 && error instanceof QuotaError && NAMESPACE_FULL.includes(error.code)) {
           return false;
         }
       }

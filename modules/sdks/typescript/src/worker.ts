@@ -5,7 +5,7 @@ import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
 import { Attempt, type JobFacts } from './attempt.js';
-import { InvalidRequestError } from './errors.js';
+import { rejects } from './errors.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
 import { checkedName, handlersOf } from './handlers.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
@@ -183,7 +183,7 @@ export class Worker {
     try {
       return await this.#transport.send('POST', path`/queues/${this.#queue}/leases`, request);
     } catch (error) {
-      if (!(resumable && error instanceof InvalidRequestError && JSON.stringify(error.problem).includes('resumable'))) {
+      if (!(resumable && rejects(error, '/resumable'))) {
         throw error;
       }
       this.#resumableFrom = performance.now() + UPGRADE_CHECK_MS;

@@ -10,7 +10,7 @@ import {
   ResultTooLargeError,
   ScheduledDb,
 } from '../src/index.js';
-import { closedUrl, firstOnly, proxy, START, suiteNode } from './support/servers.js';
+import { closedUrl, firstOnly, proxy, START, suiteNode, unknown } from './support/servers.js';
 import { until } from './support/until.js';
 
 const ONCE = { retry: { max_attempts: 1 } };
@@ -421,7 +421,7 @@ describe('resumable jobs', () => {
 
   it('a worker keeps working with a node that has no steps', async (t) => {
     const { url } = await proxy(t, node().url, ({ body }) =>
-      body.includes('resumable') ? { status: 400, detail: 'unknown field resumable' } : undefined,
+      body.includes('resumable') ? unknown('/resumable') : undefined,
     );
     const errors: unknown[] = [];
     const worker = new ScheduledDb(url).work('q', { run: () => 7 }, { onError: (error) => errors.push(error) });

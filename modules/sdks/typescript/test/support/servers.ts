@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { after, before, beforeEach, type TestContext } from 'node:test';
 import { WebhookCall } from '../../src/index.js';
+import type { Problem } from '../../src/schemas.js';
 import { TestNode, type TestNodeOptions } from '../../src/testing.js';
 import { differences, jsonSchema, operations, resolve, schemas } from './openapi.js';
 
@@ -57,7 +58,12 @@ export interface Exchange {
 }
 
 /** What a proxy does with a request instead of passing it on. `lose` passes it on and drops the response. */
-export type Fault = 'lose' | 'hang' | { status: number; detail: string } | undefined;
+export type Fault = 'lose' | 'hang' | Omit<Problem, 'type' | 'title'> | undefined;
+
+/** Returns an older node's rejection of a field or parameter that it doesn't know. */
+export function unknown(pointer: string): Fault {
+  return { status: 400, detail: 'invalid', errors: [{ pointer, detail: 'is unknown' }] };
+}
 
 /** Starts a proxy that records requests, injects faults, and checks every response against openapi.yaml. */
 export async function proxy(test: TestContext, target: string, fault: (exchange: Exchange) => Fault = () => undefined) {

@@ -127,7 +127,15 @@ public final class ApiException extends RuntimeException {
     return problem().string("type").orElse("");
   }
 
-  /** Returns a human-readable description of the problem. */
+  /**
+   * Returns what distinguishes this problem from others with the same status. Servers before 1.3
+   * send no code, so theirs is inferred from the message.
+   */
+  public ProblemCode code() {
+    return ProblemCode.of(status, problem());
+  }
+
+  /** Returns a human-readable description of the problem. Its wording can change in any release. */
   public String detail() {
     return problem().string("detail").orElse("");
   }

@@ -144,7 +144,8 @@ final class LeasePoller {
         confirmation.complete(true);
         return leases;
       } catch (ApiException e) {
-        if (!isResumable || e.status() != 400 || !e.problem().toString().contains("resumable")) {
+        if (!isResumable
+            || e.errors().stream().noneMatch(each -> each.pointer().equals("/resumable"))) {
           throw e;
         }
         isResumable = false;

@@ -81,8 +81,8 @@ final class StepRequests {
         }
         if (chunk.size() == 1
             && e instanceof ApiException refusal
-            && refusal.status() == 429
-            && refusal.detail().matches("max_(jobs|bytes) of .*")) {
+            && (refusal.code() == ProblemCode.MAX_JOBS_REACHED
+                || refusal.code() == ProblemCode.MAX_BYTES_REACHED)) {
           return false;
         }
       }

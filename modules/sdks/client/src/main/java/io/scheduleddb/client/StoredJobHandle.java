@@ -108,9 +108,8 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
         : !Thread.currentThread().isInterrupted();
   }
 
-  /** Tells a missing job from a missing namespace, which has the same problem type. */
   private static boolean isMissing(ApiException e) {
-    return e.isNotFound() && e.detail().startsWith("there is no job ");
+    return e.code() == ProblemCode.JOB_NOT_FOUND;
   }
 
   private R remembered(ApiException missing) {

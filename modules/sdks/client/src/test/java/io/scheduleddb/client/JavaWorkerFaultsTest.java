@@ -415,7 +415,9 @@ class JavaWorkerFaultsTest {
   void pollsAnOlderNodeWithoutSteps() throws Exception {
     pollResponses.addAll(
         List.of(
-            ScriptedNode.response(400, "{\"detail\":\"unknown field resumable\"}"), leases("a")));
+            ScriptedNode.response(
+                400, "{\"detail\":\"invalid\",\"errors\":[{\"pointer\":\"/resumable\"}]}"),
+            leases("a")));
     worker = builder().handle("h", job -> job.step("a", () -> {})).start();
     assertEquals(true, polls.take().value("resumable"));
     assertFalse(polls.take().asMap().containsKey("resumable"));

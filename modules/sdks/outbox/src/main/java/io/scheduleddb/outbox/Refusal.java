@@ -1,12 +1,9 @@
 package io.scheduleddb.outbox;
 
 import io.scheduleddb.client.ApiException;
-import java.util.regex.Pattern;
+import java.util.Set;
 
-/**
- * What an error response means for a row. Some cases share a problem type, so the detail has to
- * tell them apart. A detail that isn't recognized never causes a row to be deleted.
- */
+/** What an error response means for a row. An unknown code never causes a row to be deleted. */
 enum Refusal {
   /** The cause lies in the cluster, a proxy or this instance's settings, and not in the row. */
   TEMPORARY,
@@ -19,33 +16,21 @@ enum Refusal {
   APPLIED_AND_DELETED,
   INVALID;
 
-  private static final Pattern WRONG_SETTINGS =
-      Pattern.compile("needs the scope|doesn't serve the host|no access to namespace");
+  private static final Set<Integer> PERMANENT_STATUSES = Set.of(400, 403, 409, 413, 422);
 
   static Refusal of(ApiException problem) {
     if (problem.type().isEmpty()) {
       return TEMPORARY;
     }
-    String detail = problem.detail();
-    return switch (problem.status()) {
-      case 400, 413, 422 -> INVALID;
-      case 403 -> WRONG_SETTINGS.matcher(detail).find() ? TEMPORARY : INVALID;
-      case 404 -> detail.startsWith("there is no job ") ? NO_SUCH_JOB : TEMPORARY;
-      case 409 -> ofConflict(detail);
-      default -> TEMPORARY;
+    return switch (problem.code()) {
+      case SCOPE_MISSING, NAMESPACE_NOT_ALLOWED, HOST_NOT_ALLOWED, TOO_MANY_OPEN_EXECUTIONS ->
+          TEMPORARY;
+      case JOB_NOT_FOUND -> NO_SUCH_JOB;
+      case JOB_EXISTS -> ID_TAKEN;
+      case JOB_FINISHED -> FINISHED;
+      case JOB_PURGED -> PURGED;
+      case JOB_DELETED -> APPLIED_AND_DELETED;
+      default -> PERMANENT_STATUSES.contains(problem.status()) ? INVALID : TEMPORARY;
     };
-  }
-
-  private static Refusal ofConflict(String detail) {
-    if (detail.contains("already exists")) {
-      return ID_TAKEN;
-    } else if (detail.contains("already finished")) {
-      return FINISHED;
-    } else if (detail.contains("purged early")) {
-      return PURGED;
-    } else if (detail.contains("this Idempotency-Key")) {
-      return APPLIED_AND_DELETED;
-    }
-    return detail.contains("open executions") ? TEMPORARY : INVALID;
   }
 }

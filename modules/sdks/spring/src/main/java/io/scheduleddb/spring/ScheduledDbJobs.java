@@ -7,6 +7,7 @@ import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.ProblemCode;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.Task;
 import java.time.Duration;
@@ -200,9 +201,7 @@ public final class ScheduledDbJobs {
     try {
       client.jobs().cancel(id);
     } catch (ApiException e) {
-      // A namespace that doesn't exist has the same problem type as a job that doesn't.
-      boolean isUnknown = e.isNotFound() && e.detail().startsWith("there is no job ");
-      if (!isUnknown && !isConflict(e)) {
+      if (e.code() != ProblemCode.JOB_NOT_FOUND && !isConflict(e)) {
         throw e;
       }
     }
