@@ -1,4 +1,5 @@
 import { type CallbackOptions, CallbackRunner } from './callback-runner.js';
+import type { ClientOptions } from './client-options.js';
 import { Executions } from './executions.js';
 import { byName, type HandlerMethods, type TaskHandler } from './handlers.js';
 import { JobHandle } from './job-handle.js';
@@ -12,7 +13,7 @@ import type * as Api from './schemas.js';
 import type { Task } from './task.js';
 import { type EnqueueOptions, TaskEnqueuer } from './task-enqueuer.js';
 import type { Fixed, TaskArguments } from './task-options.js';
-import { type ClientOptions, Transport } from './transport.js';
+import { Transport } from './transport.js';
 import type { WebhookCall } from './webhook-call.js';
 import { Worker, type WorkerOptions } from './worker.js';
 

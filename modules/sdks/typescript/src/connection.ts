@@ -3,9 +3,9 @@ import https from 'node:https';
 import { performance } from 'node:perf_hooks';
 import type { TLSSocket } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
+import type { ClientOptions } from './client-options.js';
 import { parseProxy, tunnelAgent } from './proxy.js';
 import { startResponseTimer } from './response-timer.js';
-import type { ClientOptions } from './transport.js';
 
 /** The server closes a connection after 60 s without a request, so the client must drop it earlier. */
 const IDLE_TIMEOUT_MS = 30_000;

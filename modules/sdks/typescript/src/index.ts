@@ -1,6 +1,7 @@
 export type { AbandonedHandler } from './abandoned-handlers.js';
 export type { CallbackOptions } from './callback-runner.js';
 export { ScheduledDb } from './client.js';
+export type { ClientOptions } from './client-options.js';
 export {
   ApiError,
   AuthenticationError,
@@ -45,10 +46,10 @@ export {
 } from './resumable.js';
 export type * from './schemas.js';
 export type { VerificationKey } from './signatures.js';
-export { defineTask, type Task, type TaskDefinition } from './task.js';
+export { defineTask, type Task } from './task.js';
+export type { TaskDefinition } from './task-definition.js';
 export type { EnqueueOptions } from './task-enqueuer.js';
 export type { TaskChild, TaskDefaults, TaskJobOptions } from './task-options.js';
-export type { ClientOptions } from './transport.js';
 export { type Schema, type SchemaIssue, typed, ValidationError } from './validation.js';
 export { type RequestHeaders, WebhookCall } from './webhook-call.js';
 export { type VerifierOptions, WebhookVerifier } from './webhook-verifier.js';

@@ -1,7 +1,7 @@
 import { ScheduledDbError } from './errors.js';
 import type { ChildGroup, ChildJob, ChildrenOptions, StepContext, Stored } from './resumable.js';
 import type { Predecessor } from './schemas.js';
-import type { TaskDefinition } from './task.js';
+import type { TaskDefinition } from './task-definition.js';
 import type { Fixed, TaskChild } from './task-options.js';
 
 /** One attempt of a job, as its handler sees it. Only a task's schema checks the type of the payload. */

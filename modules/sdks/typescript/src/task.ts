@@ -3,19 +3,9 @@ import { checkedName, type TaskHandler } from './handlers.js';
 import { JobFailure, type LeasedJob } from './leased-job.js';
 import type { Stored } from './resumable.js';
 import type { JobRequest } from './schemas.js';
+import type { TaskDefinition } from './task-definition.js';
 import { checkOptions, requestOf, type TaskArguments, type TaskDefaults, type TaskJobOptions } from './task-options.js';
-import { parse, type Schema, storable, ValidationError, validated } from './validation.js';
-
-export interface TaskDefinition<Payload, Result, ParsedPayload = Stored<Payload>, ParsedResult = Stored<Result>> {
-  /** The `handler` of the task's jobs. */
-  readonly name: string;
-  readonly queue: string;
-  /** Validates a payload when it is enqueued, and parses it for the handler. */
-  readonly payload?: Schema<Payload, ParsedPayload> | undefined;
-  /** Validates what the handler returns, and parses it for `result()`. */
-  readonly result?: Schema<Result, ParsedResult> | undefined;
-  readonly defaults?: TaskDefaults | undefined;
-}
+import { parse, storable, ValidationError, validated } from './validation.js';
 
 /** A kind of job. Callers pass a `Payload` and handlers return a `Result`; the other side gets the parsed type. */
 export interface Task<Payload = void, Result = void, ParsedPayload = Stored<Payload>, ParsedResult = Stored<Result>>
