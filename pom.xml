@@ -102,6 +102,8 @@
     <test.opens/>
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <!-- The program sets this locale when it starts, which tests of its parts skip. -->
+    <test.locale>-Duser.language=en -Duser.country=US</test.locale>
     <!-- Most nodes that tests start do little work, so they also compile later. Load tests set their own options. -->
     <test.node.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.node.jvm>
     <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->
@@ -474,7 +476,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} ${test.locale}</argLine>
             <groups>${test.system.tags}</groups>
           </configuration>
         </plugin>
@@ -482,7 +484,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>${test.jvm} ${test.modules} ${test.reads} ${test.opens} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>${test.jvm} ${test.locale} ${test.modules} ${test.reads} ${test.opens} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
             <systemPropertyVariables>
               <java.util.logging.config.file>${test.logging}</java.util.logging.config.file>
             </systemPropertyVariables>
@@ -607,6 +609,21 @@
       <properties>
         <test.unit.tags>extended</test.unit.tags>
         <test.system.tags>!everyday</test.system.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- scripts/test marks the modules that a change affects. The others are built only as dependencies. -->
+      <id>unaffected</id>
+      <activation>
+        <property>
+          <name>test.affected</name>
+        </property>
+        <file>
+          <missing>${basedir}/target/affected</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
     <profile>

@@ -173,7 +173,7 @@
 
   <profiles>
     <profile>
-      <!-- Only the programs of UpgradeIT use these, and builds of the image alone lack the outbox module. -->
+      <!-- Only the programs of the upgrade tests use these, and builds of the image alone lack the outbox module. -->
       <id>upgrade</id>
       <activation>
         <property>

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that commands send files unchanged, and report their mistakes with line numbers.
@@ -135,6 +137,7 @@ class FileErrorsTest extends CommandLineTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void theCommandsFileRejectsDuplicateKeys() throws IOException {
     String file =
         file("commands.json", "{\"commands\":{\"a\":{\"run\":\"x\"},\n\"a\":{\"run\":\"y\"}}}");

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
@@ -46,6 +48,7 @@ class LeaseCommandsTest extends CommandLineTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void aWorkerWhoseKeyIsRejectedExitsWithAdvice() throws IOException {
     responses.put("POST /queues/q/leases", "403 {\"detail\":\"not allowed\"}");
     assertEquals(1, run("work", "--queue", "q", "--config", write("commands: {a: {run: ls}}")));
@@ -53,6 +56,7 @@ class LeaseCommandsTest extends CommandLineTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void invalidWorkerOptionsAndFilesAreRejectedByName() throws IOException {
     String file = write("commands: {a: {run: ls}}");
     for (List<String> option :

@@ -16,6 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Tests calls to hosts that have several addresses, or whose address changes.
 class AddressTest {
@@ -45,6 +47,7 @@ class AddressTest {
 
   /// Tried sequentially, the dead addresses would exceed the call's timeout.
   @Test
+  @EnabledOnOs(OS.LINUX)
   void skipsDeadAddresses() throws Exception {
     List<AutoCloseable> open = new ArrayList<>();
     String[] all = {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5", "127.0.0.6", "127.0.0.1"};
@@ -72,6 +75,7 @@ class AddressTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void reportsThatAllAddressesRefusedTheConnection() throws Exception {
     try (SocketChannel deaf = SocketChannel.open();
         HttpCallSender callSender =
@@ -84,6 +88,7 @@ class AddressTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void followsADnsChangeUnderLoad() throws Exception {
     AtomicReference<String> place = new AtomicReference<>("127.0.0.1");
     CallSenderOptions options =

@@ -21,6 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Tests `GET /metrics`.
 final class MetricsTest {
@@ -299,6 +301,7 @@ final class MetricsTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void showsTheProcessAsPrometheusClientsDo() {
     Scrape scrape = Scrape.of(server);
     double start = scrape.value("process_start_time_seconds");

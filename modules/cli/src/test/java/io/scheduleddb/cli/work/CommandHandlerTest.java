@@ -36,10 +36,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 @Tag("extended")
+@EnabledOnOs(OS.LINUX)
 class CommandHandlerTest {
   private final RecordedJob job = new RecordedJob();
 

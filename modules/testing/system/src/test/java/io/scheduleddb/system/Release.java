@@ -4,11 +4,12 @@ import io.scheduleddb.api.log.LogFormat;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// An earlier release, which `scripts/soak upgrade` builds from the Git history.
+/// An earlier release, which `scripts/lib/releases.sh` builds from the Git history.
 enum Release {
   V0_1("0d44524", LogFormat.VERSION_0_1),
   V1_0("ac57579b", LogFormat.VERSION_1_0),
-  V1_1("8b1d8f01", LogFormat.VERSION_1_1);
+  V1_1("8b1d8f01", LogFormat.VERSION_1_1),
+  V1_2("1f93f4fc", LogFormat.VERSION_1_2);
 
   private final String commit;
   private final int logFormat;
@@ -52,7 +53,7 @@ enum Release {
   }
 
   private Path checkout() {
-    String builds = Objects.requireNonNull(System.getProperty("soak.released"), "see scripts/soak");
+    String builds = Objects.requireNonNull(System.getProperty("soak.released"), "see scripts/test");
     return Path.of(builds, commit);
   }
 }

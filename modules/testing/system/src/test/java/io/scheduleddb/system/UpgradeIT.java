@@ -1,23 +1,25 @@
 package io.scheduleddb.system;
 
 import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
+import static io.scheduleddb.system.Upgrades.ADMIN;
+import static io.scheduleddb.system.Upgrades.NEW;
+import static io.scheduleddb.system.Upgrades.assertReplicasAgree;
+import static io.scheduleddb.system.Upgrades.cluster;
+import static io.scheduleddb.system.Upgrades.optionalKeys;
+import static io.scheduleddb.system.Upgrades.trial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Network;
-import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.cluster.TestAuthority;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import io.scheduleddb.testkit.trial.Trial;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,68 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Upgrades a cluster of each earlier release as in `docs/upgrading.md`, and tests both rollback
-/// procedures. It needs the builds of those releases, which `scripts/soak upgrade` makes.
+/// Secures a cluster after an upgrade, and tests both rollback procedures of `docs/upgrading.md`
+/// with each earlier release. It needs the builds of those releases, which `scripts/soak upgrade`
+/// makes.
 @Timeout(600)
 class UpgradeIT {
-  private static final String ADMIN = "the-key-of-the-administrator";
-  private static final Path NEW = NodeUnderTest.IMAGE;
-
   private final Network network = Network.loopback();
 
   @TempDir private Path folder;
-
-  @ParameterizedTest
-  @EnumSource
-  void servesOldClientsAndRefusesNewFeaturesUntilTheLastNodeIsUpgraded(Release release)
-      throws Exception {
-    try (ServerCluster cluster = cluster(release.image(), optionalKeys())) {
-      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
-      ServerProcess first = cluster.node(1);
-      ServerProcess last = cluster.node(3);
-      ReleasedRequests.assertServed(release, leader, "-before");
-      OpenGraphs untilOldLeader = OpenGraphs.begin(release, leader, "until-old-leader");
-      OpenGraphs untilNewLeader = OpenGraphs.begin(release, leader, "until-new-leader");
-      OpenGraphs untilUpgraded = OpenGraphs.begin(release, leader, "until-upgraded");
-      try (NewFeatures features = new NewFeatures(release, leader);
-          ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
-          Trial trial = trial(cluster)) {
-        clients.awaitRound();
-        Clusters.restart(cluster, trial, first, () -> first.use(NEW));
-
-        Clusters.lead(cluster, last);
-        ReleasedRequests.assertServed(release, first, "-old-leader");
-        features.assertRefused(first, "n3");
-        untilOldLeader.finish(first);
-        OpenGraphs ofOldLeader = OpenGraphs.begin(release, first, "of-old-leader");
-        clients.awaitRound();
-
-        Clusters.lead(cluster, first);
-        ReleasedRequests.assertServed(release, last, "-new-leader");
-        features.assertRefused(first, "n2, n3");
-        features.assertUnknown(last);
-        untilNewLeader.finish(last);
-        OpenGraphs ofNewLeader = OpenGraphs.begin(release, first, "of-new-leader");
-        clients.awaitRound();
-
-        Clusters.restart(cluster, trial, cluster.node(2), () -> cluster.node(2).use(NEW));
-        features.assertRefused(cluster.node(2), "n3");
-        clients.awaitRound();
-
-        Clusters.restart(cluster, trial, last, () -> last.use(NEW));
-        features.assertAccepted(last);
-        ReleasedRequests.assertServed(LogFormat.NEWEST, last, "-after");
-        for (OpenGraphs graphs : List.of(untilUpgraded, ofOldLeader, ofNewLeader)) {
-          graphs.finish(last);
-        }
-        StepRouting.assertOldWorkersGetNoSteps(clients, last);
-        clients.awaitRound();
-        clients.finish();
-        Clusters.assertAllServed(trial);
-      }
-      assertReplicasAgree(cluster);
-    }
-  }
 
   @Test
   void upgradesTheFirstReleaseAndThenTurnsOnKeysTlsAndNamespaces() throws Exception {
@@ -100,7 +48,7 @@ class UpgradeIT {
     tls.put("ADMIN_KEY_FILE", admin.toString());
     try (Receiver receiver = new Receiver()) {
       String key;
-      try (ServerCluster cluster = cluster(Release.V0_1.image(), Map.of())) {
+      try (ServerCluster cluster = cluster(folder, network, Release.V0_1.image(), Map.of())) {
         Clusters.create(cluster.form(WAIT_TIMEOUT), "old");
         try (Trial trial = trial(cluster)) {
           for (ServerProcess node : cluster.nodes()) {
@@ -120,7 +68,7 @@ class UpgradeIT {
         assertEquals(201, api.post("/jobs", soon).status());
         stop(cluster);
       }
-      try (ServerCluster cluster = cluster(NEW, tls)) {
+      try (ServerCluster cluster = cluster(folder, network, NEW, tls)) {
         ApiClient api = cluster.form(WAIT_TIMEOUT).api();
         Await.LONG.untilValue(
             "the job completes",
@@ -140,7 +88,7 @@ class UpgradeIT {
   @ParameterizedTest
   @EnumSource
   void rollsBackUnderLoadWhileOneNodeIsStillOld(Release release) throws Exception {
-    try (ServerCluster cluster = cluster(release.image(), optionalKeys())) {
+    try (ServerCluster cluster = cluster(folder, network, release.image(), optionalKeys(folder))) {
       OpenGraphs ofOldLeader = OpenGraphs.begin(release, cluster.form(WAIT_TIMEOUT), "old");
       List<ServerProcess> upgraded = cluster.others(cluster.node(3));
       try (ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
@@ -176,7 +124,7 @@ class UpgradeIT {
   @EnumSource
   void rollsBackFromABackupOnceAllNodesAreUpgraded(Release release) throws Exception {
     String backup = folder.resolve("backup.db").toString();
-    try (ServerCluster cluster = cluster(release.image(), Map.of())) {
+    try (ServerCluster cluster = cluster(folder, network, release.image(), Map.of())) {
       ServerProcess first = cluster.node(1);
       cluster.form(WAIT_TIMEOUT);
       String before = Clusters.create(first, "old").body();
@@ -199,38 +147,6 @@ class UpgradeIT {
       assertEquals(404, cluster.node(3).api().get("/jobs/new").status());
       graphs.finish(cluster.node(3));
     }
-  }
-
-  /// Returns the settings for API keys, the audit log and secrets. Release 0.1 ignores them.
-  private Map<String, String> optionalKeys() throws IOException {
-    return Map.of(
-        "AUTH", "optional",
-        "ADMIN_KEY_FILE", Files.writeString(folder.resolve("admin.key"), ADMIN).toString(),
-        "SECRETS_KEY_FILE",
-            Files.writeString(folder.resolve("secrets.key"), "1".repeat(64)).toString());
-  }
-
-  private static void assertReplicasAgree(ServerCluster cluster) throws Exception {
-    Operator operator = new Operator(cluster.node(1).api());
-    assertEquals(1, operator.contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
-    for (ServerProcess node : cluster.nodes()) {
-      // A node that differs would rebuild itself, and then agree with the others.
-      assertFalse(node.output().contains("replicas-differ"), node::output);
-    }
-  }
-
-  /// Creates three nodes that reuse the data and ports of this test's previous nodes.
-  private ServerCluster cluster(Path image, Map<String, String> settings) {
-    Map<String, String> all = new HashMap<>(settings);
-    all.put("SCHEDULED_DB_JVM_OPTIONS", Clusters.LOAD_JVM_OPTIONS);
-    return new ServerCluster(new ServerCluster.Options(image, folder, all), network, 3);
-  }
-
-  /// Uses a moderate rate, because up to six programs add their load. On two saturated CPUs, an
-  /// emptied node can't replay the whole log within `WAIT_TIMEOUT`.
-  private static Trial trial(ServerCluster cluster) {
-    return new Trial(cluster, Trial.Options.standard(20, System.nanoTime()).withoutAvoiding())
-        .start();
   }
 
   private static void stop(ServerCluster cluster) throws Exception {

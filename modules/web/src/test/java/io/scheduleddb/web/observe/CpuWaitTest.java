@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The total wait time of all threads never decreases.
@@ -43,6 +45,7 @@ class CpuWaitTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void isUnknownWhereTheKernelDoesNotCount() throws IOException {
     Files.createDirectories(folder.resolve("1"));
     assertFalse(new CpuWait(folder).isKnown());

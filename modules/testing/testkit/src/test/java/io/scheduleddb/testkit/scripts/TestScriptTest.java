@@ -25,6 +25,7 @@ class TestScriptTest {
       if [ -e errors ]; then cat errors; exit 1; fi
       mkdir -p modules/web/target/surefire-reports
       cat >modules/web/target/surefire-reports/TEST-PageTest.xml <<'END'
+      <testsuite name="io.scheduleddb.web.PageTest" time="72.4">
       <testcase name="opens" classname="io.scheduleddb.web.PageTest" time="0.0">
         <skipped type="org.opentest4j.TestAbortedException"><![CDATA[\
       org.opentest4j.TestAbortedException: Assumption failed: not installed: absent-tool]]></skipped>
@@ -36,7 +37,7 @@ class TestScriptTest {
         <failure message="expected: &lt;1&gt;&#10;more" type="AssertionError"><![CDATA[trace
         <error message="printed by the test">
       ]]></failure>
-      <testcase name="stops" classname="io.scheduleddb.system.NodeIT" time="0.0">
+      <testcase name="stops" classname="io.scheduleddb.system.NodeIT" time="3.0">
         <error type="java.lang.NullPointerException"/>
       END
       echo '[INFO] Scheduled-DB :: SDK tests .......... SKIPPED'
@@ -84,8 +85,7 @@ class TestScriptTest {
   @Test
   void aFailedTestOfTheTypeScriptSdkFailsTheRun() throws Exception {
     project.write("sdk-is-broken", "");
-    assertContains(
-        "test: failed: scripts/test-typescript", project.run(1, "scripts/test --remaining"));
+    assertContains("test: failed: typescript", project.run(1, "scripts/test --remaining"));
   }
 
   @Test
@@ -107,17 +107,23 @@ class TestScriptTest {
           TypeScript SDK
           installation
           planted faults
+        Steps, which took TIME in total:
+          maven TIME, CPU TIME
         Skipped tests:
             1 in PageTest: not installed: absent-tool
-        web        Tests run: 1, Failures: 0, Errors: 0, Skipped: 1
-        system     Tests run: 2, Failures: 1, Errors: 1, Skipped: 0
-        Total      Tests run: 3, Failures: 1, Errors: 1, Skipped: 1
+        Slowest classes:
+            1:12 PageTest
+        web          Tests run: 1, Failures: 0, Errors: 0, Skipped: 1, Time: 1:12
+        system       Tests run: 2, Failures: 1, Errors: 1, Skipped: 0, Time: 0:03
+        Total        Tests run: 3, Failures: 1, Errors: 1, Skipped: 1, Time: 1:15
         Failed tests:
           NodeIT.starts: expected: <1>
           NodeIT.stops: java.lang.NullPointerException
         test: failed: maven
         """,
-        output.substring(output.indexOf("Not run")));
+        output
+            .substring(output.indexOf("Not run"))
+            .replaceAll("(took|maven|CPU) +\\d+:\\d\\d", "$1 TIME"));
   }
 
   @Test

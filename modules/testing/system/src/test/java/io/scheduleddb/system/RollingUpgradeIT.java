@@ -1,0 +1,91 @@
+package io.scheduleddb.system;
+
+import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
+import static io.scheduleddb.system.Upgrades.NEW;
+import static io.scheduleddb.system.Upgrades.assertReplicasAgree;
+import static io.scheduleddb.system.Upgrades.cluster;
+import static io.scheduleddb.system.Upgrades.optionalKeys;
+import static io.scheduleddb.system.Upgrades.trial;
+
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.testkit.cluster.Network;
+import io.scheduleddb.testkit.cluster.ServerCluster;
+import io.scheduleddb.testkit.cluster.ServerProcess;
+import io.scheduleddb.testkit.trial.Trial;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Upgrades a cluster of the previous release under load, as in `docs/upgrading.md`. `scripts/test
+/// --all` builds that release, and `scripts/soak upgrade` runs the test for every release.
+@Timeout(600)
+@EnabledIfSystemProperty(
+    named = "soak.released",
+    matches = ".+",
+    disabledReason = "needs scripts/test --all, the Git history, Node.js and PostgreSQL")
+class RollingUpgradeIT {
+  private final Network network = Network.loopback();
+
+  @TempDir private Path folder;
+
+  static List<Release> releases() {
+    List<Release> all = List.of(Release.values());
+    return Boolean.getBoolean("soak.all.releases") ? all : List.of(all.getLast());
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void servesOldClientsAndRefusesNewFeaturesUntilTheLastNodeIsUpgraded(Release release)
+      throws Exception {
+    try (ServerCluster cluster = cluster(folder, network, release.image(), optionalKeys(folder))) {
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
+      ServerProcess first = cluster.node(1);
+      ServerProcess last = cluster.node(3);
+      ReleasedRequests.assertServed(release, leader, "-before");
+      OpenGraphs untilOldLeader = OpenGraphs.begin(release, leader, "until-old-leader");
+      OpenGraphs untilNewLeader = OpenGraphs.begin(release, leader, "until-new-leader");
+      OpenGraphs untilUpgraded = OpenGraphs.begin(release, leader, "until-upgraded");
+      try (NewFeatures features = new NewFeatures(release, leader);
+          ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
+          Trial trial = trial(cluster)) {
+        clients.awaitRound();
+        Clusters.restart(cluster, trial, first, () -> first.use(NEW));
+
+        Clusters.lead(cluster, last);
+        ReleasedRequests.assertServed(release, first, "-old-leader");
+        features.assertRefused(first, "n3");
+        untilOldLeader.finish(first);
+        OpenGraphs ofOldLeader = OpenGraphs.begin(release, first, "of-old-leader");
+        clients.awaitRound();
+
+        Clusters.lead(cluster, first);
+        ReleasedRequests.assertServed(release, last, "-new-leader");
+        features.assertRefused(first, "n2, n3");
+        features.assertUnknown(last);
+        untilNewLeader.finish(last);
+        OpenGraphs ofNewLeader = OpenGraphs.begin(release, first, "of-new-leader");
+        clients.awaitRound();
+
+        Clusters.restart(cluster, trial, cluster.node(2), () -> cluster.node(2).use(NEW));
+        features.assertRefused(cluster.node(2), "n3");
+        clients.awaitRound();
+
+        Clusters.restart(cluster, trial, last, () -> last.use(NEW));
+        features.assertAccepted(last);
+        ReleasedRequests.assertServed(LogFormat.NEWEST, last, "-after");
+        for (OpenGraphs graphs : List.of(untilUpgraded, ofOldLeader, ofNewLeader)) {
+          graphs.finish(last);
+        }
+        StepRouting.assertOldWorkersGetNoSteps(clients, last);
+        clients.awaitRound();
+        clients.finish();
+        Clusters.assertAllServed(trial);
+      }
+      assertReplicasAgree(cluster);
+    }
+  }
+}

@@ -1,0 +1,30 @@
+# Sourced from the top of the project: builds earlier releases from the Git history, for the upgrade tests.
+# shellcheck shell=sh
+
+# The commits of the releases, oldest first. Release.java in modules/testing/system also lists them.
+RELEASES='0d44524 ac57579b 8b1d8f01 1f93f4fc'
+RELEASED=$PWD/target/released
+
+has_release() {
+  git rev-parse --quiet --verify "$1^{commit}" >/dev/null 2>&1
+}
+
+# Builds the release with the commit $1, with its outbox and TypeScript SDK, unless an earlier run has.
+build_release() (
+  [ ! -e "$RELEASED/$1/built" ] || exit 0
+  has_release "$1" || {
+    echo "This clone lacks the commit $1 of an earlier release; run git fetch --unshallow" >&2
+    exit 2
+  }
+  find_linking_jdk25 && mkdir -p "$RELEASED/$1" && git archive "$1" | tar -x -C "$RELEASED/$1" &&
+    cd "$RELEASED/$1" && scripts/build --no-aot || exit
+  if [ -d modules/outbox ]; then
+    maven --quiet compile -pl modules/outbox -am && install_node_packages &&
+      node_modules/.bin/tsc --project modules/typescript/tsconfig.package.json || exit
+  fi
+  touch built
+)
+
+build_previous_release() {
+  build_release "${RELEASES##* }"
+}
