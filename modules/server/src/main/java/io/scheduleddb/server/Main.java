@@ -26,6 +26,7 @@ import java.io.FileOutputStream;
 import java.lang.module.ModuleDescriptor;
 import java.security.Security;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -84,6 +85,8 @@ public final class Main {
   /// Runs a command, or starts a node and returns. A node keeps the process alive until it is
   /// stopped.
   public static void main(String[] arguments) {
+    // The program's text is English, and programs read the numbers in it.
+    Locale.setDefault(Locale.US);
     List<String> words = List.of(arguments);
     String first = words.isEmpty() ? "" : words.getFirst();
     if (first.equals(DEV)) {
