@@ -104,6 +104,11 @@ public final class JsonBuffer {
     return this;
   }
 
+  /// Writes a member, unless its value is null.
+  public JsonBuffer maybeText(String name, @Nullable String value) {
+    return value == null ? this : name(name).text(value);
+  }
+
   public JsonBuffer number(long value) {
     separate();
     ascii(Long.toString(value));
@@ -167,6 +172,11 @@ public final class JsonBuffer {
     digits(time.getNano() / 1_000_000, 3, 'Z');
     put('"');
     return this;
+  }
+
+  /// Writes a member, unless its value is null.
+  public JsonBuffer maybeInstant(String name, @Nullable Instant value) {
+    return value == null ? this : name(name).instant(value);
   }
 
   /// Returns what [#instant] writes, without the quotes. It is much cheaper than a formatter.

@@ -86,13 +86,9 @@ public final class AuditEndpoints {
     AuditedRequest request = entry.request();
     out.open('{').name("number").number(line.number()).name("at").instant(line.at());
     out.name("actor").text(request.actor());
-    if (request.key() != null) {
-      out.name("key").text(request.key());
-    }
+    out.maybeText("key", request.key());
     out.name("address").text(request.address()).name("action").text(request.action());
-    if (entry.subject() != null) {
-      out.name("subject").text(entry.subject());
-    }
+    out.maybeText("subject", entry.subject());
     out.name("result").text(entry.result().text()).name("count").number(entry.count());
     out.name("hash").text(line.hash()).close('}');
   }

@@ -135,9 +135,7 @@ public final class CalendarEndpoints {
 
   private static void write(Calendar calendar, JsonBuffer out) {
     LocalNames.write("name", calendar.name(), out.open('{'));
-    if (calendar.description() != null) {
-      out.name("description").text(calendar.description());
-    }
+    out.maybeText("description", calendar.description());
     ExclusionWriter.write(calendar.exclusions(), out);
     out.name("created_at").instant(calendar.createdAt());
     out.name("updated_at").instant(calendar.updatedAt());

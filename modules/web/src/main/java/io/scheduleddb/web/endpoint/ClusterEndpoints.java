@@ -108,12 +108,8 @@ public final class ClusterEndpoints {
     }
     out.name("slot_gap").text(self.slotGap().toString());
     out.name("stage").text(self.stage().name().toLowerCase(Locale.ROOT));
-    if (self.endorses() != null) {
-      out.name("endorses").text(self.endorses());
-    }
-    if (self.leader() != null) {
-      out.name("leader").text(self.leader());
-    }
+    out.maybeText("endorses", self.endorses());
+    out.maybeText("leader", self.leader());
     out.name("members").open('[');
     self.members().stream().sorted().forEach(out::text);
     out.close(']');

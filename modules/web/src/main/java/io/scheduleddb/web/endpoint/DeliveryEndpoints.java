@@ -46,9 +46,7 @@ public final class DeliveryEndpoints {
     out.name("paused").bool(state instanceof DeliveryState.Paused);
     if (state instanceof DeliveryState.Paused pause) {
       out.name("paused_at").instant(pause.since());
-      if (pause.reason() != null) {
-        out.name("reason").text(pause.reason());
-      }
+      out.maybeText("reason", pause.reason());
     }
     return ApiResponse.ok(out.close('}'));
   }

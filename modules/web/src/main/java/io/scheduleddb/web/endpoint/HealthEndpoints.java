@@ -68,10 +68,7 @@ public record HealthEndpoints(
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("status").text(ready ? "ok" : works ? "degraded" : "unhealthy");
     out.name("node_id").text(nodeId).name("version").text(version);
-    String waitingFor = exchange.lifecycle().waitingFor();
-    if (waitingFor != null) {
-      out.name("waiting_for").text(waitingFor);
-    }
+    out.maybeText("waiting_for", exchange.lifecycle().waitingFor());
     if (node != null) {
       writeNode(node, out);
     }
@@ -85,9 +82,7 @@ public record HealthEndpoints(
       out.name("leader").text(Peer.nodeOf(view.leader()));
     }
     String trouble = view.trouble() != null ? view.trouble() : checks.stall();
-    if (trouble != null) {
-      out.name("trouble").text(trouble);
-    }
+    out.maybeText("trouble", trouble);
     Map<JobStatus, Long> counts = node.scheduling().counts();
     out.name("jobs").open('{');
     for (JobStatus status : JobStatus.values()) {
@@ -97,9 +92,7 @@ public record HealthEndpoints(
     Telemetry.Vitals vitals = node.scheduling().vitals();
     out.name("executions").open('{').name("in_flight").number(vitals.inFlight());
     out.name("buffered").number(vitals.buffered());
-    if (vitals.oldestDue() != null) {
-      out.name("oldest_due").instant(vitals.oldestDue());
-    }
+    out.maybeInstant("oldest_due", vitals.oldestDue());
     out.close('}');
     out.name("storage").open('{').name("bytes").number(node.storage().get().bytes()).close('}');
   }
@@ -161,9 +154,7 @@ public record HealthEndpoints(
   private static void write(ClusterView.Member member, JsonBuffer out) {
     out.open('{').name("id").text(member.node()).name("peer_id").text(member.id());
     out.name("address").text(member.address());
-    if (member.httpAddress() != null) {
-      out.name("http_address").text(member.httpAddress());
-    }
+    out.maybeText("http_address", member.httpAddress());
     out.name("role").text(Scalars.word(member.role()));
     if (member.matchIndex() >= 0) {
       out.name("match_index").number(member.matchIndex());

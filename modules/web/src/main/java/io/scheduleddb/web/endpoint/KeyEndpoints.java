@@ -124,16 +124,10 @@ public final class KeyEndpoints {
       out.close(']');
     }
     out.name("created_at").instant(key.createdAt());
-    if (key.expiresAt() != null) {
-      out.name("expires_at").instant(key.expiresAt());
-    }
-    if (key.lastUsedAt() != null) {
-      out.name("last_used_at").instant(key.lastUsedAt());
-    }
+    out.maybeInstant("expires_at", key.expiresAt());
+    out.maybeInstant("last_used_at", key.lastUsedAt());
     KeySecret previous = key.secrets().get(Math.min(1, key.secrets().size() - 1));
-    if (previous.until() != null) {
-      out.name("previous_valid_until").instant(previous.until());
-    }
+    out.maybeInstant("previous_valid_until", previous.until());
     return out;
   }
 }

@@ -26,21 +26,15 @@ public final class NotificationEndpoints {
         .bool(result.errorType() == null)
         .name("format")
         .text(test.format().text());
-    if (test.url() != null) {
-      out.name("url").text(test.url());
-    }
+    out.maybeText("url", test.url());
     if (result.httpStatus() != 0) {
       out.name("http_status").number(result.httpStatus());
     }
-    if (result.excerpt() != null) {
-      out.name("response_excerpt").text(result.excerpt());
-    }
+    out.maybeText("response_excerpt", result.excerpt());
     if (result.errorType() != null) {
       out.name("error_type").text(result.errorType().text());
     }
-    if (result.errorMessage() != null) {
-      out.name("error_message").text(result.errorMessage());
-    }
+    out.maybeText("error_message", result.errorMessage());
     out.name("response_time_ms").number(result.responseTime().toMillis());
     return ApiResponse.ok(out.close('}'));
   }

@@ -44,9 +44,7 @@ public final class OverviewEndpoints {
       out.open('{').name("host").text(host.name()).name("calls").number(host.calls());
       out.name("failed").number(host.failed());
       out.name("response_time_ms").number(host.mean().toMillis());
-      if (host.lastError() != null) {
-        out.name("last_error").text(host.lastError());
-      }
+      out.maybeText("last_error", host.lastError());
       out.close('}');
     }
     return ApiResponse.ok(out.close(']').close('}'));

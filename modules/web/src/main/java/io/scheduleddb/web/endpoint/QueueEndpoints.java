@@ -164,12 +164,8 @@ public final class QueueEndpoints {
   private static void write(QueueService.Details shown, JsonBuffer out) {
     QueueStore.Load load = shown.load();
     settings(shown.queue(), out.open('{')).name("waiting").number(load.waiting());
-    if (load.oldest() != null) {
-      out.name("waiting_since").instant(load.oldest());
-    }
-    if (load.heldUntil() != null) {
-      out.name("held_until").instant(load.heldUntil());
-    }
+    out.maybeInstant("waiting_since", load.oldest());
+    out.maybeInstant("held_until", load.heldUntil());
     if (shown.queue().isLimited()) {
       out.name("in_flight").number(load.inFlight());
     }
@@ -207,14 +203,10 @@ public final class QueueEndpoints {
     if (queue.oauth() != null) {
       OAuthFields.write("oauth2", queue.oauth(), out);
     }
-    if (queue.signingSecret() != null) {
-      out.name("signing_secret").text(queue.signingSecret());
-    }
+    out.maybeText("signing_secret", queue.signingSecret());
     NotificationFields.write(queue.notifications(), out);
     out.name("paused").bool(queue.paused());
-    if (queue.reason() != null) {
-      out.name("reason").text(queue.reason());
-    }
+    out.maybeText("reason", queue.reason());
     return out;
   }
 }

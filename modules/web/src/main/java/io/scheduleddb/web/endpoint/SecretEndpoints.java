@@ -85,9 +85,7 @@ public final class SecretEndpoints {
     out.name("created_at").instant(secret.createdAt());
     out.name("updated_at").instant(secret.updatedAt());
     Instant overlapEnd = secret.values().size() > 1 ? secret.values().get(1).until() : null;
-    if (overlapEnd != null) {
-      out.name("previous_valid_until").instant(overlapEnd);
-    }
+    out.maybeInstant("previous_valid_until", overlapEnd);
     out.close('}');
   }
 }

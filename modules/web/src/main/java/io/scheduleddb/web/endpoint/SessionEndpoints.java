@@ -90,9 +90,7 @@ public record SessionEndpoints(
       out.close(']');
       out.name("sees_cluster").bool(control.allows(rights, Permission.OVERVIEW));
       out.name("manages_cluster").bool(control.allows(rights, Permission.CLUSTER));
-      if (rights.noRoleReason() != null) {
-        out.name("no_role_reason").text(rights.noRoleReason());
-      }
+      out.maybeText("no_role_reason", rights.noRoleReason());
     }
     return ApiResponse.ok(out.close('}'));
   }
@@ -101,9 +99,7 @@ public record SessionEndpoints(
     out.open('{').name("issuer").text(client.issuer()).name("client_id").text(client.clientId());
     out.name("scope").text(String.join(" ", client.scopes()));
     out.name("cli_client_id").text(client.cliClientId());
-    if (client.cliClientSecret() != null) {
-      out.name("cli_client_secret").text(client.cliClientSecret());
-    }
+    out.maybeText("cli_client_secret", client.cliClientSecret());
     out.close('}');
   }
 

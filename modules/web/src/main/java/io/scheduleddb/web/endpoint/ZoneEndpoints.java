@@ -56,9 +56,7 @@ public final class ZoneEndpoints {
         .text(job.status().text());
     out.name("time_zone").text(String.valueOf(job.spec().schedule().zone()));
     out.name("zone_known").bool(affected.known());
-    if (affected.data() != null) {
-      out.name("reckoned_by").text(affected.data());
-    }
+    out.maybeText("reckoned_by", affected.data());
     LocalTimeWriter local = LocalTimeWriter.of(job.spec().schedule());
     due("next_due", job.nextDue(), local, out);
     due("due_here", affected.due(), local, out);

@@ -39,9 +39,7 @@ public record ExecutionDetailsWriter(
   private void write(Attempt attempt, JsonBuffer out) {
     ExecutionDetails.OfAttempt own = details.attempts().get(attempt.number());
     String handler = own == null ? null : own.handler();
-    if (handler != null) {
-      out.name("handler").text(handler);
-    }
+    out.maybeText("handler", handler);
     if (own != null) {
       lines("stack_trace", own.output().stackTrace(), out);
       lines("log", own.output().log(), out);

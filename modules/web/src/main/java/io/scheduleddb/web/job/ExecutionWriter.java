@@ -82,12 +82,8 @@ public final class ExecutionWriter {
     if (execution.outcome() != null) {
       out.name("outcome").text(execution.outcome().text());
     }
-    if (execution.recordedAt() != null) {
-      out.name("recorded_at").instant(execution.recordedAt());
-    }
-    if (execution.reason() != null) {
-      out.name("reason").text(execution.reason());
-    }
+    out.maybeInstant("recorded_at", execution.recordedAt());
+    out.maybeText("reason", execution.reason());
     out.name("attempts").open('[');
     execution.attempts().forEach(attempt -> write(attempt, details, out));
     out.close(']');
@@ -106,9 +102,7 @@ public final class ExecutionWriter {
     if (!attempt.waited().isZero()) {
       out.name("queued_ms").number(attempt.waited().toMillis());
     }
-    if (attempt.worker() != null) {
-      out.name("worker").text(attempt.worker());
-    }
+    out.maybeText("worker", attempt.worker());
     writeResult(result, out);
     details.accept(attempt, out);
     out.close('}');
@@ -123,14 +117,10 @@ public final class ExecutionWriter {
       out.name("retry_after_ms").number(result.retryAfter().toMillis());
     }
     out.name("response_time_ms").number(result.responseTime().toMillis());
-    if (result.excerpt() != null) {
-      out.name("response_excerpt").text(result.excerpt());
-    }
+    out.maybeText("response_excerpt", result.excerpt());
     if (result.errorType() != null) {
       out.name("error_type").text(result.errorType().text());
     }
-    if (result.errorMessage() != null) {
-      out.name("error_message").text(result.errorMessage());
-    }
+    out.maybeText("error_message", result.errorMessage());
   }
 }

@@ -46,9 +46,7 @@ public final class JobWriter {
   public static void writeListed(
       Job job, @Nullable PendingRetry retry, @Nullable String childKey, JsonBuffer out) {
     writeFields(job, NO_OUTLOOK, retry, out.open('{'));
-    if (childKey != null) {
-      out.name("child_key").text(childKey);
-    }
+    out.maybeText("child_key", childKey);
     out.close('}');
   }
 
@@ -63,9 +61,7 @@ public final class JobWriter {
     writeSpec(job.spec(), out);
     writeOutlook(job.spec(), outlook, out);
     out.name("status").text(job.status().text());
-    if (job.nextDue() != null) {
-      out.name("next_due").instant(job.nextDue());
-    }
+    out.maybeInstant("next_due", job.nextDue());
     if (job.lastOutcome() != null) {
       out.name("last_outcome").text(job.lastOutcome().text());
     }
@@ -80,9 +76,7 @@ public final class JobWriter {
   public static void writeReceipt(Reply.Stored stored, JsonBuffer out) {
     Job job = stored.job();
     out.name("id").text(job.id().name());
-    if (job.nextDue() != null) {
-      out.name("next_due").instant(job.nextDue());
-    }
+    out.maybeInstant("next_due", job.nextDue());
     out.name("revision").number(job.revision());
     writeDuplicate(stored, out);
   }
@@ -112,9 +106,7 @@ public final class JobWriter {
     if (pause != null && pause.misfire() != null) {
       out.name("resume_policy").text(Scalars.word(pause.misfire()));
     }
-    if (job.reason() != null) {
-      out.name("reason").text(job.reason());
-    }
+    out.maybeText("reason", job.reason());
   }
 
   /// Writes a spec's fields, without the enclosing braces.
@@ -149,9 +141,7 @@ public final class JobWriter {
 
   /// Writes the read-only fields that are derived from a spec.
   public static void writeOutlook(JobSpec spec, Outlook outlook, JsonBuffer out) {
-    if (outlook.normalized() != null) {
-      out.name("cron_normalized").text(outlook.normalized());
-    }
+    out.maybeText("cron_normalized", outlook.normalized());
     DstRules explicit =
         switch (spec.schedule()) {
           case Schedule.Cron cron -> cron.dst();

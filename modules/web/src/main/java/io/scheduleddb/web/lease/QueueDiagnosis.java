@@ -55,9 +55,7 @@ public record QueueDiagnosis(
     out.close(']').name("obstacles").open('[');
     for (Obstacle obstacle : obstacles()) {
       out.open('{').name("code").text(obstacle.code).name("text").text(obstacle.text);
-      if (obstacle.handler != null) {
-        out.name("handler").text(obstacle.handler);
-      }
+      out.maybeText("handler", obstacle.handler);
       if (obstacle.waiting > 0) {
         out.name("waiting").number(obstacle.waiting);
       }

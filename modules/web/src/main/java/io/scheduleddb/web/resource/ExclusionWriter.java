@@ -53,9 +53,7 @@ public final class ExclusionWriter {
     out.name("rrule").text(rule.rrule());
     out.name("start").text(LocalText.ofBegin(rule.start()));
     out.name("duration").text(rule.length().toString());
-    if (rule.zone() != null) {
-      out.name("time_zone").text(rule.zone());
-    }
+    out.maybeText("time_zone", rule.zone());
     texts("except", rule.except(), LocalText::ofBegin, out);
   }
 

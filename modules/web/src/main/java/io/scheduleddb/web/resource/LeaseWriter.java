@@ -59,9 +59,7 @@ public record LeaseWriter(JobService jobs) {
     text("handler", lease.handler(), out);
     text("worker", lease.worker(), out);
     out.name("fence").number(lease.fence()).name("leased_at").instant(lease.leasedAt());
-    if (lease.heartbeatAt() != null) {
-      out.name("heartbeat_at").instant(lease.heartbeatAt());
-    }
+    out.maybeInstant("heartbeat_at", lease.heartbeatAt());
     out.name("expires_at").instant(lease.expiresAt());
     if (lease.progress() != null) {
       out.name("progress").number(lease.progress());
@@ -85,8 +83,6 @@ public record LeaseWriter(JobService jobs) {
   }
 
   private static void text(String name, @Nullable String value, JsonBuffer out) {
-    if (value != null) {
-      out.name(name).text(value);
-    }
+    out.maybeText(name, value);
   }
 }

@@ -97,9 +97,7 @@ final class NotificationDestinationFields {
     if (destination.format() != NotificationFormat.CLOUDEVENTS) {
       out.name("format").text(destination.format().text());
     }
-    if (destination.routingKey() != null) {
-      out.name("routing_key").text(destination.routingKey());
-    }
+    out.maybeText("routing_key", destination.routingKey());
     if (!destination.headers().isEmpty()) {
       out.name("headers").open('{');
       destination.headers().forEach(header -> out.name(header.name()).text(header.value()));

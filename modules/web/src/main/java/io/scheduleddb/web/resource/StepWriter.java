@@ -25,12 +25,8 @@ public final class StepWriter {
     out.open('{').name("name").text(step.name()).name("kind").text(step.kind().text());
     out.name("done").bool(step.isDone()).name("attempt").number(step.attempt());
     out.name("started_at").instant(step.startedAt());
-    if (step.endedAt() != null) {
-      out.name("ended_at").instant(step.endedAt());
-    }
-    if (step.until() != null) {
-      out.name("until").instant(step.until());
-    }
+    out.maybeInstant("ended_at", step.endedAt());
+    out.maybeInstant("until", step.until());
     if (value != null) {
       out.name("result").raw(value);
     }

@@ -11,9 +11,7 @@ public final class BulkResponse {
   ///
   /// @param cursor null after the last step
   public static JsonBuffer close(JsonBuffer out, boolean dryRun, @Nullable String cursor) {
-    if (cursor != null) {
-      out.name("next_cursor").text(cursor);
-    }
+    out.maybeText("next_cursor", cursor);
     if (dryRun) {
       out.name("dry_run").bool(true);
     }

@@ -71,9 +71,7 @@ public record ListResponse<T, K>(
     out.open('[');
     page.items().forEachRemaining(each -> item.accept(each, out));
     after.accept(out.close(']'));
-    if (next != null) {
-      out.name("next_cursor").text(next);
-    }
+    out.maybeText("next_cursor", next);
     out.close('}');
   }
 

@@ -36,9 +36,7 @@ public final class BackfillEndpoints {
   private static JsonBuffer write(JobId id, RedeliveryService.Backfilled backfilled) {
     JsonBuffer out = LocalNames.write("job_id", id.value(), new JsonBuffer().open('{'));
     out.name("taken").number(backfilled.taken()).name("left").number(backfilled.left());
-    if (backfilled.next() != null) {
-      out.name("next_from").instant(backfilled.next());
-    }
+    out.maybeInstant("next_from", backfilled.next());
     return out;
   }
 

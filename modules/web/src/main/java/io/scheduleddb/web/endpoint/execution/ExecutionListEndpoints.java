@@ -42,15 +42,9 @@ public final class ExecutionListEndpoints {
   }
 
   private static void write(ExecutionService.Subject subject, JsonBuffer out) {
-    if (subject.name() != null) {
-      out.name("job_name").text(subject.name());
-    }
-    if (subject.queue() != null) {
-      out.name("queue").text(subject.queue());
-    }
-    if (subject.handler() != null) {
-      out.name("handler").text(subject.handler());
-    }
+    out.maybeText("job_name", subject.name());
+    out.maybeText("queue", subject.queue());
+    out.maybeText("handler", subject.handler());
     if (subject.payload() != null) {
       out.name("payload_preview").text(Abbreviation.of(subject.payload(), PREVIEW_CHARS));
     }

@@ -104,9 +104,7 @@ public final class LeaseReportEndpoints {
       }
       case ReportResult.Accepted accepted -> {
         write(accepted.outcome(), out.name("applied").bool(accepted.applied()));
-        if (accepted.nextAttemptAt() != null) {
-          out.name("next_attempt_at").instant(accepted.nextAttemptAt());
-        }
+        out.maybeInstant("next_attempt_at", accepted.nextAttemptAt());
       }
       case ReportResult.StepSaved saved ->
           write(

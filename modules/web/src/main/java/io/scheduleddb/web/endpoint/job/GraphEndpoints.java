@@ -21,9 +21,7 @@ public final class GraphEndpoints {
             .insight()
             .graph(exchange.id(), requested, _ -> true, exchange.awaitConsistency());
     JsonBuffer out = new JsonBuffer().open('{');
-    if (graph.due() != null) {
-      out.name("scheduled_at").instant(graph.due());
-    }
+    out.maybeInstant("scheduled_at", graph.due());
     out.name("jobs").open('[');
     graph.jobs().forEach(member -> write(member, out));
     return ApiResponse.ok(out.close(']').name("truncated").bool(graph.truncated()).close('}'));
@@ -31,24 +29,18 @@ public final class GraphEndpoints {
 
   private static void write(JobGraph.Member member, JsonBuffer out) {
     out.open('{').name("id").text(member.id().name());
-    if (member.name() != null) {
-      out.name("name").text(member.name());
-    }
+    out.maybeText("name", member.name());
     if (member.schedule() instanceof Schedule.After after) {
       writeNames("after", after.predecessors(), out);
       out.name("after_outcome").text(after.outcome().text());
     }
     JobGraph.Step step = member.step();
     out.name("state").text(step.state());
-    if (step.due() != null) {
-      out.name("scheduled_at").instant(step.due());
-    }
+    out.maybeInstant("scheduled_at", step.due());
     if (!step.waitingFor().isEmpty()) {
       writeNames("waiting_for", step.waitingFor(), out);
     }
-    if (step.reason() != null) {
-      out.name("reason").text(step.reason());
-    }
+    out.maybeText("reason", step.reason());
     out.close('}');
   }
 

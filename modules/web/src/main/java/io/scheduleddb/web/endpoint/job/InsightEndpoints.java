@@ -148,12 +148,8 @@ public final class InsightEndpoints {
     if (execution.outcome() != null) {
       out.name("outcome").text(execution.outcome().text());
     }
-    if (execution.recordedAt() != null) {
-      out.name("recorded_at").instant(execution.recordedAt());
-    }
-    if (execution.reason() != null) {
-      out.name("reason").text(execution.reason());
-    }
+    out.maybeInstant("recorded_at", execution.recordedAt());
+    out.maybeText("reason", execution.reason());
     out.close('}');
   }
 }

@@ -59,9 +59,7 @@ public final class JobReadEndpoints {
         .forEachRemaining(newest::add);
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", id.value(), out).name("status").text(job.status().text());
-    if (job.nextDue() != null) {
-      out.name("next_due").instant(job.nextDue());
-    }
+    out.maybeInstant("next_due", job.nextDue());
     JobWriter.writeRetry(scheduling.pendingRetry(job), out);
     JobWriter.writeState(job, out);
     writeNewest(LatestExecution.of(job, newest), out);
