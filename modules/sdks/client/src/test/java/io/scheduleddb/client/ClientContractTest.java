@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,9 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Compares the fields that the client sets with the server's OpenAPI file. */
+/** Compares the client's fields and codes with the server's OpenAPI file. */
 class ClientContractTest {
-  private static final Path CONTRACT = Path.of("../../web/src/main/resources/META-INF/openapi.yaml");
+  private static final Path CONTRACT =
+      Path.of("../../web/src/main/resources/META-INF/openapi.yaml");
   private static final Pattern SCHEMA = Pattern.compile("(?ms)^    JobRequest:$(.*?)^    \\w");
   private static final Pattern FIELD = Pattern.compile("(?m)^        (\\w+):");
 
@@ -58,6 +60,22 @@ class ClientContractTest {
     assertTrue(unknown.size() >= 25, unknown::toString);
     unknown.removeAll(taken());
     assertEquals(Set.of(), unknown);
+  }
+
+  @Test
+  void knowsEverySpecificProblemCode() throws IOException {
+    String documented =
+        Pattern.compile("The specific codes are([^.]*)")
+            .matcher(Files.readString(CONTRACT).replaceAll("\\s+", " "))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    assertEquals(
+        documented.strip(),
+        EnumSet.complementOf(EnumSet.of(ProblemCode.OTHER)).stream()
+            .map(code -> "`" + EnumNames.of(code) + "`")
+            .collect(Collectors.joining(", ")));
   }
 
   private static Set<String> taken() throws IOException {
