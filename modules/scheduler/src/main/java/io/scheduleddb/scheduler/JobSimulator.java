@@ -14,36 +14,25 @@ import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobSimulation;
-import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.config.Simulator;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Simulates each job in its own [SimulationRun].
 ///
-/// @param temporaryStores null if this node doesn't support simulations
 /// @param store holds the calendars and queues that jobs may use
-record JobSimulator(
+public record JobSimulator(
     SchedulerOptions options,
-    Capacity capacity,
-    @Nullable TemporaryStores temporaryStores,
+    TemporaryStores temporaryStores,
     JobStore.Reader store,
-    InstantSource clock) {
-  /// Simulates a job.
-  ///
-  /// @throws ProblemException if the job is invalid, or no simulation can run now
-  JobSimulation play(JobDraft draft, JobSimulation.Script script) {
-    String shortage = capacity.shortage();
-    if (shortage != null) {
-      throw new ProblemException(Problem.Kind.CAPACITY, shortage);
-    }
-    if (temporaryStores == null) {
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't support simulations");
-    }
+    InstantSource clock)
+    implements Simulator {
+  @Override
+  public JobSimulation play(JobDraft draft, JobSimulation.Script script) {
     WorkMeter request = WorkMeter.current();
     JobDraft predecessor = SimulatedPredecessor.of(draft, store);
     return temporaryStores.withStore(temporaryStore -> {

@@ -11,11 +11,11 @@ import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.SearchExecutor;
+import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -98,7 +98,7 @@ public final class Scheduler {
   private final Telemetry.Deliveries telemetry;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final @Nullable TemporaryStores temporaryStores;
+  private final @Nullable Simulator simulator;
   private final JobLocks jobLocks = new JobLocks();
   private final DeliveryFence fence = new DeliveryFence();
   private final Inbox inbox = new Inbox();
@@ -109,20 +109,20 @@ public final class Scheduler {
 
   /// Creates a scheduler.
   ///
-  /// @param temporaryStores provides the stores for simulations; null disables them
+  /// @param simulator null disables simulations
   public Scheduler(
       SchedulerOptions options,
       JobStore store,
       Telemetry.Deliveries telemetry,
       InstantSource clock,
       RandomGenerator random,
-      @Nullable TemporaryStores temporaryStores) {
+      @Nullable Simulator simulator) {
     this.options = options;
     this.store = store;
     this.telemetry = telemetry;
     this.clock = clock;
     this.random = random;
-    this.temporaryStores = temporaryStores;
+    this.simulator = simulator;
     this.calendars = CalendarCache.of(store);
     this.stateMachine =
         new SchedulerStateMachine(
@@ -295,7 +295,8 @@ public final class Scheduler {
     return new ReplicatedInsightService(
         commandClient,
         new Explainer(store.reader(), dueTimes, executions),
-        new JobSimulator(options, capacity, temporaryStores, store.reader(), clock)::play,
+        capacity,
+        simulator,
         new ZoneRescheduler(commandClient, dueTimes, clock),
         clock);
   }

@@ -20,6 +20,7 @@ import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
 import java.time.Duration;
@@ -96,8 +97,12 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     this.calls = new TimedCallSender(parts.callSender, () -> now, wake);
     // A fixed seed makes test failures reproducible.
     Random random = new Random(1);
+    Simulator simulator =
+        parts.temporaryStores == null
+            ? null
+            : new JobSimulator(parts.options, parts.temporaryStores, store.reader(), this);
     Scheduler created =
-        new Scheduler(parts.options, store, parts.telemetry, this, random, parts.temporaryStores);
+        new Scheduler(parts.options, store, parts.telemetry, this, random, simulator);
     this.workers = new AwaitedWorkers(store.reader().leases(), wake);
     created.decorateLeases(workers::watching);
     this.node = created.stateMachine();

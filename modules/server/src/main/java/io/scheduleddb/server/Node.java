@@ -27,7 +27,9 @@ import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.delivery.HttpCallSender;
 import io.scheduleddb.link.HttpPeerLink;
 import io.scheduleddb.link.LinkOptions;
+import io.scheduleddb.scheduler.JobSimulator;
 import io.scheduleddb.scheduler.Scheduler;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.config.TlsSettings;
@@ -290,14 +292,20 @@ final class Node implements AutoCloseable {
   /// @param hint the address of a node that knows the cluster, or null if this node was already a
   ///   member
   private void begin(MembershipState state, @Nullable String hint) {
+    SchedulerOptions schedulerOptions =
+        options.scheduler(self).inCluster(Objects.requireNonNull(state.cluster()));
     Scheduler whole =
         new Scheduler(
-            options.scheduler(self).inCluster(Objects.requireNonNull(state.cluster())),
+            schedulerOptions,
             store,
             web.telemetry().deliveries(),
             clock,
             RandomGenerator.getDefault(),
-            new TemporarySqliteStores(directory.scratch()));
+            new JobSimulator(
+                schedulerOptions,
+                new TemporarySqliteStores(directory.scratch()),
+                store.reader(),
+                clock));
     RatisReplicator replicator = startLog(whole.stateMachine(), state, isFull(hint));
     if (knownNodes != null) {
       knownNodes.trackMembers(() -> replicator.view().members(), link::self);

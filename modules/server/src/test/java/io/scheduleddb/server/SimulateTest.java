@@ -29,6 +29,7 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.JobSimulator;
 import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
@@ -96,7 +97,7 @@ class SimulateTest {
             Telemetry.Deliveries.NONE,
             clock,
             new Random(1),
-            new TemporarySqliteStores(scratch));
+            new JobSimulator(OPTIONS, new TemporarySqliteStores(scratch), store.reader(), clock));
     var log =
         new SimulatedLog(
             command -> {

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.dependency.JobGraph;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -10,11 +12,12 @@ import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.ZoneImpact;
+import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.explain.Explainer;
 import io.scheduleddb.scheduler.explain.GraphReader;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public record ReplicatedInsightService(
     CommandClient commandClient,
     Explainer explainer,
-    BiFunction<JobDraft, JobSimulation.Script, JobSimulation> simulator,
+    Capacity capacity,
+    @Nullable Simulator simulator,
     ZoneRescheduler zones,
     InstantSource clock)
     implements InsightService {
@@ -44,7 +48,14 @@ public record ReplicatedInsightService(
 
   @Override
   public JobSimulation simulate(JobDraft draft, JobSimulation.Script script) {
-    return simulator.apply(draft, script);
+    String shortage = capacity.shortage();
+    if (shortage != null) {
+      throw new ProblemException(Problem.Kind.CAPACITY, shortage);
+    }
+    if (simulator == null) {
+      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't support simulations");
+    }
+    return simulator.play(draft, script);
   }
 
   @Override
