@@ -9,4 +9,7 @@ module io.scheduleddb.scheduler {
 
   exports io.scheduleddb.scheduler;
   exports io.scheduleddb.scheduler.config;
+  exports io.scheduleddb.scheduler.restore;
+  exports io.scheduleddb.scheduler.simulation;
+  exports io.scheduleddb.scheduler.testclock;
 }

@@ -135,7 +135,7 @@ public final class Scheduler {
   }
 
   /// Sets a wrapper for the lease service. Call this before [#connect].
-  void decorateLeases(UnaryOperator<LeaseService> decorator) {
+  public void decorateLeases(UnaryOperator<LeaseService> decorator) {
     leaseDecorator = decorator;
   }
 
@@ -354,12 +354,12 @@ public final class Scheduler {
     }
 
     /// Makes the next step read the earliest lease deadline again, which may have moved or gone.
-    void refreshLeaseDeadline(Instant now) {
+    public void refreshLeaseDeadline(Instant now) {
       inbox.put(new Inbox.Message.LeaseDeadline(now, now));
     }
 
     /// See [Dispatcher#next].
-    Instant next() {
+    public Instant next() {
       return dispatcher.next();
     }
 

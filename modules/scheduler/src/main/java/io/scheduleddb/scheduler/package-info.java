@@ -1,2 +1,2 @@
-/// Assembles a node's scheduler, runs simulations with it, and restores backups.
+/// Assembles a node's scheduler.
 package io.scheduleddb.scheduler;

@@ -21,6 +21,7 @@ import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Files;

@@ -16,6 +16,8 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
+import io.scheduleddb.scheduler.restore.RestoreForecast;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -30,6 +30,7 @@ import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.TestClock.Move;
 import io.scheduleddb.api.service.TestClock.Moved;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.scheduler.testclock.SteppedScheduler;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The classes of the state machine can be read from the bottom up.
@@ -26,8 +27,8 @@ class TransitionsArchitectureTest {
   @Test
   void theTransitionsHaveNoDependencyCycle() throws IOException {
     Map<String, Set<String>> uses = new TreeMap<>();
-    try (var files = Files.newDirectoryStream(SOURCES)) {
-      for (Path file : files) {
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         String name = unit(file.getFileName().toString().replace(".java", ""));
         Pattern.compile("\\w+")
             .matcher(Files.readString(file).replaceAll("//.*", ""))

@@ -74,7 +74,8 @@ class ArchitectureTest {
   }
 
   /// A module exports only its root package. The exceptions are the api module, which all others
-  /// share, and packages for options and node state, which must be below the classes that use them.
+  /// share, packages for options and node state, which must be below the classes that use them, and
+  /// the further entry points of the scheduler.
   @Test
   void modulesExportTheirRootAlone() {
     Set<String> others =
@@ -91,7 +92,10 @@ class ArchitectureTest {
             OURS + "cluster.node",
             OURS + "consensus.config",
             OURS + "delivery.egress",
-            OURS + "scheduler.config"),
+            OURS + "scheduler.config",
+            OURS + "scheduler.restore",
+            OURS + "scheduler.simulation",
+            OURS + "scheduler.testclock"),
         others);
   }
 

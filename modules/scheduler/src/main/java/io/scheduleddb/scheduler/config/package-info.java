@@ -1,2 +1,2 @@
-/// The scheduler's settings, and its division of time into slots.
+/// The scheduler's settings and injected services, and its division of time into slots.
 package io.scheduleddb.scheduler.config;

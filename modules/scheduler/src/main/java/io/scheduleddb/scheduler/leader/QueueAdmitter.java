@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.scheduler.statemachine.QueuePromoter;
+import io.scheduleddb.scheduler.statemachine.queue.QueuePromoter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

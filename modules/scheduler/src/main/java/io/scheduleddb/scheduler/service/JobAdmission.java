@@ -20,7 +20,7 @@ import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
-import io.scheduleddb.scheduler.statemachine.CalendarTransitions;
+import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -12,7 +12,7 @@ import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
-import io.scheduleddb.scheduler.statemachine.CalendarTransitions;
+import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -21,7 +21,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.policy.DueTimes;
-import io.scheduleddb.scheduler.statemachine.CalendarTransitions;
+import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -8,6 +8,8 @@ import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.ApiKeyStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.util.SortedSet;
 import java.util.TreeSet;
 

@@ -15,6 +15,11 @@ import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.Cancellation;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
+import io.scheduleddb.scheduler.statemachine.core.Leases;
+import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

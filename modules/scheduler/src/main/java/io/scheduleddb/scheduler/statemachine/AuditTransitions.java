@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.RecordUsageStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.DependencyRules;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

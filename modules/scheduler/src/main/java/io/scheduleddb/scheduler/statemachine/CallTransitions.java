@@ -12,6 +12,9 @@ import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
+import io.scheduleddb.scheduler.statemachine.core.Leases;
 import java.time.Instant;
 
 /// Records the results of calls.

@@ -12,15 +12,18 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Calling;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.InBackoff;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Leased;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalled;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.PossiblyCalling;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Released;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Suspended;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Waiting;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Calling;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.InBackoff;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Leased;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.PossiblyCalled;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.PossiblyCalling;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Released;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
+import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
 import java.time.Instant;
 
 /// Decides when a debounced job is due after another request.

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 
 /// Pauses and resumes all deliveries. Neither command touches a job or an entry, so both take
 /// constant time, and both are idempotent.

@@ -22,6 +22,7 @@ import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.policy.UnblockRules;
 import io.scheduleddb.scheduler.policy.UnblockRules.Decision;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -12,6 +12,8 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Duration;
 import java.time.Instant;

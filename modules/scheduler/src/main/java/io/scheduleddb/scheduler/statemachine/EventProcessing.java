@@ -1,6 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
+import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;

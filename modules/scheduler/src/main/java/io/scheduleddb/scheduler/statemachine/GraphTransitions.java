@@ -13,6 +13,8 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.DependencyRules;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -6,7 +6,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
-import io.scheduleddb.scheduler.statemachine.ExecutionPhase.Scheduled;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Scheduled;
 import java.time.Instant;
 
 /// Applies a change of a job's jitter to its pending execution.

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 
 /// Keeps a checkpoint from accompanying the payload of another request.

@@ -16,6 +16,8 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Leases;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -12,6 +12,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ChildGroup;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;

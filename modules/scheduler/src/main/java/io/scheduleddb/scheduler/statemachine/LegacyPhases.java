@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 
 /// Where the log formats before [LogFeature#EXECUTION_PHASES] deviate from the phases. Released
 /// logs depend on it, so it must not change.

@@ -14,6 +14,11 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NamespaceStore.Content;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
+import io.scheduleddb.scheduler.statemachine.core.Refusals;
+import io.scheduleddb.scheduler.statemachine.queue.KeyRates;
+import io.scheduleddb.scheduler.statemachine.queue.QueueTransitions;
 import java.util.List;
 import java.util.Objects;
 

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.NotificationStore.Recipient;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 
 /// Keeps notifications within quotas without losing any.

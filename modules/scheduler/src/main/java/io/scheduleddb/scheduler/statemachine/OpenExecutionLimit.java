@@ -5,6 +5,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Refusals;
 
 /// Applies [OverlapRules#MAX_OPEN] to the commands that open an execution outside a schedule.
 final class OpenExecutionLimit {

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import io.scheduleddb.scheduler.step.StepSweep;

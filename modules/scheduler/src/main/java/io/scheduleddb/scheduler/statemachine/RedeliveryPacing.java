@@ -5,6 +5,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
 
 /// Starts a job's redeliveries and backfills, a few at a time.
 ///

@@ -10,6 +10,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.Descendants;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.Deque;

@@ -3,6 +3,8 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

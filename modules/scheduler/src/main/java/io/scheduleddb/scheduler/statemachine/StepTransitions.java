@@ -8,6 +8,8 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import io.scheduleddb.scheduler.step.StepSweep;

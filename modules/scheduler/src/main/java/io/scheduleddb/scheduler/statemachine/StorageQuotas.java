@@ -17,6 +17,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import org.jspecify.annotations.Nullable;
 
 /// Carries the log of an attempt across its suspensions. A report replaces the attempt's log, but

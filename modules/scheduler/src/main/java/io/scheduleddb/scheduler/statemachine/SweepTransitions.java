@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;

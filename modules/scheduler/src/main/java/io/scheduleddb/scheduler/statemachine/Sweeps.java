@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepSweep;
 import org.jspecify.annotations.Nullable;

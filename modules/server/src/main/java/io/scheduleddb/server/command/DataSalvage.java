@@ -9,7 +9,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.SeededLog;
 import io.scheduleddb.consensus.StoredLog;
-import io.scheduleddb.scheduler.BackupRestorer;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.Quarantine;

@@ -8,7 +8,7 @@ import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.delivery.HttpCallSender;
-import io.scheduleddb.scheduler.SteppedScheduler;
+import io.scheduleddb.scheduler.testclock.SteppedScheduler;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.TemporarySqliteStores;

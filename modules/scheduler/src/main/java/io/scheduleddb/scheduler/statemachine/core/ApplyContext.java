@@ -1,0 +1,162 @@
+package io.scheduleddb.scheduler.statemachine.core;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.api.store.TurnStore;
+import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The context in which one log entry is applied: the store to read and write, and the time.
+///
+/// @param effects the messages that the dispatcher receives after the commit
+/// @param events the events that the current command has raised
+/// @param deliveries records the calls that have ended
+public record ApplyContext(
+    JobStore.Writer writer,
+    Slots slots,
+    LogEntry entry,
+    List<Inbox.Message> effects,
+    Telemetry.Deliveries telemetry,
+    ExecutionEvents events,
+    RecentDeliveries deliveries,
+    QueueCache queues) {
+
+  public LogPosition position() {
+    return entry.position();
+  }
+
+  /// Returns the leader's timestamp on the log entry, the only clock that a transition may use.
+  public Instant now() {
+    return entry.time();
+  }
+
+  /// Returns whether the entry is applied with `feature`, which depends on its log format.
+  public boolean has(LogFeature feature) {
+    return feature.isIn(entry.format());
+  }
+
+  public ExecutionCounts counts() {
+    return new ExecutionCounts(writer, entry, telemetry);
+  }
+
+  public DependencyStore.Writer dependencies() {
+    return writer.dependencies();
+  }
+
+  public Quota quota(NamespaceName name) {
+    Namespace namespace = writer.namespaces().namespace(name);
+    return namespace == null ? Quota.NONE : namespace.quota();
+  }
+
+  /// Returns whether the `max_bytes` of a namespace allows `bytes` more.
+  public boolean hasRoom(NamespaceName name, long bytes) {
+    long limit = quota(name).maxBytes();
+    return limit == 0 || writer.namespaces().usage(name).total() + bytes <= limit;
+  }
+
+  /// Returns the steps of an execution, or null if it has never stored one or suspended.
+  public @Nullable StepRecords steps(long job, Instant due) {
+    return StepRecords.of(dependencies(), job, due);
+  }
+
+  /// Returns whether the latest lease of an execution has ended with a suspension.
+  public boolean isSuspended(SlotEntry entry) {
+    return writer.leases().isSuspended(entry);
+  }
+
+  public TurnStore turns() {
+    return writer.queues().turns();
+  }
+
+  public ExecutionLifecycle executions() {
+    return new ExecutionLifecycle(this);
+  }
+
+  /// Returns the entries of a job's open executions, oldest first, for an operation on the whole
+  /// job. A decision about one execution uses [#open].
+  public List<SlotEntry> entries(Job job) {
+    return writer.entries(job.number());
+  }
+
+  public OpenExecutions open(long job) {
+    return OpenExecutions.of(writer, job);
+  }
+
+  /// Returns whether a job has an open execution, without reading all of them.
+  public boolean hasOpen(long job) {
+    return !open(job).isEmpty();
+  }
+
+  /// Returns the entry of the job's execution at `due`, or null if that isn't open.
+  public @Nullable SlotEntry entry(Job job, @Nullable Instant due) {
+    return due == null ? null : writer.entry(job.number(), due);
+  }
+
+  public @Nullable QueueTicket ticket(SlotEntry entry) {
+    return writer.queues().ticket(entry.job(), entry.due());
+  }
+
+  public @Nullable String note(SlotEntry entry, ExecutionNote note) {
+    return dependencies().note(entry.job(), entry.due(), note);
+  }
+
+  public void putNote(SlotEntry entry, ExecutionNote note, @Nullable String text) {
+    putNote(entry.job(), entry.due(), note, text);
+  }
+
+  /// Stores a note, or removes it if `text` is null. Older formats have no notes, so the rules that
+  /// read one need no gate of their own.
+  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+    if (has(LogFeature.EXECUTION_PHASES)) {
+      dependencies().putNote(job, due, note, text);
+    }
+  }
+
+  /// Returns the first millisecond at or after `at` at which the job has no execution.
+  public Instant freeDue(Job job, Instant at) {
+    Instant due = at;
+    while (entry(job, due) != null || writer.outcome(job.number(), due) != null) {
+      due = due.plusMillis(1);
+    }
+    return due;
+  }
+
+  /// Records that capacity was freed, so that a waiting execution may be promoted.
+  public void free(QueuePlacement placement) {
+    events.freed.add(placement);
+    offer(placement.name());
+  }
+
+  /// Records that workers may now be able to lease from a queue.
+  public void offer(String queue) {
+    events.offered.add(queue);
+  }
+
+  /// Asks the leader to send `Proceed` for a queue at `at`.
+  public void proceedAt(String queue, Instant at) {
+    effects.add(new Inbox.Message.Waiting(queue, at));
+  }
+
+  /// Notifies the dispatcher that an entry remains, but its job's state or spec has changed.
+  public void changed(SlotEntry entry) {
+    effects.add(new Inbox.Message.Changed(entry));
+  }
+}

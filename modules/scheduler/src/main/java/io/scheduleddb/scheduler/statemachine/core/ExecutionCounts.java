@@ -1,0 +1,45 @@
+package io.scheduleddb.scheduler.statemachine.core;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.HandlerKey;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.telemetry.Telemetry;
+
+/// Counts attempts and outcomes in the statistics and metrics.
+public record ExecutionCounts(
+    JobStore.Writer writer, LogEntry entry, Telemetry.Deliveries telemetry) {
+
+  public void attemptEnded(Job job, Attempt attempt) {
+    HandlerKey handler = HandlerKey.of(job.spec());
+
+    if (handler != null) {
+      telemetry.handled(handler, attempt);
+    }
+    if (LogFeature.STATISTICS.isIn(entry.format())) {
+      writer.statistics().count(job.number(), entry.time(), attempt);
+    }
+    if (handler != null && countsHandlers()) {
+      writer.statistics().countForHandler(job.number(), handler, entry.time(), attempt);
+    }
+  }
+
+  void outcomeRecorded(long number, Outcome outcome) {
+    telemetry.recorded(outcome, 1);
+    if (LogFeature.STATISTICS.isIn(entry.format())) {
+      writer.statistics().count(number, entry.time(), outcome);
+    }
+    Job job = countsHandlers() ? writer.job(number) : null;
+    HandlerKey handler = job == null ? null : HandlerKey.of(job.spec());
+    if (handler != null) {
+      writer.statistics().countForHandler(number, handler, entry.time(), outcome);
+    }
+  }
+
+  private boolean countsHandlers() {
+    return LogFeature.HANDLER_STATISTICS.isIn(entry.format());
+  }
+}

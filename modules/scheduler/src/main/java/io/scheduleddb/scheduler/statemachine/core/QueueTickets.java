@@ -1,0 +1,75 @@
+package io.scheduleddb.scheduler.statemachine.core;
+
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.LogFeature;
+
+/// Keeps an execution's [QueueTicket] current while the execution isn't queued.
+public final class QueueTickets {
+  private QueueTickets() {}
+
+  /// Stores a ticket when the entry for a first attempt is stored. Once that entry is due, the
+  /// ticket makes later executions with the same concurrency key wait for it.
+  ///
+  /// @param tried see [QueueTicket]; if true, a ticket is stored even without a key
+  public static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
+    boolean first = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
+    boolean keepsMark =
+        job.spec().placement().waits() || context.has(LogFeature.TRIED_WITHOUT_QUEUE);
+    boolean counts = job.spec().placement().key() != null || (tried && keepsMark);
+    if (counts && first && context.ticket(entry) == null) {
+      context
+          .writer()
+          .queues()
+          .put(QueueTicket.ahead(entry, job.spec().placement(), entry.at(), tried));
+    }
+  }
+
+  /// Discards the ticket of an execution that the current command has withdrawn, if `entry` has the
+  /// same due time. [QueueTicketTransitions#removeEndedTickets] would take the ticket for the new
+  /// execution's own, and the queue could then admit that execution while its call is in flight.
+  static void opened(Job job, SlotEntry entry, ApplyContext context) {
+    boolean reusesDue =
+        context.has(LogFeature.FRESH_TICKETS)
+            && context.events().removed.stream()
+                .anyMatch(gone -> gone.job() == entry.job() && gone.due().equals(entry.due()));
+    QueueTicket stale = reusesDue ? context.ticket(entry) : null;
+    if (stale != null) {
+      context.writer().queues().remove(stale);
+      context.free(stale.placement());
+      expect(job, entry, stale.tried(), context);
+    }
+  }
+
+  /// Called between attempts. The execution keeps a limited concurrency key, so that later
+  /// executions with that key can't overtake it, but frees its share of the queue's concurrency.
+  public static void suspendForRetry(SlotEntry entry, ApplyContext context) {
+    QueueTicket ticket = context.ticket(entry);
+    if (ticket != null) {
+      if (ticket.placement().jobKey() == null
+          || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0) {
+        context.writer().queues().remove(ticket);
+      } else {
+        context.writer().queues().put(ticket.at(Stage.RETRY));
+      }
+      context.free(ticket.placement());
+    }
+  }
+
+  /// Passes the queue position of a replaced execution to its replacement. Otherwise, a job whose
+  /// executions keep replacing each other would never reach the front.
+  public static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {
+    QueueTicket ticket = from.state() == QUEUED ? context.ticket(from) : null;
+    if (ticket != null) {
+      context
+          .writer()
+          .queues()
+          .put(QueueTicket.ahead(to, ticket.placement(), ticket.since(), false));
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package io.scheduleddb.scheduler.statemachine.queue;
+
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which executions of a concurrency key can start next, and gives them their positions in
+/// the queue.
+///
+/// A key promotes as many tickets as `key_concurrency` allows. If the queue [takes
+/// turns][Queue#takesTurns], it promotes one at a time, and none while its rate limit is exhausted.
+/// The front of a queue therefore has only tickets that can start, and is read without scanning the
+/// keys. In a fair queue, a promoted ticket joins the back of the round.
+public final class KeyPromoter {
+  /// The maximum number of earlier executions with the same key that [#hasEarlierExecution] checks.
+  private static final int MAX_EARLIER_CHECKED = 16;
+
+  private final Queue queue;
+  private final ApplyContext context;
+  private final QueueStore.Writer queues;
+
+  public KeyPromoter(String queue, ApplyContext context) {
+    this.queue = context.queues().settings(queue);
+    this.context = context;
+    this.queues = context.writer().queues();
+  }
+
+  /// Returns a waiting ticket as the queue's settings require it. If it isn't promoted, the caller
+  /// must free its placement.
+  QueueTicket place(QueueTicket waiting) {
+    String jobKey = waiting.placement().jobKey();
+    String key =
+        jobKey == null && queue.order().fair()
+            ? QueuePlacement.sharedTurn(waiting.work() == null ? "" : waiting.work().handler())
+            : jobKey;
+    int level =
+        queue.order().strictPriority()
+            ? QueuePlacement.USUAL_PRIORITY - waiting.placement().priority()
+            : 0;
+    QueueTicket ticket = waiting.in(waiting.placement().withKey(key)).ordered(level, 0);
+    if (ticket.stage() == Stage.KEY) {
+      return ticket;
+    }
+    return key != null && queue.takesTurns() ? ticket.at(Stage.TURN) : ticket.holdingKey();
+  }
+
+  /// Promotes what the key allows, and returns those tickets.
+  List<QueueTicket> promote(String key) {
+    if (queue.order().strictPriority()) {
+      yieldToHigherPriority(key);
+    }
+    return queue.takesTurns() ? promoteOne(key, true) : promoteAll(key);
+  }
+
+  /// Returns whether a promoted ticket can start, and otherwise demotes it. Until a new `key_rate`
+  /// has reached the whole queue, a key can have more such tickets than the rate allows.
+  public boolean canStart(QueueTicket ticket) {
+    String key = ticket.placement().key();
+    boolean isExhausted = key != null && KeyRates.isExhausted(queue, key, context);
+    if (isExhausted) {
+      demote(ticket);
+    }
+    return !isExhausted;
+  }
+
+  /// Called after a promoted ticket was admitted or leased. Returns the tickets that succeed it.
+  public List<QueueTicket> started(QueueTicket ticket, Instant start) {
+    String key = ticket.placement().key();
+    if (key == null || !queue.takesTurns()) {
+      return List.of();
+    }
+    KeyRates.charge(queue, ticket, start, context);
+    return promoteOne(key, false);
+  }
+
+  private List<QueueTicket> promoteAll(String key) {
+    List<QueueTicket> promoted = new ArrayList<>();
+    for (int room = room(key); room > 0; room--) {
+      QueueTicket next = nextForKey(key);
+      if (next == null) {
+        break;
+      }
+      promoted.add(promote(next, 0));
+    }
+    return promoted;
+  }
+
+  /// @param joins false if the key has just had its turn
+  private List<QueueTicket> promoteOne(String key, boolean joins) {
+    if (KeyRates.isExhausted(queue, key, context)) {
+      last(key, Stage.PROMOTED).ifPresent(this::demote);
+      return List.of();
+    }
+    if (queues.count(queue.name(), key, Stage.PROMOTED, 1) > 0) {
+      return List.of();
+    }
+    QueueTicket next = nextInTurn(key);
+    return next == null
+        ? List.of()
+        : List.of(promote(next, queue.order().fair() ? nextTurn() - headStart(next, joins) : 0));
+  }
+
+  private QueueTicket promote(QueueTicket waiting, long turn) {
+    QueueTicket placed = place(waiting);
+    QueueTicket promoted = placed.holdingKey().ordered(placed.level(), turn);
+    queues.put(promoted);
+    return promoted;
+  }
+
+  /// A higher priority lets a key join the round further ahead. If that applied to each of its
+  /// turns, its backlog would starve the other keys.
+  private long headStart(QueueTicket ticket, boolean joins) {
+    int levels = Math.max(0, ticket.placement().priority() - QueuePlacement.USUAL_PRIORITY);
+    return joins && !queue.order().strictPriority()
+        ? levels * TimeUnit.MICROSECONDS.convert(QueueTicket.STEP)
+        : 0;
+  }
+
+  private long nextTurn() {
+    long now = TimeUnit.MILLISECONDS.toMicros(context.now().toEpochMilli());
+    return context
+        .queues()
+        .update(queue.name(), state -> state.withLastTurn(Math.max(now, state.lastTurn() + 1)))
+        .lastTurn();
+  }
+
+  /// Keeps a ticket that waits behind a backlog from blocking a higher priority with the same key.
+  private void yieldToHigherPriority(String key) {
+    QueueTicket waiting = nextForKey(key);
+    if (waiting != null) {
+      last(key, List.of(Stage.TURN, Stage.READY, Stage.QUEUE))
+          .filter(holder -> holder.level() > waiting.level() && canReturnKey(holder))
+          .ifPresent(this::demote);
+    }
+    QueueTicket next = queue.takesTurns() ? nextInTurn(key) : null;
+    if (next != null) {
+      last(key, Stage.PROMOTED)
+          .filter(promoted -> promoted.level() > next.level())
+          .ifPresent(this::demote);
+    }
+  }
+
+  private void demote(QueueTicket ticket) {
+    queues.put(place(canReturnKey(ticket) ? ticket.at(Stage.KEY) : ticket));
+  }
+
+  /// An execution that may have started keeps its key until it ends.
+  private boolean canReturnKey(QueueTicket ticket) {
+    SlotEntry entry = context.writer().entry(ticket.job(), ticket.due());
+    return ticket.placement().jobKey() != null
+        && !ticket.tried()
+        && entry != null
+        && entry.isFirst()
+        && context.writer().leases().lease(ticket.job(), ticket.due()) == null;
+  }
+
+  private @Nullable QueueTicket nextInTurn(String key) {
+    QueueTicket holder = first(key, Stage.TURN);
+    QueueTicket waiting = room(key) > 0 ? nextForKey(key) : null;
+    return holder == null || (waiting != null && QueueTicket.KEY_ORDER.compare(waiting, holder) < 0)
+        ? waiting
+        : holder;
+  }
+
+  private @Nullable QueueTicket nextForKey(String key) {
+    QueueTicket next = first(key, Stage.KEY);
+    return next == null || hasEarlierExecution(next, key) ? null : next;
+  }
+
+  private int room(String key) {
+    int limit = queue.keyConcurrency();
+    return limit == 0
+        ? Integer.MAX_VALUE
+        : limit - queues.count(queue.name(), key, Stage.HOLDING_KEY, limit);
+  }
+
+  private @Nullable QueueTicket first(String key, Stage stage) {
+    List<QueueTicket> first = queues.first(queue.name(), key, stage, 1);
+    return first.isEmpty() ? null : first.getFirst();
+  }
+
+  private Optional<QueueTicket> last(String key, List<Stage> stages) {
+    return stages.stream()
+        .flatMap(stage -> Stream.ofNullable(queues.last(queue.name(), key, stage)))
+        .max(QueueTicket.KEY_ORDER);
+  }
+
+  /// Returns whether another job has an execution with the same key that was due earlier and isn't
+  /// queued yet. That happens after an outage, when on-time entries are processed first. An
+  /// execution that waits for an earlier one of its own job is ignored, to avoid a deadlock.
+  ///
+  /// A strict priority overtakes fewer than [#MAX_EARLIER_CHECKED] lower ones. More may hide an
+  /// equal one, so it waits for them. The dispatcher queues such a backlog without pacing it.
+  private boolean hasEarlierExecution(QueueTicket ticket, String key) {
+    List<QueueTicket> ahead =
+        queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED);
+    boolean seesAllEarlier =
+        ahead.size() < MAX_EARLIER_CHECKED || !ahead.getLast().since().isBefore(ticket.since());
+    return ahead.stream()
+        .takeWhile(other -> other.since().isBefore(ticket.since()))
+        .filter(other -> !(seesAllEarlier && overtakes(ticket, other)))
+        .anyMatch(other -> other.job() != ticket.job() && isOldestDue(other));
+  }
+
+  private boolean overtakes(QueueTicket ticket, QueueTicket other) {
+    return queue.order().strictPriority()
+        && ticket.placement().priority() > other.placement().priority();
+  }
+
+  private boolean isOldestDue(QueueTicket ticket) {
+    SlotEntry oldest = context.open(ticket.job()).first();
+    return oldest != null
+        && oldest.due().equals(ticket.due())
+        && !oldest.at().isAfter(context.now());
+  }
+}

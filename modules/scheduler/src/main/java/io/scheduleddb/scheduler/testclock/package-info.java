@@ -1,0 +1,2 @@
+/// Runs a scheduler on a clock that users' tests advance.
+package io.scheduleddb.scheduler.testclock;
