@@ -1,6 +1,5 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -14,7 +13,6 @@ import io.scheduleddb.storage.table.DependentRunTable;
 import io.scheduleddb.storage.table.ExecutionInputTable;
 import java.time.Instant;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -67,19 +65,8 @@ record DependencyReader(SqliteJobStore store) implements DependencyStore.Reader 
   }
 
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return this.<@Nullable String>ask(session -> ExecutionInputTable.note(session, job, due, note));
-  }
-
-  @Override
   public @Nullable OutcomeSignal firstSignal() {
     return this.<@Nullable OutcomeSignal>ask(
         session -> new DependentRunTable(session).firstSignal());
-  }
-
-  @Override
-  public SequencedMap<String, String> notes(
-      long job, Instant due, String after, String before, int limit) {
-    return ask(session -> ExecutionInputTable.notes(session, job, due, after, before, limit));
   }
 }

@@ -1,6 +1,5 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -16,7 +15,6 @@ import io.scheduleddb.storage.table.ExecutionInputTable;
 import io.scheduleddb.storage.table.HistoryTable;
 import java.time.Instant;
 import java.util.List;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The writing side of dependencies. Usable only by the thread that has entered the writer's
@@ -191,21 +189,6 @@ final class DependencyWriter implements DependencyStore.Writer {
   }
 
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return inputs.note(job, due, note);
-  }
-
-  @Override
-  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
-    inputs.putNote(job, due, note, text);
-  }
-
-  @Override
-  public List<Instant> resumable(long job) {
-    return inputs.resumable(job);
-  }
-
-  @Override
   public @Nullable Instant lastEnded(long job) {
     return history.lastEnded(job);
   }
@@ -213,12 +196,6 @@ final class DependencyWriter implements DependencyStore.Writer {
   @Override
   public @Nullable String lastResponse(long job, Instant due) {
     return history.lastResponse(job, due);
-  }
-
-  @Override
-  public SequencedMap<String, String> notes(
-      long job, Instant due, String after, String before, int limit) {
-    return ExecutionInputTable.notes(session, job, due, after, before, limit);
   }
 
   @Override

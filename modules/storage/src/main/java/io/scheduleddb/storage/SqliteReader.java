@@ -22,6 +22,7 @@ import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.OpenExecutions;
@@ -265,6 +266,11 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public DependencyStore.Reader dependencies() {
     return new DependencyReader(store);
+  }
+
+  @Override
+  public NoteStore.Reader notes() {
+    return new NoteReader(store);
   }
 
   @Override

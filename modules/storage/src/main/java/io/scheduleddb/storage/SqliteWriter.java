@@ -18,6 +18,7 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.PastSpecStore;
@@ -97,6 +98,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final NamespaceTable namespaces;
   private final QueueWriter queues;
   private final LeaseTable leases;
+  private final ExecutionInputTable inputs;
   private final DependencyWriter dependencies;
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
@@ -119,7 +121,7 @@ final class SqliteWriter implements JobStore.Writer {
     usage = new UsageTable(session);
     rollups = new RollupTable(session);
     pastSpecs = new PastSpecTable(session, usage, attempts);
-    ExecutionInputTable inputs = new ExecutionInputTable(session, usage);
+    inputs = new ExecutionInputTable(session, usage);
     dependencies = new DependencyWriter(session, inputs);
     historyRows = new HistoryRows(session, usage, pastSpecs, inputs, attempts);
     redeliveries = new RedeliveryTable(session, historyRows);
@@ -456,6 +458,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public DependencyStore.Writer dependencies() {
     return dependencies;
+  }
+
+  @Override
+  public NoteStore.Writer notes() {
+    return inputs;
   }
 
   @Override

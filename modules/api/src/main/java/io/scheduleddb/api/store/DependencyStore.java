@@ -1,6 +1,5 @@
 package io.scheduleddb.api.store;
 
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -9,12 +8,11 @@ import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.JobId;
 import java.time.Instant;
 import java.util.List;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The dependencies between jobs, and the inputs of executions: the results of predecessors and
-/// [ExecutionNote]s. Inputs and [DependentRun]s are purged with the attempts of their execution,
-/// and inputs count toward the namespace's history.
+/// The dependencies between jobs, and the results that jobs have received from their predecessors.
+/// Results and [DependentRun]s are purged with the attempts of their execution, and results count
+/// toward the namespace's history.
 public interface DependencyStore {
   /// A time that is stored with a job.
   enum Mark {
@@ -48,18 +46,6 @@ public interface DependencyStore {
 
     /// Returns what a job has received for a run, ordered by name.
     List<PredecessorResult> results(long job, Instant due);
-
-    /// Returns the payload with which an execution was triggered, or null.
-    default @Nullable String payload(long job, Instant due) {
-      return note(job, due, ExecutionNote.PAYLOAD);
-    }
-
-    /// Returns the text of a note, or null if the execution lacks it.
-    @Nullable String note(long job, Instant due, ExecutionNote note);
-
-    /// Returns the first `limit` notes whose keys are strictly between two others, by key.
-    SequencedMap<String, String> notes(
-        long job, Instant due, String after, String before, int limit);
 
     /// Returns the signal that was raised first, or null if there is none.
     @Nullable OutcomeSignal firstSignal();
@@ -100,15 +86,8 @@ public interface DependencyStore {
 
     void removeResult(long job, Instant due, String name);
 
-    /// Stores a note, or removes it if `text` is null.
-    void putNote(long job, Instant due, ExecutionNote note, @Nullable String text);
-
     /// Returns up to `limit` numbers above `after` of the jobs that have a label, in order.
     List<Long> labeled(String key, String value, long after, int limit);
-
-    /// Returns the scheduled times of a job's executions that have [ExecutionNote#CHECKPOINT], in
-    /// order.
-    List<Instant> resumable(long job);
 
     /// Returns the scheduled time of the job's execution that ended last, or null.
     @Nullable Instant lastEnded(long job);

@@ -186,6 +186,8 @@ public interface JobStore extends AutoCloseable {
 
     DependencyStore.Writer dependencies();
 
+    NoteStore.Writer notes();
+
     /// Returns the recorded attempts of an execution, in order.
     default List<Attempt> attempts(long job, Instant due) {
       return lastAttempts(job, due, Integer.MAX_VALUE);
@@ -336,6 +338,8 @@ public interface JobStore extends AutoCloseable {
     LeaseStore.Reader leases();
 
     DependencyStore.Reader dependencies();
+
+    NoteStore.Reader notes();
 
     /// Returns up to `limit` non-empty slots from `from` to `to` (both inclusive), in order.
     List<SlotLoad> slots(long from, long to, int limit);

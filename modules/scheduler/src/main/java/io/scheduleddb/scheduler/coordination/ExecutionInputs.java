@@ -14,8 +14,8 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NoteStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
       Instant due,
       boolean mayBeTriggered,
       Predicate<String> showsResult) {
-    String payload = mayBeTriggered ? reader.dependencies().payload(job, due) : null;
+    String payload = mayBeTriggered ? reader.notes().payload(job, due) : null;
     if (!(spec.schedule() instanceof Schedule.After after)) {
       return payload == null ? NONE : new ExecutionInputs(payload, null);
     }
@@ -73,19 +73,19 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
         result ->
             after.outcome() == AfterOutcome.UPSTREAM_FAILED
                     || DependentRun.Tally.isFailure(result.outcome())
-                ? reader.dependencies().note(job, run, ExecutionNote.failureVia(result.name()))
+                ? reader.notes().note(job, run, ExecutionNote.failureVia(result.name()))
                 : null;
     return new ExecutionInputs(payload, json(after.predecessors(), results, failures, showsResult));
   }
 
   /// Estimates how many bytes the inputs add to a call or lease, without reading the results.
-  public static int bytes(DependencyStore.Reader dependencies, Job job, SlotEntry entry) {
-    String payload = mayBeTriggered(entry) ? dependencies.payload(job.number(), entry.due()) : null;
+  public static int bytes(NoteStore.Reader notes, Job job, SlotEntry entry) {
+    String payload = mayBeTriggered(entry) ? notes.payload(job.number(), entry.due()) : null;
     int results = job.spec().schedule().predecessors().size() * BYTES_PER_PREDECESSOR;
     String large =
         results == 0
             ? null
-            : dependencies.note(
+            : notes.note(
                 job.number(), DependentRun.of(job, entry.due()), ExecutionNote.LARGE_INPUTS);
     return (payload == null ? 0 : payload.length())
         + (large == null ? 0 : Integer.parseInt(large))

@@ -227,8 +227,7 @@ public final class DueEntryProcessor implements LeaderTask {
             entry,
             job,
             HostLimiter.host(job.spec().target()),
-            DueQueue.bytes(job)
-                + ExecutionInputs.bytes(context.reader().dependencies(), job, entry),
+            DueQueue.bytes(job) + ExecutionInputs.bytes(context.reader().notes(), job, entry),
             token,
             tokens.recorded(token, grant),
             epoch,

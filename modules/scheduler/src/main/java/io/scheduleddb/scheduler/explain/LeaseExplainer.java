@@ -50,7 +50,7 @@ final class LeaseExplainer {
 
   /// Explains what a suspended execution waits for.
   static Reason suspended(StoredLease lease, JobStore.Reader reader) {
-    StepRecords records = StepRecords.of(reader.dependencies(), lease.job(), lease.due());
+    StepRecords records = StepRecords.of(reader.notes(), lease.job(), lease.due());
     StoredStep step = records == null ? null : records.awaited();
     Instant until = lease.timing().expiresAt();
     if (step == null) {

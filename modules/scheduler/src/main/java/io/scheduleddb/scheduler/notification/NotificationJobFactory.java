@@ -85,7 +85,7 @@ public record NotificationJobFactory(
       return List.of();
     }
     ExecutionNote note = ExecutionNote.log(execution.attempts().getLast().number());
-    String log = reader.dependencies().note(place.job(), place.due(), note);
+    String log = reader.notes().note(place.job(), place.due(), note);
     List<String> lines =
         log == null ? List.of() : log.lines().filter(line -> !line.isBlank()).toList();
     return lines.stream()

@@ -124,7 +124,7 @@ public final class DispatchRules {
             : decision instanceof DispatchDecision.Defer && job.spec().schedule().recurring();
     return drops
         && job.spec().target() instanceof Target.Worker
-        && StepRecords.stateOf(reader.dependencies(), entry).hasProgress();
+        && StepRecords.stateOf(reader.notes(), entry).hasProgress();
   }
 
   /// Returns whether an execution is late for a reason other than a burst: it was already a misfire
@@ -140,7 +140,7 @@ public final class DispatchRules {
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     boolean isAdmitted = ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED;
     boolean uncertain = isUncertain(entry, job, grant);
-    Cancellation cancellation = Cancellation.of(job, entry, reader.dependencies());
+    Cancellation cancellation = Cancellation.of(job, entry, reader.notes());
     // A job without a URL makes no call, so its execution is normally safe to repeat.
     if (uncertain && (job.spec().target() instanceof Target.Http || mayBeCalledTwice(job))) {
       boolean hasKey = isAdmitted && hasLimitedKey(job);

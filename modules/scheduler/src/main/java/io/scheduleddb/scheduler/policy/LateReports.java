@@ -4,7 +4,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.lease.LeaseId;
-import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.NoteStore;
 import java.util.List;
 
 /// Decides whether an expired attempt still accepts the output of its holder. It does so once,
@@ -13,8 +13,7 @@ public final class LateReports {
   private LateReports() {}
 
   /// @param attempts the last `AttemptOutput.MAX_ATTEMPTS` attempts of the lease's execution
-  public static boolean isAwaited(
-      LeaseId lease, List<Attempt> attempts, DependencyStore.Reader notes) {
+  public static boolean isAwaited(LeaseId lease, List<Attempt> attempts, NoteStore.Reader notes) {
     return attempts.stream()
             .anyMatch(attempt ->
                 attempt.number() == lease.attempt()

@@ -214,7 +214,7 @@ public final class OverlapRules {
         .allMatch(open ->
             isInLongBackoff(open, now)
                 && !calls.isInFlight(job.id(), open.due())
-                && !(queues && reader.dependencies().payload(open.job(), open.due()) != null));
+                && !(queues && reader.notes().payload(open.job(), open.due()) != null));
   }
 
   private boolean isInLongBackoff(SlotEntry open, Instant now) {
@@ -228,8 +228,7 @@ public final class OverlapRules {
 
   /// Returns whether the execution has used up its first few attempts, which have short delays.
   private boolean hasUsedQuickAttempts(SlotEntry entry) {
-    return ShutdownReturns.countedAttempt(reader.dependencies(), entry)
-        > RetryPolicy.SHORT.maxAttempts();
+    return ShutdownReturns.countedAttempt(reader.notes(), entry) > RetryPolicy.SHORT.maxAttempts();
   }
 
   /// Returns whether earlier executions wait for a worker whose absence counts as an outage.

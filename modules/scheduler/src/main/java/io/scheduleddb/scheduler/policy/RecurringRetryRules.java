@@ -35,7 +35,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
     Job job = spec.retry().isDefault() ? store.job(entry.job()) : null;
     SlotEntry run = null;
     while (job != null && !job.spec().schedule().recurring()) {
-      ParentLink parent = StepRecords.parentOf(store.dependencies(), job);
+      ParentLink parent = StepRecords.parentOf(store.notes(), job);
       run = parent == null ? null : store.openExecutions().entry(parent.job(), parent.due());
       job = run == null ? null : store.job(run.job());
     }
@@ -77,7 +77,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
   /// Applies `RetryPolicy.shortened`, counting every attempt, even a throttled one. This bounds how
   /// long other executions wait for this one.
   private Next quickRetry(JobSpec spec, SlotEntry entry, Attempt.Result result) {
-    int made = ShutdownReturns.countedAttempt(followers.reader().dependencies(), entry);
+    int made = ShutdownReturns.countedAttempt(followers.reader().notes(), entry);
     return new Next(backoff.next(spec.retry().shortened(), made, result), null);
   }
 

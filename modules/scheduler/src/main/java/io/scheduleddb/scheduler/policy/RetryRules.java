@@ -11,8 +11,8 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
-import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Objects;
@@ -70,7 +70,7 @@ public final class RetryRules {
     if (at == null) {
       return end(error, next.reason());
     }
-    return isTooOld(at, spec.retry(), entry, store.dependencies())
+    return isTooOld(at, spec.retry(), entry, store.notes())
         ? end(
             error,
             result.retryAfter() == null
@@ -96,7 +96,7 @@ public final class RetryRules {
             yields ? now : now.plus(Backoff.shortest(policy, failures)),
             policy,
             entry,
-            store.dependencies());
+            store.notes());
   }
 
   private boolean isRetried(JobSpec spec, ErrorType error, int status) {
@@ -119,7 +119,7 @@ public final class RetryRules {
   /// redeliveries are exempt, because the age is measured from the scheduled time, which for them
   /// is already long past. After a suspension, the age is measured from its end.
   public static boolean isTooOld(
-      Instant at, RetryPolicy policy, SlotEntry entry, DependencyStore.Reader notes) {
+      Instant at, RetryPolicy policy, SlotEntry entry, NoteStore.Reader notes) {
     return policy.maxAge() != null
         && !entry.cause().origin().isRedeliveryOrBackfill()
         && at.isAfter(entry.due().plus(policy.maxAge()))

@@ -5,7 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.lease.StoredLease;
-import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.NoteStore;
 import java.time.Instant;
 
 /// Limits how often a worker's shutdown can end an attempt without using it up.
@@ -17,20 +17,20 @@ public final class ShutdownReturns {
   private ShutdownReturns() {}
 
   /// Returns how many of the attempts before `attempt` a shutdown has ended.
-  public static int used(DependencyStore.Reader notes, long job, Instant due, int attempt) {
+  public static int used(NoteStore.Reader notes, long job, Instant due, int attempt) {
     String count = attempt == 1 ? null : notes.note(job, due, ExecutionNote.SHUTDOWNS);
     return count == null ? 0 : Integer.parseInt(count);
   }
 
   /// Returns the number of an entry's attempt among those that count toward the retry policy.
-  public static int countedAttempt(DependencyStore.Reader notes, SlotEntry entry) {
+  public static int countedAttempt(NoteStore.Reader notes, SlotEntry entry) {
     return entry.attempt()
         - entry.cause().before()
         - used(notes, entry.job(), entry.due(), entry.attempt());
   }
 
   /// Returns how many returns the execution of a lease has left.
-  public static int left(DependencyStore.Reader notes, JobSpec spec, StoredLease lease) {
+  public static int left(NoteStore.Reader notes, JobSpec spec, StoredLease lease) {
     boolean repeatable =
         lease.isOfWorker()
             && spec.policies().delivery() == Guarantee.AT_LEAST_ONCE

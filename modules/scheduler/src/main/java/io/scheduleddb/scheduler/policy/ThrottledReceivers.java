@@ -49,7 +49,7 @@ public record ThrottledReceivers(JobStore.Reader reader) {
   /// Returns how many attempts of an execution count as failures, including the one with `result`.
   int failures(SlotEntry entry, Attempt.Result result) {
     int before = entry.cause().before();
-    int made = ShutdownReturns.countedAttempt(reader.dependencies(), entry);
+    int made = ShutdownReturns.countedAttempt(reader.notes(), entry);
     List<Attempt.Result> earlier =
         made == 1
             ? List.of()

@@ -24,6 +24,6 @@ final class EarlierExecutions {
   private static boolean isCancelled(long job, Instant due, JobStore.Reader reader) {
     StoredLease lease = reader.leases().lease(job, due);
     return (lease != null && lease.phase().stop() != null)
-        || reader.dependencies().note(job, due, ExecutionNote.CANCELLED) != null;
+        || reader.notes().note(job, due, ExecutionNote.CANCELLED) != null;
   }
 }

@@ -69,7 +69,7 @@ record ExecutionDetailsReader(
 
   private @Nullable ParentLink parent() {
     Job job = reader.job(snapshot.job());
-    return job == null ? null : StepRecords.parentOf(reader.dependencies(), job);
+    return job == null ? null : StepRecords.parentOf(reader.notes(), job);
   }
 
   private ExecutionDetails.@Nullable Input upcoming(SlotEntry entry) {
@@ -107,6 +107,6 @@ record ExecutionDetailsReader(
   }
 
   private @Nullable String note(ExecutionNote note) {
-    return reader.dependencies().note(snapshot.job(), snapshot.execution().due(), note);
+    return reader.notes().note(snapshot.job(), snapshot.execution().due(), note);
   }
 }

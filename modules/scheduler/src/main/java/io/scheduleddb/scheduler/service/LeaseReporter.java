@@ -152,7 +152,7 @@ public record LeaseReporter(
         && LateReports.isAwaited(
             id,
             reader.lastAttempts(id.job(), id.due(), AttemptOutput.MAX_ATTEMPTS),
-            reader.dependencies());
+            reader.notes());
   }
 
   /// Adds the verdict to a failure, and brings the report into the form that the log stores.

@@ -20,7 +20,7 @@ final class PendingRetries {
     if (entry == null) {
       return null;
     }
-    int made = ShutdownReturns.countedAttempt(reader.dependencies(), entry) - 1;
+    int made = ShutdownReturns.countedAttempt(reader.notes(), entry) - 1;
     int limit = Math.max(job.spec().retry().maxAttempts(), made + 1);
     return new PendingRetry(backoffEnd(job, entry, reader), made, limit);
   }

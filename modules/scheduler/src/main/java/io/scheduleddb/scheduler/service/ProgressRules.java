@@ -70,7 +70,7 @@ record ProgressRules(
     if (lease == null || !lease.isSuspended()) {
       return new ExecutionProgress.Running();
     }
-    StepRecords records = StepRecords.of(store.dependencies(), entry.job(), entry.due());
+    StepRecords records = StepRecords.of(store.notes(), entry.job(), entry.due());
     StoredStep step = records == null ? null : records.awaited();
     return new ExecutionProgress.Suspended(
         step != null && step.kind() == StoredStep.Kind.CHILDREN, lease.timing().expiresAt());

@@ -181,7 +181,7 @@ public record ReplicatedExecutionService(
     String own =
         execution.origin() == SlotEntry.Origin.SCHEDULED
             ? null
-            : reader().dependencies().payload(listed.job(), execution.due());
+            : reader().notes().payload(listed.job(), execution.due());
     ContentFilter.Fields fields = ContentFilter.Fields.of(job.spec()).withPayload(own);
     QueuePlacement placement = job.spec().placement();
     return new Subject(

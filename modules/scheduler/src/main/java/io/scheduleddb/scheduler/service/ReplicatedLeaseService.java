@@ -142,7 +142,7 @@ public final class ReplicatedLeaseService implements LeaseService {
         inputs.after(),
         tracing.leased(job, lease),
         log.has(LogFeature.EXECUTION_PHASES)
-            ? ShutdownReturns.left(reader.dependencies(), job.spec(), lease)
+            ? ShutdownReturns.left(reader.notes(), job.spec(), lease)
             : 0,
         log.has(LogFeature.ATTEMPT_OUTPUT),
         isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null,
@@ -164,7 +164,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     // A dependent job can restart without being redelivered itself.
     StepRecords records =
         taken.mayBeTriggered() || job.spec().schedule() instanceof Schedule.After
-            ? StepRecords.of(reader.dependencies(), job.number(), taken.lease().due())
+            ? StepRecords.of(reader.notes(), job.number(), taken.lease().due())
             : null;
     return records == null ? StepList.EMPTY : records.list();
   }

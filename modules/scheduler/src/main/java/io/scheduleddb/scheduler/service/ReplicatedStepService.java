@@ -118,7 +118,7 @@ public record ReplicatedStepService(
 
   @Override
   public @Nullable String childKey(Job job) {
-    ParentLink link = StepRecords.parentOf(commandClient.reader().dependencies(), job);
+    ParentLink link = StepRecords.parentOf(commandClient.reader().notes(), job);
     return link == null ? null : link.key();
   }
 
@@ -146,6 +146,6 @@ public record ReplicatedStepService(
   }
 
   private @Nullable StepRecords records(long job, Instant due) {
-    return StepRecords.of(commandClient.reader().dependencies(), job, due);
+    return StepRecords.of(commandClient.reader().notes(), job, due);
   }
 }

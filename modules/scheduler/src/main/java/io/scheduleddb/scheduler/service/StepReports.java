@@ -62,7 +62,7 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
 
   private @Nullable String stored(String token, String name) {
     LeaseId lease = Objects.requireNonNull(tokens.verify(token));
-    StepRecords records = StepRecords.of(reader.dependencies(), lease.job(), lease.due());
+    StepRecords records = StepRecords.of(reader.notes(), lease.job(), lease.due());
     return records == null ? null : records.value(name);
   }
 }

@@ -56,12 +56,12 @@ final class AttemptOutputs {
         report.output().equals(AttemptOutput.NONE)
             ? List.of()
             : context.writer().lastAttempts(id.job(), id.due(), AttemptOutput.MAX_ATTEMPTS);
-    if (LateReports.isAwaited(id, attempts, context.dependencies())) {
+    if (LateReports.isAwaited(id, attempts, context.notes())) {
       AttemptOutput late = report.output();
       String log =
           late.log() != null
               ? late.log()
-              : context.dependencies().note(id.job(), id.due(), ExecutionNote.log(id.attempt()));
+              : context.notes().note(id.job(), id.due(), ExecutionNote.log(id.attempt()));
       put(
           id,
           id.attempt(),
@@ -90,12 +90,12 @@ final class AttemptOutputs {
     }
     int attempt = context.writer().lastAttempts(job, due, 1).getLast().number();
     return Objects.requireNonNullElse(
-        context.dependencies().note(job, due, ExecutionNote.result(attempt)), excerpt);
+        context.notes().note(job, due, ExecutionNote.result(attempt)), excerpt);
   }
 
   private static @Nullable String heartbeatLog(StoredLease lease, ApplyContext context) {
     return lease.timing().heartbeatAt() == null
         ? null
-        : context.dependencies().note(lease.job(), lease.due(), ExecutionNote.log(lease.attempt()));
+        : context.notes().note(lease.job(), lease.due(), ExecutionNote.log(lease.attempt()));
   }
 }

@@ -57,7 +57,7 @@ final class AttemptTransitions {
   private static void apply(Job job, SlotEntry entry, Verdict verdict, ApplyContext context) {
     switch (verdict) {
       case Verdict.Retry retry -> {
-        Cancellation cancellation = Cancellation.of(job, entry, context.dependencies());
+        Cancellation cancellation = Cancellation.of(job, entry, context.notes());
         if (cancellation == null) {
           retry(job, entry, retry, context);
         } else {

@@ -73,14 +73,14 @@ final class ChildCreation {
     }
     ChildCounts counts = group.group().current().plus(added.size());
     if (!added.isEmpty()) {
-      ParentLink own = StepRecords.parentOf(context.dependencies(), steps.job());
+      ParentLink own = StepRecords.parentOf(context.notes(), steps.job());
       int depth = own == null ? 1 : own.depth() + 1;
       admit(added.values(), depth, steps);
       added.forEach((index, spec) -> {
         String key = command.keys().get(index);
         Job child = NewJobs.store(command.jobs().get(index).with(spec), context).job();
         StepRecords.link(
-            context.dependencies(),
+            context.notes(),
             child.number(),
             new ParentLink(
                 records.job(),
@@ -91,7 +91,7 @@ final class ChildCreation {
                 key,
                 depth,
                 context.position().index()));
-        records.putChild(context.dependencies(), group, key, ChildRecord.open(spec.id()));
+        records.putChild(context.notes(), group, key, ChildRecord.open(spec.id()));
       });
       Instant latestStart =
           added.entrySet().stream()

@@ -24,25 +24,23 @@ final class ChildOutcomes {
   /// @return the records of its parent, or null if it has none
   static @Nullable StepRecords changed(
       Job child, Instant due, @Nullable Outcome outcome, ApplyContext context) {
-    ParentLink link = StepRecords.parentOf(context.dependencies(), child);
+    ParentLink link = StepRecords.parentOf(context.notes(), child);
     StepRecords records = link == null ? null : context.steps(link.job(), link.due());
     if (link == null || records == null || records.state().generation != link.generation()) {
       return null;
     }
     if (outcome == null) {
       StepRecords.link(
-          context.dependencies(), child.number(), link.reopenedAt(context.position().index()));
+          context.notes(), child.number(), link.reopenedAt(context.position().index()));
     }
     records.state().openChildren += outcome == null ? 1 : -1;
     StoredStep step = records.state().isCompleted ? null : records.step(link.group());
     ChildRecord known = step == null ? null : records.child(step, link.key());
     // The parent may have used the result of a completed child, so that result stays.
     if (step != null && known != null && !(step.isDone() && known.outcome() == Outcome.COMPLETED)) {
-      records.putChild(
-          context.dependencies(), step, link.key(), known.changed(outcome, step.group()));
+      records.putChild(context.notes(), step, link.key(), known.changed(outcome, step.group()));
       records.putStep(
-          context.dependencies(),
-          step.with(step.group().current().moved(known.outcome(), outcome)));
+          context.notes(), step.with(step.group().current().moved(known.outcome(), outcome)));
       String result =
           outcome == Outcome.COMPLETED
               ? AttemptOutputs.lastResult(child.number(), due, context)
@@ -51,7 +49,7 @@ final class ChildOutcomes {
         copy(result, link, step, records, context);
       }
     }
-    records.save(context.dependencies());
+    records.save(context.notes());
     return records;
   }
 
@@ -70,6 +68,6 @@ final class ChildOutcomes {
                 || context.hasRoom(link.id().namespace(), bytes));
     String copy = fits || result == null ? result : AttemptOutput.OMITTED;
     state.childResultBytes += Utf8Text.size(copy);
-    records.putChildResult(context.dependencies(), group, link.key(), copy);
+    records.putChildResult(context.notes(), group, link.key(), copy);
   }
 }

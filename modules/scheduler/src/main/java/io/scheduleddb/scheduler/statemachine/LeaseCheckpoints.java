@@ -25,7 +25,7 @@ final class LeaseCheckpoints {
         leases.put(lease.withoutCheckpoint());
       }
     }
-    for (Instant due : context.dependencies().resumable(job.number())) {
+    for (Instant due : context.notes().resumable(job.number())) {
       if (usesJobPayload(job, due, context)) {
         context.putNote(job.number(), due, ExecutionNote.CHECKPOINT, null);
       }
@@ -53,6 +53,6 @@ final class LeaseCheckpoints {
   }
 
   private static boolean usesJobPayload(Job job, Instant due, ApplyContext context) {
-    return context.dependencies().payload(job.number(), due) == null;
+    return context.notes().payload(job.number(), due) == null;
   }
 }

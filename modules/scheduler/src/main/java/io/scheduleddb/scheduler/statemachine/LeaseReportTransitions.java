@@ -197,12 +197,11 @@ final class LeaseReportTransitions {
   private static boolean useShutdownReturn(StoredLease lease, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
-    if (ShutdownReturns.left(context.dependencies(), job.spec(), lease) == 0
-        || RetryRules.isTooOld(context.now(), job.spec().retry(), entry, context.dependencies())) {
+    if (ShutdownReturns.left(context.notes(), job.spec(), lease) == 0
+        || RetryRules.isTooOld(context.now(), job.spec().retry(), entry, context.notes())) {
       return false;
     }
-    int used =
-        ShutdownReturns.used(context.dependencies(), lease.job(), lease.due(), lease.attempt());
+    int used = ShutdownReturns.used(context.notes(), lease.job(), lease.due(), lease.attempt());
     context.putNote(entry, ExecutionNote.SHUTDOWNS, Integer.toString(used + 1));
     return true;
   }

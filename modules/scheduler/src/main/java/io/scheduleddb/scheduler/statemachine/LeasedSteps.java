@@ -36,14 +36,13 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
       throw conflict("job \"%s\" no longer has the handler \"%s\"".formatted(job.id(), handler));
     }
     if (job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
-        || context.dependencies().note(lease.job(), lease.due(), ExecutionNote.AT_MOST_ONCE)
-            != null) {
+        || context.notes().note(lease.job(), lease.due(), ExecutionNote.AT_MOST_ONCE) != null) {
       throw conflict(
           "a job with delivery at_most_once can't have steps or be suspended, because resuming runs its handler again");
     }
     StepRecords records = context.steps(lease.job(), lease.due());
     if (records == null) {
-      records = new StepRecords(context.dependencies(), lease.job(), lease.due(), new StepState());
+      records = new StepRecords(context.notes(), lease.job(), lease.due(), new StepState());
       records.state().generation = context.position().index();
     }
     records.state().handler = handler;
@@ -66,7 +65,7 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
         StepLimits.MAX_TOTAL_VALUE_BYTES,
         "bytes in the results of all steps");
     checkQuota(RECORD_BYTES + (long) bytes);
-    records.putValue(context.dependencies(), name, value);
+    records.putValue(context.notes(), name, value);
     save(step.ended(context.now()));
     return true;
   }
@@ -104,14 +103,14 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
   /// Stores the state, with a step unless that is null.
   void save(@Nullable StoredStep step) {
     if (step != null) {
-      records.putStep(context.dependencies(), step);
+      records.putStep(context.notes(), step);
       records.state().lastStep = step.name();
     }
     if (records.state().progressAt == null) {
       context.putNote(lease.job(), lease.due(), ExecutionNote.RESUMED, "");
     }
     records.state().progressAt = context.now();
-    records.save(context.dependencies());
+    records.save(context.notes());
   }
 
   void checkQuota(long bytes) {

@@ -95,7 +95,7 @@ final class LegacyPauses {
         && !inFlight.contains(next)
         // On resume, the execution would count as scheduled, and lose the payload of its trigger.
         && !(entry.cause().origin() == SlotEntry.Origin.TRIGGERED
-            && context.dependencies().payload(entry.job(), entry.due()) != null)
+            && context.notes().payload(entry.job(), entry.due()) != null)
         && !GrantTransitions.mayHaveStarted(entry, context)) {
       context.executions().remove(entry);
     }

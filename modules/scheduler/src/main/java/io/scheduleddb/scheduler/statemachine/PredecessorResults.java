@@ -90,7 +90,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
 
   private @Nullable String upstreamFailure(long of) {
     String prefix = ExecutionNote.failureVia("").key();
-    return context.dependencies().notes(of, due, prefix, prefix + "\u007f", 1).values().stream()
+    return context.notes().range(of, due, prefix, prefix + "\u007f", 1).values().stream()
         .findFirst()
         .orElse(null);
   }

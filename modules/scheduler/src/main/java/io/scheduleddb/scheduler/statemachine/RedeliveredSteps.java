@@ -24,9 +24,7 @@ final class RedeliveredSteps {
   /// Returns why a finished execution can't run again, or null if it can.
   static @Nullable Problem conflict(Job job, Instant due, boolean restart, ApplyContext context) {
     StepRecords records = context.steps(job.number(), due);
-    if (records == null
-        && !restart
-        && StepRecords.hasRemains(context.dependencies(), job.number(), due)) {
+    if (records == null && !restart && StepRecords.hasRemains(context.notes(), job.number(), due)) {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "the execution's steps have been purged, so it can't continue; to run all of them again, redeliver it with restart");
@@ -66,21 +64,21 @@ final class RedeliveredSteps {
       if (last != null
           && last.kind() == StoredStep.Kind.CHILDREN
           && !last.group().counts().isComplete()) {
-        records.putStep(context.dependencies(), last.reopened());
+        records.putStep(context.notes(), last.reopened());
       }
       records.state().startedAt = null;
       records.state().queuedAt = null;
-      records.save(context.dependencies());
+      records.save(context.notes());
     }
   }
 
   private static void restart(Job job, StepRecords before, ApplyContext context) {
     StepRecords after =
-        new StepRecords(context.dependencies(), before.job(), before.due(), new StepState());
+        new StepRecords(context.notes(), before.job(), before.due(), new StepState());
     after.state().generation = Math.max(context.position().index(), before.state().generation + 1);
     after.state().restarts = before.state().restarts + 1;
     after.state().handler = Objects.toString(JobSchema.HANDLER.of(job.spec()), "");
-    after.save(context.dependencies());
+    after.save(context.notes());
     Sweeps.stopRedelivering(after, context);
     Sweeps.begin(StepSweep.Kind.DELETE_RECORDS, job, after, null, context);
   }
@@ -102,7 +100,7 @@ final class RedeliveredSteps {
     StoredStep group = records == null ? null : incompleteGroup(records, context);
     if (records != null && group != null) {
       if (group.isDone() && !records.state().isCompleted) {
-        records.putStep(context.dependencies(), group.reopened());
+        records.putStep(context.notes(), group.reopened());
       }
       Sweeps.begin(StepSweep.Kind.REDELIVER, job, records, group, context);
     }

@@ -126,7 +126,7 @@ final class SignalTransitions {
   }
 
   private static boolean isRootRepeating(long graph, Instant due, ApplyContext context) {
-    return context.dependencies().note(graph, due, ExecutionNote.REPEATS_RUN) != null
+    return context.notes().note(graph, due, ExecutionNote.REPEATS_RUN) != null
         && context.writer().entry(graph, due) != null;
   }
 

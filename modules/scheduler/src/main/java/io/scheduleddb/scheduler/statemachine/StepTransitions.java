@@ -53,7 +53,7 @@ final class StepTransitions {
     StepState state = records.state();
     state.awaitsLastStep = false;
     state.isCompleted = outcome == Outcome.COMPLETED;
-    records.save(context.dependencies());
+    records.save(context.notes());
     if (state.isCompleted && state.valueBytes + state.children > 0) {
       Sweeps.begin(StepSweep.Kind.DELETE_RECORDS, job, records, null, context);
     } else if (outcome == Outcome.CANCELLED && state.children > 0) {
@@ -69,7 +69,7 @@ final class StepTransitions {
             || (handler.equals(JobSchema.HANDLER.of(spec))
                 && spec.policies().delivery() == job.spec().policies().delivery());
     for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : context.entries(job)) {
-      if (StepRecords.stateOf(context.dependencies(), entry).hasProgress()) {
+      if (StepRecords.stateOf(context.notes(), entry).hasProgress()) {
         return Problem.of(
             Problem.Kind.CONFLICT,
             "the handler and delivery of job \"%s\" can't change, because its execution at %s has steps or has been suspended; cancel that execution, or let it finish"
@@ -81,7 +81,7 @@ final class StepTransitions {
 
   /// Returns a problem if the job is a child, whose parent counts on its having one execution.
   static @Nullable Problem childConflict(Job job, String operation, ApplyContext context) {
-    ParentLink link = StepRecords.parentOf(context.dependencies(), job);
+    ParentLink link = StepRecords.parentOf(context.notes(), job);
     return link == null
         ? null
         : Problem.of(

@@ -14,8 +14,7 @@ final class SuspendedLogs {
 
   /// Keeps the stored log for the next lease.
   static void keep(LeaseId lease, ApplyContext context) {
-    String log =
-        context.dependencies().note(lease.job(), lease.due(), ExecutionNote.log(lease.attempt()));
+    String log = context.notes().note(lease.job(), lease.due(), ExecutionNote.log(lease.attempt()));
     if (log != null) {
       context.putNote(lease.job(), lease.due(), ExecutionNote.SUSPENDED_LOG, prefix(lease) + log);
     }
@@ -23,8 +22,7 @@ final class SuspendedLogs {
 
   /// Returns the log of the attempt's earlier leases, or null.
   static @Nullable String of(LeaseId lease, ApplyContext context) {
-    String note =
-        context.dependencies().note(lease.job(), lease.due(), ExecutionNote.SUSPENDED_LOG);
+    String note = context.notes().note(lease.job(), lease.due(), ExecutionNote.SUSPENDED_LOG);
     return note != null && note.startsWith(prefix(lease))
         ? note.substring(prefix(lease).length())
         : null;

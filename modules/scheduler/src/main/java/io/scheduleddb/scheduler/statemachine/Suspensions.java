@@ -144,13 +144,13 @@ final class Suspensions {
   private static void endWait(Job job, StepRecords records, ApplyContext context) {
     StoredStep step = records.awaited();
     if (step != null && !step.isDone()) {
-      records.putStep(context.dependencies(), step.ended(context.now()));
+      records.putStep(context.notes(), step.ended(context.now()));
       if (step.group().current().open() > 0) {
         Sweeps.begin(StepSweep.Kind.CANCEL, job, records, step, context);
       }
     }
     records.state().awaitsLastStep = false;
     records.state().resumedAt = context.now();
-    records.save(context.dependencies());
+    records.save(context.notes());
   }
 }

@@ -66,8 +66,8 @@ final class SweepTransitions {
         records == null
             ? Set.of()
             : context
-                .dependencies()
-                .notes(
+                .notes()
+                .range(
                     signal.job(),
                     signal.due(),
                     StepRecords.FIRST_KEY,
@@ -89,7 +89,7 @@ final class SweepTransitions {
       return null;
     }
     Job child = Objects.requireNonNull(context.writer().job(next.getFirst()));
-    ParentLink link = StepRecords.parentOf(context.dependencies(), child);
+    ParentLink link = StepRecords.parentOf(context.notes(), child);
     if (link != null && link.job() == signal.job() && sweep.covers(link)) {
       Instant due = ((Schedule.Once) child.spec().schedule()).due();
       if (sweep.kind() == StepSweep.Kind.CANCEL) {
@@ -118,6 +118,6 @@ final class SweepTransitions {
     return outcome != null
         && outcome != Outcome.COMPLETED
         && (child.status() != JobStatus.CANCELLED
-            || context.dependencies().note(child.number(), due, ExecutionNote.ABANDONED) != null);
+            || context.notes().note(child.number(), due, ExecutionNote.ABANDONED) != null);
   }
 }

@@ -88,7 +88,7 @@ final class TriggerTransitions {
     UniqueJobs.take(job, context);
     DependentRuns.triggered(job, context);
     if (trigger.payload() != null) {
-      context.dependencies().putNote(job.number(), due, ExecutionNote.PAYLOAD, trigger.payload());
+      context.notes().putNote(job.number(), due, ExecutionNote.PAYLOAD, trigger.payload());
     }
     if (job.status() == JobStatus.PAUSED) {
       context.putNote(job.number(), due, ExecutionNote.IGNORES_PAUSE, "");

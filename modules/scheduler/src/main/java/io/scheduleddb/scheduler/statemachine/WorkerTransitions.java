@@ -102,7 +102,7 @@ public final class WorkerTransitions {
       int size =
           (hasSteps ? stepBytes(entry, context) : 0)
               + job.spec().length()
-              + ExecutionInputs.bytes(context.writer().dependencies(), job, entry);
+              + ExecutionInputs.bytes(context.writer().notes(), job, entry);
       if (characters > 0 && characters + size > MAX_RESPONSE_CHARACTERS) {
         break;
       }
@@ -128,7 +128,7 @@ public final class WorkerTransitions {
   }
 
   private static int stepBytes(SlotEntry entry, ApplyContext context) {
-    StepState state = StepRecords.stateOf(context.dependencies(), entry);
+    StepState state = StepRecords.stateOf(context.notes(), entry);
     return state.valueBytes + state.steps * LeasedSteps.RECORD_BYTES;
   }
 

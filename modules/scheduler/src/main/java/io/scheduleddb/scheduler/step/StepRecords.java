@@ -10,7 +10,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StoredStep;
-import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// 1. The [StepState]. Without it, the other records are never read.
 /// 2. For each generation: values, children and their results, and then the steps. So the records
 ///    that a completion or a restart makes obsolete are one range, from [#FIRST_KEY].
-public record StepRecords(DependencyStore.Reader notes, long job, Instant due, StepState state) {
+public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
   private static final ExecutionNote PARENT = new ExecutionNote("!parent");
@@ -39,7 +39,7 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
   private static final String STEP = "s";
 
   /// Returns the records of an execution, or null if it has never stored a step or suspended.
-  public static @Nullable StepRecords of(DependencyStore.Reader notes, long job, Instant due) {
+  public static @Nullable StepRecords of(NoteStore.Reader notes, long job, Instant due) {
     String text = notes.note(job, due, ExecutionNote.STEPS);
     return text == null
         ? null
@@ -47,18 +47,18 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
   }
 
   /// Returns whether an execution has records other than its state, which a purge deletes first.
-  public static boolean hasRemains(DependencyStore.Reader notes, long job, Instant due) {
-    return !notes.notes(job, due, FIRST_KEY, FIRST_KEY + "~", 1).isEmpty();
+  public static boolean hasRemains(NoteStore.Reader notes, long job, Instant due) {
+    return !notes.range(job, due, FIRST_KEY, FIRST_KEY + "~", 1).isEmpty();
   }
 
   /// Returns the state of an open execution, which is empty if it has no records.
-  public static StepState stateOf(DependencyStore.Reader notes, SlotEntry entry) {
+  public static StepState stateOf(NoteStore.Reader notes, SlotEntry entry) {
     StepRecords records = of(notes, entry.job(), entry.due());
     return records == null ? new StepState() : records.state;
   }
 
   /// Returns the parent of a job, or null if it isn't a child. An ordinary job needs no query.
-  public static @Nullable ParentLink parentOf(DependencyStore.Reader notes, Job job) {
+  public static @Nullable ParentLink parentOf(NoteStore.Reader notes, Job job) {
     String text =
         job.spec().labels().containsKey(ParentLink.LABEL)
             ? notes.note(job.number(), DependentRun.ONCE, PARENT)
@@ -66,7 +66,7 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
     return text == null ? null : StepCodec.link(text);
   }
 
-  public static void link(DependencyStore.Writer store, long child, ParentLink link) {
+  public static void link(NoteStore.Writer store, long child, ParentLink link) {
     store.putNote(
         child, DependentRun.ONCE, PARENT, StepCodec.encode(out -> StepCodec.write(out, link)));
   }
@@ -130,29 +130,28 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
     return key(state.isCompleted ? STEP : "", "");
   }
 
-  public void save(DependencyStore.Writer store) {
+  public void save(NoteStore.Writer store) {
     store.putNote(job, due, ExecutionNote.STEPS, StepCodec.encode(state::write));
   }
 
-  public void putStep(DependencyStore.Writer store, StoredStep step) {
+  public void putStep(NoteStore.Writer store, StoredStep step) {
     put(store, STEP, step.name(), StepCodec.encode(out -> StepCodec.write(out, step)));
   }
 
-  public void putValue(DependencyStore.Writer store, String name, String value) {
+  public void putValue(NoteStore.Writer store, String name, String value) {
     put(store, VALUE, name, value);
   }
 
-  public void putChild(
-      DependencyStore.Writer store, StoredStep group, String key, ChildRecord child) {
+  public void putChild(NoteStore.Writer store, StoredStep group, String key, ChildRecord child) {
     put(store, CHILD + group.number(), key, StepCodec.encode(out -> StepCodec.write(out, child)));
   }
 
   public void putChildResult(
-      DependencyStore.Writer store, StoredStep group, String key, @Nullable String result) {
+      NoteStore.Writer store, StoredStep group, String key, @Nullable String result) {
     put(store, CHILD_RESULT + group.number(), key, result);
   }
 
-  private void put(DependencyStore.Writer store, String kind, String name, @Nullable String text) {
+  private void put(NoteStore.Writer store, String kind, String name, @Nullable String text) {
     store.putNote(job, due, new ExecutionNote(key(kind, name)), text);
   }
 
@@ -164,7 +163,7 @@ public record StepRecords(DependencyStore.Reader notes, long job, Instant due, S
     String prefix = key(kind, "");
     Map<String, String> byName = new LinkedHashMap<>();
     notes
-        .notes(job, due, prefix + after, prefix.replace('.', '/'), limit)
+        .range(job, due, prefix + after, prefix.replace('.', '/'), limit)
         .forEach((key, text) -> byName.put(key.substring(prefix.length()), text));
     return byName;
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The inputs of executions: the results of predecessors, and [ExecutionNote]s, which have no
 /// outcome.
-public final class ExecutionInputTable {
+public final class ExecutionInputTable implements NoteStore.Writer {
   /// [StoredSize#ofInput] in SQL.
   static final String BYTES =
       StoredSize.INPUT + " + octet_length(name) + coalesce(octet_length(content), 0)";
@@ -74,11 +75,12 @@ public final class ExecutionInputTable {
         .first(ExecutionInputTable::readNote);
   }
 
+  @Override
   public @Nullable String note(long job, Instant due, ExecutionNote note) {
     return mayHaveRows ? note(session, job, due, note) : null;
   }
 
-  public static SequencedMap<String, String> notes(
+  public static SequencedMap<String, String> range(
       Session session, long job, Instant due, String after, String before, int limit) {
     SequencedMap<String, String> notes = new LinkedHashMap<>();
     session
@@ -94,10 +96,18 @@ public final class ExecutionInputTable {
     return notes;
   }
 
+  @Override
+  public SequencedMap<String, String> range(
+      long job, Instant due, String after, String before, int limit) {
+    return range(session, job, due, after, before, limit);
+  }
+
+  @Override
   public List<Instant> resumable(long job) {
     return mayHaveRows ? session.sql(RESUMABLE).number(job).all(Row::instant) : List.of();
   }
 
+  @Override
   public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
     if (text != null) {
       put(job, due, note.key(), null, text);

@@ -13,6 +13,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -61,6 +62,10 @@ public record ApplyContext(
     return writer.dependencies();
   }
 
+  public NoteStore.Writer notes() {
+    return writer.notes();
+  }
+
   public Quota quota(NamespaceName name) {
     Namespace namespace = writer.namespaces().namespace(name);
     return namespace == null ? Quota.NONE : namespace.quota();
@@ -74,7 +79,7 @@ public record ApplyContext(
 
   /// Returns the steps of an execution, or null if it has never stored one or suspended.
   public @Nullable StepRecords steps(long job, Instant due) {
-    return StepRecords.of(dependencies(), job, due);
+    return StepRecords.of(notes(), job, due);
   }
 
   /// Returns whether the latest lease of an execution has ended with a suspension.
@@ -115,7 +120,7 @@ public record ApplyContext(
   }
 
   public @Nullable String note(SlotEntry entry, ExecutionNote note) {
-    return dependencies().note(entry.job(), entry.due(), note);
+    return notes().note(entry.job(), entry.due(), note);
   }
 
   public void putNote(SlotEntry entry, ExecutionNote note, @Nullable String text) {
@@ -126,7 +131,7 @@ public record ApplyContext(
   /// read one need no gate of their own.
   public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
     if (has(LogFeature.EXECUTION_PHASES)) {
-      dependencies().putNote(job, due, note, text);
+      notes().putNote(job, due, note, text);
     }
   }
 

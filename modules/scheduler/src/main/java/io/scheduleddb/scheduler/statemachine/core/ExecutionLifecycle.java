@@ -56,8 +56,7 @@ public record ExecutionLifecycle(ApplyContext context) {
   public int reopen(long job, Instant due, boolean resume) {
 
     int attempts = context.writer().redeliveries().reopen(job, due);
-    String checkpoint =
-        resume ? context.dependencies().note(job, due, ExecutionNote.CHECKPOINT) : null;
+    String checkpoint = resume ? context.notes().note(job, due, ExecutionNote.CHECKPOINT) : null;
     if (checkpoint != null) {
       context.writer().leases().put(StoredLease.carrying(job, due, attempts, checkpoint));
     }

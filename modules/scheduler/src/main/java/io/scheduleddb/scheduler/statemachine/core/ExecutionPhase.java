@@ -109,7 +109,7 @@ public sealed interface ExecutionPhase {
           wasTried
               || !entry.isFirst()
               || lease.progress().checkpoint() != null
-              || StepRecords.stateOf(context.dependencies(), entry).hasProgress());
+              || StepRecords.stateOf(context.notes(), entry).hasProgress());
     }
     if (!entry.isFirst()) {
       return new InBackoff();

@@ -42,7 +42,7 @@ public final class Leases {
     StoredLease lease =
         new StoredLease(
             entry.job(), entry.due(), entry.attempt(), fence, holder, timing, progress, Phase.OPEN);
-    Cancellation cancellation = Cancellation.of(job, entry, context.dependencies());
+    Cancellation cancellation = Cancellation.of(job, entry, context.notes());
     return cancellation == null ? lease : lease.cancelling(cancellation.reason());
   }
 
@@ -134,7 +134,7 @@ public final class Leases {
   public static QueueTicket ticket(StoredLease lease, SlotEntry entry, ApplyContext context) {
     Instant since =
         Objects.requireNonNullElse(
-            StepRecords.stateOf(context.dependencies(), entry).queuedAt,
+            StepRecords.stateOf(context.notes(), entry).queuedAt,
             lease.timing().leasedAt().minus(lease.timing().waited()));
     QueuePlacement placement =
         new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null);

@@ -48,7 +48,7 @@ public final class QueueTicketTransitions {
         || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
-    Cancellation cancellation = Cancellation.of(job, entry, context.dependencies());
+    Cancellation cancellation = Cancellation.of(job, entry, context.notes());
     if (cancellation != null && job.spec().target() instanceof Target.Worker) {
       // The dispatcher never sees a worker's execution again, so it couldn't cancel it later.
       Job moved = ExecutionTransitions.advance(job, entry.due(), 0, enqueue.nextDue(), context);

@@ -49,7 +49,7 @@ public final class WaitingWork {
   static QueueTicket.@Nullable Work work(Job job, SlotEntry entry, ApplyContext context) {
     StepState state =
         job.spec().target() instanceof Target.Worker
-            ? StepRecords.stateOf(context.dependencies(), entry)
+            ? StepRecords.stateOf(context.notes(), entry)
             : null;
     return state != null && state.hasProgress()
         ? new QueueTicket.Work(

@@ -23,7 +23,8 @@ final class DependencyRows {
     store.openRuns(job, Rows.ALL).forEach(run -> all.add(run.due()));
     for (Instant due : all) {
       String key = Rows.key(job, due);
-      rows.put("input " + key, new Fields().add("payload", store.payload(job, due)));
+      rows.put(
+          "input " + key, new Fields().add("payload", rows.reader().notes().payload(job, due)));
       addNotes(job, due, rows);
       DependentRun run = store.run(job, due);
       if (run != null) {
@@ -41,8 +42,8 @@ final class DependencyRows {
   private static void addNotes(long job, Instant due, Rows rows) {
     String prefix = "note " + Rows.key(job, due) + " ";
     rows.reader()
-        .dependencies()
-        .notes(job, due, "!", "$", Rows.ALL)
+        .notes()
+        .range(job, due, "!", "$", Rows.ALL)
         .forEach((name, text) -> rows.put(prefix + name, new Fields().add("text", text)));
   }
 

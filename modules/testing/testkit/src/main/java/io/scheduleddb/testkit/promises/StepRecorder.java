@@ -94,7 +94,7 @@ public final class StepRecorder extends Promise {
   /// Checks that no record is left, once all jobs have been purged.
   public void checkPurged() {
     for (SeenSteps seen : List.copyOf(executions.values())) {
-      var left = store().dependencies().notes(seen.job, seen.due, "", "~", 1);
+      var left = store().notes().range(seen.job, seen.due, "", "~", 1);
       check(left.isEmpty(), "a purge left a record behind", seen, left);
     }
   }

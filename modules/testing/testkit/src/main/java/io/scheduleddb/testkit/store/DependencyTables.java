@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.NoteStore;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,8 +22,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The part of [Tables] that holds dependencies, with its read operations.
-final class DependencyTables implements DependencyStore.Reader {
+/// The part of [Tables] that holds dependencies and notes, with its read operations.
+final class DependencyTables implements DependencyStore.Reader, NoteStore.Reader {
   private static final Comparator<Input> INPUT_ORDER =
       Comparator.comparing(Input::execution).thenComparing(Input::name);
   private static final Comparator<SignalKey> SIGNAL_ORDER =
@@ -149,7 +150,7 @@ final class DependencyTables implements DependencyStore.Reader {
   }
 
   @Override
-  public SequencedMap<String, String> notes(
+  public SequencedMap<String, String> range(
       long job, Instant due, String after, String before, int limit) {
     SequencedMap<String, String> notes = new LinkedHashMap<>();
     inputs

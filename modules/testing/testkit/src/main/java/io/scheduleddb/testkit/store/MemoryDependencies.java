@@ -1,7 +1,6 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -17,7 +16,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,11 +84,6 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   @Override
   public List<PredecessorResult> results(long job, Instant due) {
     return rows().results(job, due);
-  }
-
-  @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return rows().note(job, due, note);
   }
 
   @Override
@@ -205,22 +198,6 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   }
 
   @Override
-  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
-    writer.set(
-        rows().inputs,
-        Input.of(job, due, note.key()),
-        text == null ? null : new Content(null, text));
-  }
-
-  @Override
-  public List<Instant> resumable(long job) {
-    return rows().inputs(job, Instant.MIN, Instant.MAX).keySet().stream()
-        .filter(input -> input.name().equals(ExecutionNote.CHECKPOINT.key()))
-        .map(input -> input.execution().due())
-        .toList();
-  }
-
-  @Override
   public @Nullable Instant lastEnded(long job) {
     return Tables.of(job, tables.history).descendingMap().entrySet().stream()
         .max(Comparator.comparing(each -> each.getValue().recordedAt()))
@@ -232,12 +209,6 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   public @Nullable String lastResponse(long job, Instant due) {
     Map.Entry<Tables.Try, Attempt> last = tables.attempts(job, due, due).lastEntry();
     return last == null ? null : last.getValue().result().excerpt();
-  }
-
-  @Override
-  public SequencedMap<String, String> notes(
-      long job, Instant due, String after, String before, int limit) {
-    return rows().notes(job, due, after, before, limit);
   }
 
   @Override

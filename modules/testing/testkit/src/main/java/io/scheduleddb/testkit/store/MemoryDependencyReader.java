@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.store;
 
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
@@ -10,7 +9,6 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
 import java.time.Instant;
 import java.util.List;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the committed dependencies.
@@ -57,18 +55,7 @@ record MemoryDependencyReader(MemoryJobStore store) implements DependencyStore.R
   }
 
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return store.<@Nullable String>committed(tables -> tables.dependencies.note(job, due, note));
-  }
-
-  @Override
   public @Nullable OutcomeSignal firstSignal() {
     return store.<@Nullable OutcomeSignal>committed(tables -> tables.dependencies.firstSignal());
-  }
-
-  @Override
-  public SequencedMap<String, String> notes(
-      long job, Instant due, String after, String before, int limit) {
-    return store.committed(tables -> tables.dependencies.notes(job, due, after, before, limit));
   }
 }

@@ -27,6 +27,7 @@ import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.OpenExecutions;
@@ -323,6 +324,11 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public DependencyStore.Reader dependencies() {
     return new MemoryDependencyReader(store);
+  }
+
+  @Override
+  public NoteStore.Reader notes() {
+    return new MemoryNoteReader(store);
   }
 
   @Override

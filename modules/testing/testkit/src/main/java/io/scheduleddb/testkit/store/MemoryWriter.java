@@ -17,6 +17,7 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.QueueStore;
@@ -372,6 +373,11 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public MemoryDependencies dependencies() {
     return new MemoryDependencies(tables(), this);
+  }
+
+  @Override
+  public NoteStore.Writer notes() {
+    return new MemoryNotes(tables().dependencies, this);
   }
 
   @Override
